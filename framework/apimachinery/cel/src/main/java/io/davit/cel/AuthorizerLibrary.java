@@ -88,35 +88,42 @@ public final class AuthorizerLibrary {
                                 "authorizer_path",
                                 PATH_CHECK,
                                 List.of(AUTHORIZER, SimpleType.STRING),
-                                a -> text(a).isBlank()
+                                a -> stringArgument(a).isBlank()
                                         ? new Failure("path must not be empty")
-                                        : new Path(((Asker) a[0]).authorizer(), text(a)))
+                                        : new Path(((Asker) a[0]).authorizer(), stringArgument(a)))
                         .build(),
                 Function.named("group")
                         .member(
                                 "authorizer_group",
                                 GROUP_CHECK,
                                 List.of(AUTHORIZER, SimpleType.STRING),
-                                a -> new Group(((Asker) a[0]).authorizer(), text(a)))
+                                a -> new Group(((Asker) a[0]).authorizer(), stringArgument(a)))
                         .build(),
                 Function.named("serviceAccount")
                         .member(
                                 "authorizer_serviceaccount",
                                 AUTHORIZER,
                                 List.of(AUTHORIZER, SimpleType.STRING, SimpleType.STRING),
-                                a -> serviceAccount(((Asker) a[0]).authorizer(), text(a), (String) a[2]))
+                                a -> serviceAccount(((Asker) a[0]).authorizer(), stringArgument(a), (String) a[2]))
                         .build(),
                 Function.named("resource")
                         .member(
                                 "groupcheck_resource",
                                 RESOURCE_CHECK,
                                 List.of(GROUP_CHECK, SimpleType.STRING),
-                                a -> text(a).isBlank()
+                                a -> stringArgument(a).isBlank()
                                         ? new Failure("resource must not be empty")
                                         : new Resource(
                                                 ((Group) a[0]).authorizer(),
                                                 new Authorizer.Resource(
-                                                        ((Group) a[0]).group(), text(a), "", "", "", "", "", "")))
+                                                        ((Group) a[0]).group(),
+                                                        stringArgument(a),
+                                                        "",
+                                                        "",
+                                                        "",
+                                                        "",
+                                                        "",
+                                                        "")))
                         .build(),
                 builderFunction("subresource", "resourcecheck_subresource", Authorizer.Resource::withSubresource),
                 builderFunction("namespace", "resourcecheck_namespace", Authorizer.Resource::withNamespace),
@@ -126,12 +133,13 @@ public final class AuthorizerLibrary {
                 Function.named("check")
                         .member("pathcheck_check", DECISION, List.of(PATH_CHECK, SimpleType.STRING), a -> {
                             Path path = (Path) a[0];
-                            return new Decision(path.authorizer().authorize(new Authorizer.Path(path.path(), text(a))));
+                            return new Decision(
+                                    path.authorizer().authorize(new Authorizer.Path(path.path(), stringArgument(a))));
                         })
                         .member("resourcecheck_check", DECISION, List.of(RESOURCE_CHECK, SimpleType.STRING), a -> {
                             Resource check = (Resource) a[0];
                             return new Decision(check.authorizer()
-                                    .authorize(check.attributes().withVerb(text(a))));
+                                    .authorize(check.attributes().withVerb(stringArgument(a))));
                         })
                         .build(),
                 decisionFunction("errored", "decision_errored", SimpleType.BOOL, decision -> decision.error() != null),
@@ -144,7 +152,7 @@ public final class AuthorizerLibrary {
                 decisionFunction("reason", "decision_reason", SimpleType.STRING, Authorizer.Decision::reason));
     }
 
-    private static String text(Object[] arguments) {
+    private static String stringArgument(Object[] arguments) {
         return (String) arguments[1];
     }
 
@@ -158,15 +166,15 @@ public final class AuthorizerLibrary {
         return new Asker(authorizer.forServiceAccount(namespace, name));
     }
 
-    private interface Refinement {
+    private interface AttributeSetter {
         Authorizer.Resource with(Authorizer.Resource attributes, String value);
     }
 
-    private static Function builderFunction(String name, String id, Refinement refinement) {
+    private static Function builderFunction(String name, String id, AttributeSetter refinement) {
         return Function.named(name)
                 .member(id, RESOURCE_CHECK, List.of(RESOURCE_CHECK, SimpleType.STRING), a -> {
                     Resource check = (Resource) a[0];
-                    return new Resource(check.authorizer(), refinement.with(check.attributes(), text(a)));
+                    return new Resource(check.authorizer(), refinement.with(check.attributes(), stringArgument(a)));
                 })
                 .build();
     }

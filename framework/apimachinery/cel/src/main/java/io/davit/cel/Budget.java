@@ -11,12 +11,12 @@ public final class Budget {
     public static final long PER_OBJECT = 10_000_000;
     public static final long MATCH_CONDITIONS = 2_500_000;
 
-    private final long perCall;
+    private final long perCallLimit;
     private long remaining;
 
-    private Budget(long total, long perCall) {
+    private Budget(long total, long perCallLimit) {
         this.remaining = total;
-        this.perCall = perCall;
+        this.perCallLimit = perCallLimit;
     }
 
     /** Returns the budget for all rules of one object, or all expressions of one policy. */
@@ -43,8 +43,8 @@ public final class Budget {
         return remaining <= 0;
     }
 
-    long perCall() {
-        return perCall;
+    long perCallLimit() {
+        return perCallLimit;
     }
 
     /** Deducts a cost, and returns false if it exceeds the remaining budget. */

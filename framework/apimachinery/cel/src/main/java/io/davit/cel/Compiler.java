@@ -47,7 +47,7 @@ public final class Compiler {
                 declarations.variables(),
                 declarations.library(),
                 declarations.supportsPatches(),
-                declarations.binds());
+                declarations.bindMacroEnabled());
     }
 
     private static CostEstimate estimate(CelAbstractSyntaxTree ast, Declarations declarations) {

@@ -10,13 +10,13 @@ public final class Declarations {
     private final Map<String, Type> variables;
     private final LibrarySet library;
     private final boolean mutation;
-    private final boolean binds;
+    private final boolean bindMacroEnabled;
 
-    private Declarations(Map<String, Type> variables, LibrarySet library, boolean mutation, boolean binds) {
+    private Declarations(Map<String, Type> variables, LibrarySet library, boolean mutation, boolean bindMacroEnabled) {
         this.variables = variables;
         this.library = library;
         this.mutation = mutation;
-        this.binds = binds;
+        this.bindMacroEnabled = bindMacroEnabled;
     }
 
     /** Returns the base environment for validation rules, policies and match conditions, without variables. */
@@ -33,12 +33,12 @@ public final class Declarations {
     public Declarations with(String name, Type type) {
         Map<String, Type> more = new LinkedHashMap<>(variables);
         more.put(name, type);
-        return new Declarations(more, library, mutation, binds);
+        return new Declarations(more, library, mutation, bindMacroEnabled);
     }
 
     /** Returns a copy with the types and functions for mutations. */
     public Declarations forMutation() {
-        return new Declarations(variables, Mutation.LIBRARY, true, binds);
+        return new Declarations(variables, Mutation.LIBRARY, true, bindMacroEnabled);
     }
 
     /** Returns a copy with {@code cel.bind}, which only device selectors have. */
@@ -58,8 +58,8 @@ public final class Declarations {
         return mutation;
     }
 
-    boolean binds() {
-        return binds;
+    boolean bindMacroEnabled() {
+        return bindMacroEnabled;
     }
 
     /** The lazily created base environment. */

@@ -26,9 +26,9 @@ public record DeviceFacts(String driver, boolean shared, Map<String, ?> attribut
     public static final String DEVICE = "device";
 
     private static final int MAX_ATTRIBUTES = 32;
-    private static final Type DOMAIN = Type.string(63);
-    private static final Type NAME = Type.string(32);
-    private static final Type ATTRIBUTE = Type.any(64);
+    private static final Type DOMAIN_TYPE = Type.string(63);
+    private static final Type NAME_TYPE = Type.string(32);
+    private static final Type ATTRIBUTE_TYPE = Type.any(64);
 
     /** The environment of device selectors. */
     public static final Declarations DECLARATIONS = Declarations.none()
@@ -39,22 +39,22 @@ public record DeviceFacts(String driver, boolean shared, Map<String, ?> attribut
                             "kubernetes.DRADevice",
                             Map.of(
                                     "driver",
-                                    DOMAIN,
+                                    DOMAIN_TYPE,
                                     "allowMultipleAllocations",
                                     Type.BOOL,
                                     "attributes",
-                                    byDomainAndName(ATTRIBUTE),
+                                    byDomainAndName(ATTRIBUTE_TYPE),
                                     "capacity",
                                     byDomainAndName(Type.QUANTITY))));
 
     /** The allowed result types: a boolean, or an attribute whose type is known only at run time. */
-    public static final List<Type> RESULTS = List.of(Type.BOOL, ATTRIBUTE);
+    public static final List<Type> RESULTS = List.of(Type.BOOL, ATTRIBUTE_TYPE);
 
     /** A semantic version. */
     public record Version(String text) {}
 
     private static Type byDomainAndName(Type value) {
-        return Type.map(DOMAIN, Type.map(NAME, value, MAX_ATTRIBUTES), MAX_ATTRIBUTES);
+        return Type.map(DOMAIN_TYPE, Type.map(NAME_TYPE, value, MAX_ATTRIBUTES), MAX_ATTRIBUTES);
     }
 
     /** Returns the value of the {@link #DEVICE} variable. Attributes and capacity are read lazily. */
@@ -81,8 +81,8 @@ public record DeviceFacts(String driver, boolean shared, Map<String, ?> attribut
             return switch (String.valueOf(key)) {
                 case "driver" -> facts.driver();
                 case "allowMultipleAllocations" -> facts.shared();
-                case "attributes" -> read("attributes", () -> domains(facts.attributes(), Device::content));
-                case "capacity" -> read("capacity", () -> domains(facts.capacity(), ParsedValue.QUANTITY::of));
+                case "attributes" -> read("attributes", () -> groupByDomain(facts.attributes(), Device::content));
+                case "capacity" -> read("capacity", () -> groupByDomain(facts.capacity(), ParsedValue.QUANTITY::of));
                 default -> null;
             };
         }
@@ -91,7 +91,7 @@ public record DeviceFacts(String driver, boolean shared, Map<String, ?> attribut
             return cache.computeIfAbsent(name, any -> value.get());
         }
 
-        private Domains domains(Map<String, ?> values, Function<Object, Object> read) {
+        private Domains groupByDomain(Map<String, ?> values, Function<Object, Object> read) {
             Map<Object, Object> domains = new HashMap<>();
             values.forEach((name, value) -> {
                 int slash = name.indexOf('/');
@@ -152,25 +152,25 @@ public record DeviceFacts(String driver, boolean shared, Map<String, ?> attribut
         QUANTITY("quantity"),
         VERSION("semver");
 
-        private static final String TEXT = "text";
+        private static final String TEXT_VARIABLE = "text";
 
         private final Program program;
 
         ParsedValue(String function) {
             this.program = Compiler.compile(
-                                    function + "(" + TEXT + ")",
-                                    Declarations.none().with(TEXT, Type.STRING))
+                                    function + "(" + TEXT_VARIABLE + ")",
+                                    Declarations.none().with(TEXT_VARIABLE, Type.STRING))
                             instanceof Compilation.Compiled compiled
                     ? compiled.program()
-                    : missing(function);
+                    : throwUnknownFunction(function);
         }
 
-        private static Program missing(String function) {
+        private static Program throwUnknownFunction(String function) {
             throw new IllegalStateException("unknown function " + function);
         }
 
         Object of(Object text) {
-            return switch (program.evaluate(Map.of(TEXT, text), Budget.perObject())) {
+            return switch (program.evaluate(Map.of(TEXT_VARIABLE, text), Budget.perObject())) {
                 case Outcome.Result(Value value) -> value.content();
                 case Outcome.Failed(String message) -> new Failure(message);
                 case Outcome.OverBudget ignored -> new Failure(Outcome.OverBudget.STOPPED);

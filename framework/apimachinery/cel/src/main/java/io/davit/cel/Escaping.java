@@ -44,7 +44,7 @@ public final class Escaping {
         return !name.isEmpty()
                 && !isDigit(name.charAt(0))
                 && !KEYWORDS.contains(name)
-                && name.chars().allMatch(c -> isPart((char) c));
+                && name.chars().allMatch(c -> isIdentifierPart((char) c));
     }
 
     /** Escapes a name as an identifier; returns null if that is not possible. */
@@ -67,7 +67,7 @@ public final class Escaping {
                 escaped.append("__dash__");
             } else if (c == '/') {
                 escaped.append("__slash__");
-            } else if (isPart(c)) {
+            } else if (isIdentifierPart(c)) {
                 escaped.append(c);
             } else {
                 return null;
@@ -113,7 +113,7 @@ public final class Escaping {
         return name.append(identifier, done, identifier.length()).toString();
     }
 
-    private static boolean isPart(char c) {
+    private static boolean isIdentifierPart(char c) {
         return c == '_' || isDigit(c) || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
     }
 

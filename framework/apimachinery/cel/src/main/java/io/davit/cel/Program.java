@@ -51,7 +51,7 @@ public final class Program {
      * returns null for a missing one.
      */
     public Outcome evaluate(Function<String, @Nullable Object> variables, Budget budget) {
-        Plan.Run run = plan.run(name -> read(variables.apply(name), types.get(name)), budget.perCall());
+        Plan.Run run = plan.run(name -> read(variables.apply(name), types.get(name)), budget.perCallLimit());
         boolean paid = budget.spend(run.cost());
         if (!paid) {
             return new Outcome.OverBudget(Outcome.Limit.TOTAL);

@@ -28,13 +28,13 @@ final class SchemaTypes {
     private static final long MAX_STRING_LENGTH = Type.MAX_REQUEST_BYTES - 2;
     private static final long MAX_TIME_LENGTH = 32;
     private static final long MAX_DATE_LENGTH = 12;
-    private static final String QUANTITY = "io.k8s.apimachinery.pkg.api.resource.Quantity";
+    private static final String QUANTITY_DEFINITION = "io.k8s.apimachinery.pkg.api.resource.Quantity";
 
     /** A shared instance, because most fields of most CRDs have this type. */
     private static final Type PLAIN_STRING = Type.string(MAX_STRING_LENGTH);
 
     /** The definitions being resolved. A recursive reference becomes an object without fields. */
-    private final Set<String> open = new HashSet<>();
+    private final Set<String> resolving = new HashSet<>();
 
     private final @Nullable Schema metadata;
 
@@ -56,14 +56,14 @@ final class SchemaTypes {
             return resolve(schema, root, name);
         }
         // OpenAPI declares a quantity as a string or a number, and union types are not accessible
-        if (reference.equals(QUANTITY)) {
+        if (reference.equals(QUANTITY_DEFINITION)) {
             return null;
         }
-        if (!open.add(reference)) {
+        if (!resolving.add(reference)) {
             return Type.object(name, Map.of());
         }
         Type type = resolve(schema, root, name);
-        open.remove(reference);
+        resolving.remove(reference);
         return type;
     }
 
@@ -75,18 +75,18 @@ final class SchemaTypes {
                     .build();
         }
         return switch (schema.type()) {
-            case "array" -> list(schema, name);
+            case "array" -> listType(schema, name);
             // a resource root always has accessible fields, whatever its schema says
-            case "object" -> object(schema, root, name);
-            case "string" -> string(schema);
-            case "boolean" -> scalar(schema, Type.BOOL);
-            case "number" -> scalar(schema, Type.DOUBLE);
-            case "integer" -> scalar(schema, Type.INT);
+            case "object" -> objectType(schema, root, name);
+            case "string" -> stringType(schema);
+            case "boolean" -> scalarType(schema, Type.BOOL);
+            case "number" -> scalarType(schema, Type.DOUBLE);
+            case "integer" -> scalarType(schema, Type.INT);
             default -> null;
         };
     }
 
-    private static Type scalar(Schema schema, Type type) {
+    private static Type scalarType(Schema schema, Type type) {
         return schema.nullable()
                 ? Type.builder(type.kind(), type.celType())
                         .sizes(type.minimumSize(), 0)
@@ -95,7 +95,7 @@ final class SchemaTypes {
                 : type;
     }
 
-    private @Nullable Type list(Schema schema, String name) {
+    private @Nullable Type listType(Schema schema, String name) {
         Schema items = schema.items();
         Type element = items == null ? null : read(items, items.embeddedResource(), name + ".@idx");
         if (element == null) {
@@ -104,7 +104,7 @@ final class SchemaTypes {
         Long maxItems = schema.constraints().maxItems();
         return Type.builder(Type.Kind.LIST, ListType.create(element.celType()))
                 .element(element)
-                .sizes(2, maxItems == null ? MAX_STRING_LENGTH / (element.minimumSize() + 1) : notNegative(maxItems))
+                .sizes(2, maxItems == null ? MAX_STRING_LENGTH / (element.minimumSize() + 1) : nonNegative(maxItems))
                 .nullable(schema.nullable())
                 .listKeys(
                         switch (schema.listType()) {
@@ -115,7 +115,7 @@ final class SchemaTypes {
                 .build();
     }
 
-    private @Nullable Type object(Schema schema, boolean root, String name) {
+    private @Nullable Type objectType(Schema schema, boolean root, String name) {
         Schema values = schema.additionalProperties();
         if (values != null) {
             Type element = read(values, values.embeddedResource(), name + ".@elem");
@@ -130,7 +130,7 @@ final class SchemaTypes {
                             2,
                             maxProperties == null
                                     ? MAX_STRING_LENGTH / (element.minimumSize() + 6)
-                                    : notNegative(maxProperties))
+                                    : nonNegative(maxProperties))
                     .nullable(schema.nullable())
                     .build();
         }
@@ -175,12 +175,12 @@ final class SchemaTypes {
             return all;
         }
         Schema declared = all.get("metadata");
-        boolean complete = has(all, "kind", "string")
-                && has(all, "apiVersion", "string")
+        boolean complete = hasProperty(all, "kind", "string")
+                && hasProperty(all, "apiVersion", "string")
                 && declared != null
                 && declared.type().equals("object")
-                && has(declared.properties(), "name", "string")
-                && has(declared.properties(), "generateName", "string");
+                && hasProperty(declared.properties(), "name", "string")
+                && hasProperty(declared.properties(), "generateName", "string");
         if (!complete) {
             all.put("kind", string);
             all.put("apiVersion", string);
@@ -194,12 +194,12 @@ final class SchemaTypes {
         return all;
     }
 
-    private static boolean has(Map<String, Schema> properties, String name, String type) {
+    private static boolean hasProperty(Map<String, Schema> properties, String name, String type) {
         Schema schema = properties.get(name);
         return schema != null && schema.type().equals(type);
     }
 
-    private static Type string(Schema schema) {
+    private static Type stringType(Schema schema) {
         return switch (schema.format()) {
             case "byte" -> {
                 Long maxLength = schema.constraints().maxLength();
@@ -208,7 +208,7 @@ final class SchemaTypes {
                         Type.Kind.BYTES,
                         SimpleType.BYTES,
                         2,
-                        maxLength == null ? MAX_STRING_LENGTH : notNegative(maxLength));
+                        maxLength == null ? MAX_STRING_LENGTH : nonNegative(maxLength));
             }
             case "duration" -> sizedType(schema, Type.Kind.DURATION, SimpleType.DURATION, 3, MAX_TIME_LENGTH);
             case "date" -> sizedType(schema, Type.Kind.DATE, SimpleType.TIMESTAMP, MAX_DATE_LENGTH, MAX_DATE_LENGTH);
@@ -233,7 +233,7 @@ final class SchemaTypes {
     /** Schemas count characters, but costs count bytes, up to four per character. */
     private static long stringLength(Schema schema, long fallback) {
         Long maxLength = schema.constraints().maxLength();
-        return maxLength == null ? fallback : notNegative(maxLength) * 4;
+        return maxLength == null ? fallback : nonNegative(maxLength) * 4;
     }
 
     private static long maxLength(List<JsonNode> values) {
@@ -244,7 +244,7 @@ final class SchemaTypes {
                 .orElse(0);
     }
 
-    private static long notNegative(long value) {
+    private static long nonNegative(long value) {
         return Math.max(0, value);
     }
 }

@@ -60,15 +60,15 @@ public final class Type implements DeclaredType {
     public static final Type BYTES = simple(Kind.BYTES, SimpleType.BYTES, 2);
     public static final Type TIMESTAMP = simple(Kind.TIMESTAMP, SimpleType.TIMESTAMP, 12);
     public static final Type DURATION = simple(Kind.DURATION, SimpleType.DURATION, 3);
-    public static final Type QUANTITY = library("kubernetes.Quantity");
+    public static final Type QUANTITY = libraryType("kubernetes.Quantity");
     /** {@code authorizer}: values are {@link Authorizer}s. */
-    public static final Type AUTHORIZER = library("kubernetes.authorization.Authorizer");
+    public static final Type AUTHORIZER = libraryType("kubernetes.authorization.Authorizer");
     /** {@code authorizer.requestResource}: values are {@link ResourceCheck}s. */
-    public static final Type RESOURCE_CHECK = library("kubernetes.authorization.ResourceCheck");
+    public static final Type RESOURCE_CHECK = libraryType("kubernetes.authorization.ResourceCheck");
     /** The root {@code Object{…}} type, to which an apply configuration evaluates. */
-    public static final Type OBJECT_PATCH = library("Object");
+    public static final Type OBJECT_PATCH = libraryType("Object");
     /** {@code JSONPatch{op: …}}: one operation. */
-    public static final Type JSON_PATCH = library("JSONPatch");
+    public static final Type JSON_PATCH = libraryType("JSONPatch");
 
     private final Kind kind;
     private final CelType celType;
@@ -299,7 +299,7 @@ public final class Type implements DeclaredType {
         return builder(kind, celType).sizes(minimumSize, 0).build();
     }
 
-    private static Type library(String name) {
+    private static Type libraryType(String name) {
         return builder(Kind.OPAQUE, StructTypeReference.create(name)).build();
     }
 

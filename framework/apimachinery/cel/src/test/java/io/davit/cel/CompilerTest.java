@@ -20,14 +20,14 @@ class CompilerTest {
              "o": {"type": "object", "properties": {"a-b": {"type": "integer"}, "namespace": {"type": "string"}}}}}
             """;
 
-    private static final Declarations SELF = Declarations.none()
+    private static final Declarations DECLARATIONS = Declarations.none()
             .with(
                     "self",
                     Objects.requireNonNull(
                             Type.of(Schema.read(Json.parseObject(SCHEMA.getBytes(StandardCharsets.UTF_8))), false)));
 
     private static Outcome eval(String expression, String self) {
-        Compilation compilation = Compiler.compile(expression, SELF);
+        Compilation compilation = Compiler.compile(expression, DECLARATIONS);
         if (!(compilation instanceof Compilation.Compiled compiled)) {
             throw new AssertionError(compilation);
         }
@@ -69,13 +69,14 @@ class CompilerTest {
 
     @Test
     void reportsErrorsWithTheirPosition() {
-        assertThat(Compiler.compile("self.n && self.b", SELF))
+        assertThat(Compiler.compile("self.n && self.b", DECLARATIONS))
                 .isEqualTo(new Compilation.Rejected(
                         Compilation.Stage.CHECK,
                         "ERROR: <input>:1:5: expected type 'bool' but found 'int'\n | self.n && self.b\n | ....^"));
-        assertThat(Compiler.compile("self.x", SELF))
+        assertThat(Compiler.compile("self.x", DECLARATIONS))
                 .isEqualTo(new Compilation.Rejected(
                         Compilation.Stage.CHECK, "ERROR: <input>:1:5: undefined field 'x'\n | self.x\n | ....^"));
-        assertThat(Compiler.compile("self.n", SELF, List.of(Type.BOOL))).isEqualTo(new Compilation.Mistyped("int"));
+        assertThat(Compiler.compile("self.n", DECLARATIONS, List.of(Type.BOOL)))
+                .isEqualTo(new Compilation.Mistyped("int"));
     }
 }

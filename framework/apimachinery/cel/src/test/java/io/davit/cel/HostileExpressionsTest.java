@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Expressions that are made to hurt are refused or stopped, soon and with the words of upstream. */
 class HostileExpressionsTest {
 
-    private static final Declarations SELF = Declarations.none()
+    private static final Declarations DECLARATIONS = Declarations.none()
             .with(
                     "self",
                     Objects.requireNonNull(
@@ -25,7 +25,7 @@ class HostileExpressionsTest {
 
     private static String outcome(String expression) {
         return Assertions.assertTimeoutPreemptively(Duration.ofSeconds(20), () -> switch (Compiler.compile(
-                expression, SELF)) {
+                expression, DECLARATIONS)) {
             case Compilation.Rejected rejected ->
                 rejected.message().lines().findFirst().orElse("");
             case Compilation.Mistyped mistyped -> mistyped.toString();
@@ -74,7 +74,7 @@ class HostileExpressionsTest {
     }
 
     @Test
-    void rejectsExplosivePatterns() {
+    void rejectsOversizedRegexes() {
         String rejected = "compilation failed: ERROR: <input>:1:16: invalid matches argument";
         assertThat(outcome("self.s.matches('(a{1000}){1000}')")).isEqualTo(rejected);
         assertThat(outcome("self.s.matches('((a{100}){100}){100}')")).isEqualTo(rejected);
@@ -96,9 +96,9 @@ class HostileExpressionsTest {
     }
 
     @Test
-    void countsOutcomesAgainstTheSharedBudget() {
+    void chargesEvaluationsToTheSharedCostBudget() {
         Budget budget = Budget.of(10);
-        Compilation.Compiled compiled = (Compilation.Compiled) Compiler.compile("self.n > 1", SELF);
+        Compilation.Compiled compiled = (Compilation.Compiled) Compiler.compile("self.n > 1", DECLARATIONS);
         Map<String, Object> variables = Map.of("self", Json.parse("{\"n\":5}"));
         for (int i = 0; i < 3; i++) {
             assertThat(compiled.program().evaluate(variables, budget)).isInstanceOf(Outcome.Result.class);

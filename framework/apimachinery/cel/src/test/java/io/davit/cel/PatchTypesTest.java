@@ -20,7 +20,7 @@ class PatchTypesTest {
         return outcome instanceof Outcome.Result(Value value) ? Json.text(value.toJson()) : outcome.toString();
     }
 
-    private static String fault(String expression, List<Type> results) {
+    private static String errorOf(String expression, List<Type> results) {
         return switch (Compiler.compile(expression, MUTATION, results)) {
             case Compilation.Compiled compiled -> compiled.result().toString();
             case Compilation.Rejected rejected ->
@@ -38,7 +38,7 @@ class PatchTypesTest {
     }
 
     @Test
-    void createsOperationsOfJsonPatches() {
+    void createsJsonPatchOperations() {
         assertThat(value(
                         "[JSONPatch{op: 'add', path: '/x/' + jsonpatch.escapeKey('a/b~c'), value: Object.x{y: 1}}]",
                         OPERATIONS))
@@ -53,22 +53,22 @@ class PatchTypesTest {
     }
 
     @Test
-    void rejectsOtherTypesOfResults() {
-        assertThat(fault("Object.spec{}", List.of(Type.OBJECT_PATCH))).isEqualTo("but got Object.spec");
-        assertThat(fault("[]", OPERATIONS)).isEqualTo("but got list(dyn)");
-        assertThat(fault("JSONPatch{op: 'add', path: '/a', value: 1}", OPERATIONS))
+    void rejectsWrongResultTypes() {
+        assertThat(errorOf("Object.spec{}", List.of(Type.OBJECT_PATCH))).isEqualTo("but got Object.spec");
+        assertThat(errorOf("[]", OPERATIONS)).isEqualTo("but got list(dyn)");
+        assertThat(errorOf("JSONPatch{op: 'add', path: '/a', value: 1}", OPERATIONS))
                 .isEqualTo("but got JSONPatch");
-        assertThat(fault("duration('1s')", OPERATIONS)).isEqualTo("but got google.protobuf.Duration");
+        assertThat(errorOf("duration('1s')", OPERATIONS)).isEqualTo("but got google.protobuf.Duration");
     }
 
     @Test
     void rejectsWrongFields() {
-        assertThat(fault("[JSONPatch{op: 1}]", OPERATIONS))
+        assertThat(errorOf("[JSONPatch{op: 1}]", OPERATIONS))
                 .isEqualTo("ERROR: <input>:1:14: expected type of field 'op' is 'string' but provided type is 'int'");
-        assertThat(fault("[JSONPatch{operation: 'add'}]", OPERATIONS))
+        assertThat(errorOf("[JSONPatch{operation: 'add'}]", OPERATIONS))
                 .isEqualTo(
                         "ERROR: <input>:1:21: expected type of field 'operation' is '' but provided type is 'string'");
-        assertThat(fault("Thing{}", OPERATIONS))
+        assertThat(errorOf("Thing{}", OPERATIONS))
                 .isEqualTo("ERROR: <input>:1:6: undeclared reference to 'Thing' (in container '')");
     }
 

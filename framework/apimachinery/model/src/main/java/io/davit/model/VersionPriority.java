@@ -14,14 +14,14 @@ import java.util.regex.Pattern;
 public final class VersionPriority {
 
     /** Sorts the highest priority first. */
-    public static final Comparator<String> BEST_FIRST = (one, other) -> compare(read(one), read(other));
+    public static final Comparator<String> BEST_FIRST = (one, other) -> compare(parse(one), parse(other));
 
     /** Each number has at most nine digits, so that it fits an int. Longer versions sort as ordinary names. */
     private static final Pattern PATTERN = Pattern.compile("v([1-9][0-9]{0,8})(?:(alpha|beta)([1-9][0-9]{0,8}))?");
 
     private VersionPriority() {}
 
-    private static int compare(Read one, Read other) {
+    private static int compare(ParsedVersion one, ParsedVersion other) {
         if (one.stage == 0 || other.stage == 0) {
             return one.stage == other.stage ? one.text.compareTo(other.text) : Integer.compare(other.stage, one.stage);
         }
@@ -30,16 +30,16 @@ public final class VersionPriority {
         return byMajor != 0 ? byMajor : Integer.compare(other.minor, one.minor);
     }
 
-    private static Read read(String version) {
+    private static ParsedVersion parse(String version) {
         Matcher matcher = PATTERN.matcher(version);
         if (!matcher.matches()) {
-            return new Read(version, 0, 0, 0);
+            return new ParsedVersion(version, 0, 0, 0);
         }
         int stage = matcher.group(2) == null ? 3 : matcher.group(2).equals("beta") ? 2 : 1;
         int minor = matcher.group(3) == null ? 0 : Integer.parseInt(matcher.group(3));
-        return new Read(version, stage, Integer.parseInt(matcher.group(1)), minor);
+        return new ParsedVersion(version, stage, Integer.parseInt(matcher.group(1)), minor);
     }
 
     /** @param stage 3 stable, 2 beta, 1 alpha, 0 none of these */
-    private record Read(String text, int stage, int major, int minor) {}
+    private record ParsedVersion(String text, int stage, int major, int minor) {}
 }

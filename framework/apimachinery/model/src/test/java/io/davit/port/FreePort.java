@@ -12,7 +12,7 @@ import java.util.concurrent.ThreadLocalRandom;
  */
 public final class FreePort {
 
-    private static final Set<Integer> TRIED = ConcurrentHashMap.newKeySet();
+    private static final Set<Integer> TRIED_PORTS = ConcurrentHashMap.newKeySet();
 
     private FreePort() {}
 
@@ -20,7 +20,7 @@ public final class FreePort {
     public static int next() {
         return ThreadLocalRandom.current()
                 .ints(100, 12_000, 20_000)
-                .filter(port -> TRIED.add(port) && isFree(port))
+                .filter(port -> TRIED_PORTS.add(port) && isFree(port))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("found no free port"));
     }

@@ -26,14 +26,14 @@ import org.junit.jupiter.api.extension.Extension;
 public final class InsecureRsaKeys implements Extension {
 
     // The offsets of the first primes above 7 and 6 times 2^1021. Their pairs give 256 different keys.
-    private static final int[] P = {
+    private static final int[] P_OFFSETS = {
         309, 1487, 2295, 2517, 3309, 5703, 6687, 8037, 9315, 9363, 9647, 10767, 10797, 11079, 11355, 11397
     };
-    private static final int[] Q = {
+    private static final int[] Q_OFFSETS = {
         1037, 1697, 1937, 2087, 2197, 3031, 3727, 5111, 5209, 8329, 8401, 9661, 10421, 10519, 11789, 12409
     };
 
-    private static final AtomicInteger GENERATED = new AtomicInteger();
+    private static final AtomicInteger GENERATED_COUNT = new AtomicInteger();
 
     static {
         Provider provider = new Provider("InsecureRsaKeys", "1", "Predictable RSA keys for tests") {};
@@ -58,10 +58,12 @@ public final class InsecureRsaKeys implements Extension {
 
         @Override
         public KeyPair generateKeyPair() {
-            int number = GENERATED.getAndIncrement();
-            BigInteger p = BigInteger.valueOf(7).shiftLeft(1021).add(BigInteger.valueOf(P[number % P.length]));
-            BigInteger q =
-                    BigInteger.valueOf(6).shiftLeft(1021).add(BigInteger.valueOf(Q[number / P.length % Q.length]));
+            int number = GENERATED_COUNT.getAndIncrement();
+            BigInteger p =
+                    BigInteger.valueOf(7).shiftLeft(1021).add(BigInteger.valueOf(P_OFFSETS[number % P_OFFSETS.length]));
+            BigInteger q = BigInteger.valueOf(6)
+                    .shiftLeft(1021)
+                    .add(BigInteger.valueOf(Q_OFFSETS[number / P_OFFSETS.length % Q_OFFSETS.length]));
             BigInteger n = p.multiply(q);
             BigInteger d = F4.modInverse(p.subtract(ONE).multiply(q.subtract(ONE)));
             try {

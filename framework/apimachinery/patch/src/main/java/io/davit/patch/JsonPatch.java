@@ -31,7 +31,7 @@ public final class JsonPatch {
 
     private static final int MAX_OPERATIONS = 10_000;
     private static final int MAX_COPIED_BYTES = 3 * 1024 * 1024;
-    private static final Set<String> TEXTS = Set.of("op", "path", "from");
+    private static final Set<String> STRING_FIELDS = Set.of("op", "path", "from");
 
     private final List<Operation> operations;
     private final List<String> problems;
@@ -89,7 +89,7 @@ public final class JsonPatch {
     public ObjectNode applyTo(ObjectNode object) {
         try {
             return apply(object);
-        } catch (Misfit e) {
+        } catch (OperationException e) {
             throw PatchErrors.notApplicable();
         }
     }
@@ -98,18 +98,18 @@ public final class JsonPatch {
     public Result tryOn(ObjectNode object) {
         try {
             return new Result.Patched(apply(object));
-        } catch (Misfit e) {
-            return e.test ? new Result.TestFailed() : new Result.Unfit(e.reason());
+        } catch (OperationException e) {
+            return e.testFailed ? new Result.TestFailed() : new Result.Unfit(e.reason());
         }
     }
 
     private ObjectNode apply(ObjectNode object) {
-        Run run = new Run(object.deepCopy());
+        Applier run = new Applier(object.deepCopy());
         operations.forEach(run::apply);
         if (run.root instanceof ObjectNode result) {
             return JsonTrees.checkDepth(result);
         }
-        throw PatchErrors.noObject(run.root);
+        throw PatchErrors.notAnObject(run.root);
     }
 
     /** The result of applying a patch. */
@@ -125,15 +125,15 @@ public final class JsonPatch {
     }
 
     /** Thrown internally for an operation that cannot be applied. */
-    private static final class Misfit extends RuntimeException {
+    private static final class OperationException extends RuntimeException {
 
         private static final long serialVersionUID = 1L;
 
-        private final boolean test;
+        private final boolean testFailed;
 
-        Misfit(String reason, boolean test) {
+        OperationException(String reason, boolean testFailed) {
             super(reason, null, false, false);
-            this.test = test;
+            this.testFailed = testFailed;
         }
 
         String reason() {
@@ -141,21 +141,21 @@ public final class JsonPatch {
             return reason == null ? "" : reason;
         }
 
-        static Misfit of(String reason) {
-            return new Misfit(reason, false);
+        static OperationException of(String reason) {
+            return new OperationException(reason, false);
         }
 
-        static Misfit missing(String reason) {
+        static OperationException missingValue(String reason) {
             return of(reason + ": missing value");
         }
     }
 
     /** Formats the patched object for an error message. The patch must be applicable. */
     public String shown(ObjectNode object) {
-        Run run = new Run(object.deepCopy());
+        Applier run = new Applier(object.deepCopy());
         operations.forEach(run::apply);
         run.traversed.add(run.root);
-        return PatchPrinter.json(run.root, run.traversed);
+        return PatchPrinter.toJson(run.root, run.traversed);
     }
 
     private record Operation(String op, boolean hasFrom, String from, boolean hasPath, String path, JsonNode value) {
@@ -181,7 +181,7 @@ public final class JsonPatch {
         }
 
         private static void check(String name, JsonNode value, int index, List<String> problems) {
-            if (TEXTS.contains(name)) {
+            if (STRING_FIELDS.contains(name)) {
                 if (!value.isString() && !value.isNull()) {
                     throw PatchErrors.wrongType(value, "struct field jsonPatchOp." + name + " of type string");
                 }
@@ -192,7 +192,7 @@ public final class JsonPatch {
     }
 
     /** The state of one application of the patch: the document after the operations so far. */
-    private static final class Run {
+    private static final class Applier {
 
         /** The objects that paths have traversed. */
         private final Set<JsonNode> traversed = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -200,17 +200,18 @@ public final class JsonPatch {
         private JsonNode root;
         private int copiedBytes;
 
-        Run(ObjectNode root) {
+        Applier(ObjectNode root) {
             this.root = root;
         }
 
         void apply(Operation operation) {
             String op = operation.op();
             if (!operation.hasPath()) {
-                throw Misfit.missing(op + " operation failed to decode path");
+                throw OperationException.missingValue(op + " operation failed to decode path");
             }
             if (!operation.hasFrom() && (op.equals("move") || op.equals("copy"))) {
-                throw Misfit.missing(op + " operation failed to decode from: operation, missing from field");
+                throw OperationException.missingValue(
+                        op + " operation failed to decode from: operation, missing from field");
             }
             switch (op) {
                 case "add" -> add(operation.path(), operation.value().deepCopy());
@@ -219,7 +220,7 @@ public final class JsonPatch {
                 case "move" -> move(operation.from(), operation.path());
                 case "copy" -> copy(operation.from(), operation.path());
                 case "test" -> test(operation.path(), operation.value());
-                default -> throw Misfit.of("Unexpected kind: " + op);
+                default -> throw OperationException.of("Unexpected kind: " + op);
             }
         }
 
@@ -246,7 +247,7 @@ public final class JsonPatch {
                                                     ? error
                                                     : error + "value was not a proper array index: '" + key + "': "),
                             value);
-                default -> throw Misfit.of(error);
+                default -> throw OperationException.of(error);
             }
         }
 
@@ -262,14 +263,14 @@ public final class JsonPatch {
             switch (parent) {
                 case ObjectNode object when object.has(key) -> object.remove(key);
                 case ArrayNode array -> array.remove(index(key, array.size(), error));
-                default -> throw Misfit.missing(error + "Unable to remove nonexistent key: " + key);
+                default -> throw OperationException.missingValue(error + "Unable to remove nonexistent key: " + key);
             }
         }
 
         private void replace(String path, JsonNode value) {
             if (path.isEmpty()) {
                 if (!value.isContainer()) {
-                    throw Misfit.of("replace operation value must be object or array: %!w(<nil>)");
+                    throw OperationException.of("replace operation value must be object or array: %!w(<nil>)");
                 }
                 root = value;
                 return;
@@ -284,7 +285,7 @@ public final class JsonPatch {
                                     array.size(),
                                     "replace operation does not apply: doc is missing key: " + path + ": "),
                             value);
-                default -> throw Misfit.of("replace operation does not apply: " + path);
+                default -> throw OperationException.of("replace operation does not apply: " + path);
             }
         }
 
@@ -305,7 +306,7 @@ public final class JsonPatch {
                     parent(from, "copy operation does not apply: doc is missing from path: " + from),
                     from,
                     "error in copy for from: '" + from + "': ");
-            copiedBytes = JsonTrees.measure(source, copiedBytes, MAX_COPIED_BYTES);
+            copiedBytes = JsonTrees.estimateSize(source, copiedBytes, MAX_COPIED_BYTES);
             JsonNode into = parent(path, "copy operation does not apply: doc is missing destination path: " + path);
             // As in Go, the copy has sorted keys in the objects that earlier paths have traversed.
             add(into, path, PatchPrinter.withSortedKeys(source, traversed), "error while adding value during copy: ");
@@ -319,7 +320,7 @@ public final class JsonPatch {
                             path,
                             "error in test for path: '" + path + "': ");
             if (!Json.same(actual, value)) {
-                throw new Misfit("testing value " + path + " failed: test failed", true);
+                throw new OperationException("testing value " + path + " failed: test failed", true);
             }
         }
 
@@ -332,11 +333,11 @@ public final class JsonPatch {
         /** Returns the container of the last path segment. */
         private JsonNode parent(String path, String missing) {
             JsonNode at = root;
-            for (String part : Pointer.parents(path, () -> Misfit.missing(missing))) {
+            for (String part : Pointer.parentSegments(path, () -> OperationException.missingValue(missing))) {
                 traversed.add(at);
                 at = at instanceof ArrayNode array && !isIndex(part, array.size()) ? null : child(at, part, missing);
                 if (at == null || !at.isContainer()) {
-                    throw Misfit.missing(missing);
+                    throw OperationException.missingValue(missing);
                 }
             }
             traversed.add(at);
@@ -356,7 +357,7 @@ public final class JsonPatch {
             return switch (parent) {
                 case ObjectNode object -> object.get(key);
                 case ArrayNode array -> array.get(index(key, array.size(), error));
-                default -> throw Misfit.of(error);
+                default -> throw OperationException.of(error);
             };
         }
 
@@ -368,7 +369,7 @@ public final class JsonPatch {
             String reason = isNumber(key)
                     ? "Unable to access invalid index: " + key + ": invalid index referenced"
                     : "strconv.Atoi: parsing " + Json.quote(key) + ": invalid syntax";
-            return Pointer.index(key, size, () -> Misfit.of(error + reason));
+            return Pointer.parseIndex(key, size, () -> OperationException.of(error + reason));
         }
     }
 }

@@ -12,7 +12,7 @@ final class JsonTrees {
     private JsonTrees() {}
 
     /** Converts a scalar to a map key, which is equal only for scalars of the same type and text. */
-    static Object scalar(JsonNode node) {
+    static Object scalarKey(JsonNode node) {
         return node.isNumber() ? node.numberValue().toString() : node;
     }
 
@@ -20,17 +20,17 @@ final class JsonTrees {
      * Returns {@code total} plus the approximate JSON size of a tree. Rejects a total above {@code max} and excessive
      * nesting.
      */
-    static int measure(JsonNode node, int total, int max) {
-        return measure(node, total, max, 0);
+    static int estimateSize(JsonNode node, int total, int max) {
+        return estimateSize(node, total, max, 0);
     }
 
     /** Returns the tree, or rejects it if it exceeds the maximum nesting depth. */
     static ObjectNode checkDepth(ObjectNode tree) {
-        measure(tree, 0, Integer.MAX_VALUE, 0);
+        estimateSize(tree, 0, Integer.MAX_VALUE, 0);
         return tree;
     }
 
-    private static int measure(JsonNode node, int total, int max, int depth) {
+    private static int estimateSize(JsonNode node, int total, int max, int depth) {
         if (depth > Json.MAX_DEPTH) {
             throw PatchErrors.notApplicable();
         }
@@ -40,13 +40,13 @@ final class JsonTrees {
                 bytes += 2;
                 for (Map.Entry<String, JsonNode> member : object.properties()) {
                     bytes += member.getKey().length() + 4L;
-                    bytes = measure(member.getValue(), checkSize(bytes, max), max, depth + 1);
+                    bytes = estimateSize(member.getValue(), checkSize(bytes, max), max, depth + 1);
                 }
             }
             case ArrayNode array -> {
                 bytes += 2;
                 for (JsonNode element : array) {
-                    bytes = measure(element, checkSize(bytes + 1, max), max, depth + 1);
+                    bytes = estimateSize(element, checkSize(bytes + 1, max), max, depth + 1);
                 }
             }
             default -> bytes += node.isString() ? node.stringValue().length() + 2L : 5;

@@ -74,19 +74,19 @@ public final class MergePatch {
         Set<JsonNode> opened = Collections.newSetFromMap(new IdentityHashMap<>());
         ObjectNode result = object.deepCopy();
         ObjectNode copy = patch.deepCopy();
-        open(result, copy, opened);
+        collectTraversed(result, copy, opened);
         merge(result, copy);
-        return PatchPrinter.json(result, opened);
+        return PatchPrinter.toJson(result, opened);
     }
 
-    private static void open(ObjectNode into, ObjectNode patch, Set<JsonNode> opened) {
+    private static void collectTraversed(ObjectNode into, ObjectNode patch, Set<JsonNode> opened) {
         opened.add(into);
         for (Map.Entry<String, JsonNode> member : patch.properties()) {
             JsonNode existing = into.get(member.getKey());
             if (!(existing instanceof ObjectNode below)) {
-                PatchPrinter.openAll(member.getValue(), opened);
+                PatchPrinter.collectObjects(member.getValue(), opened);
             } else if (member.getValue() instanceof ObjectNode deeper) {
-                open(below, deeper, opened);
+                collectTraversed(below, deeper, opened);
             }
         }
     }

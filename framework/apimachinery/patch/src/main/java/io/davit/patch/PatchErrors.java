@@ -38,7 +38,7 @@ final class PatchErrors {
     }
 
     private static String unmarshalMessage(JsonNode actual, String goType) {
-        return "json: cannot unmarshal " + typeWord(actual) + " into Go " + goType;
+        return "json: cannot unmarshal " + typeName(actual) + " into Go " + goType;
     }
 
     /** The patch is well-formed but cannot be applied. kube-apiserver gives no further details. */
@@ -55,9 +55,9 @@ final class PatchErrors {
     }
 
     /** The patched document is not a JSON object. */
-    static ApiException noObject(JsonNode result) {
+    static ApiException notAnObject(JsonNode result) {
         String quoted = Json.quote(Json.text(result));
-        String reason = "json: cannot unmarshal " + typeWord(result) + " into an object";
+        String reason = "json: cannot unmarshal " + typeName(result) + " into an object";
         return ApiException.invalid(
                 "",
                 "",
@@ -65,7 +65,7 @@ final class PatchErrors {
                 List.of(new Cause("FieldValueInvalid", "Invalid value: " + quoted + ": " + reason, "patch")));
     }
 
-    private static String typeWord(JsonNode node) {
+    private static String typeName(JsonNode node) {
         return switch (node.getNodeType()) {
             case ARRAY -> "array";
             case OBJECT -> "object";

@@ -21,7 +21,7 @@ final class PatchPrinter {
     private PatchPrinter() {}
 
     /** Returns compact, HTML-escaped JSON in which the members of the given objects are sorted. */
-    static String json(JsonNode document, Set<JsonNode> opened) {
+    static String toJson(JsonNode document, Set<JsonNode> opened) {
         return Json.text(withSortedKeys(document, opened))
                 .replace("<", "\\u003c")
                 .replace(">", "\\u003e")
@@ -60,11 +60,11 @@ final class PatchPrinter {
     }
 
     /** Adds all objects in a tree to {@code opened}, recursively. */
-    static void openAll(JsonNode node, Set<JsonNode> opened) {
+    static void collectObjects(JsonNode node, Set<JsonNode> opened) {
         if (node.isObject()) {
             opened.add(node);
         }
-        node.forEach(each -> openAll(each, opened));
+        node.forEach(each -> collectObjects(each, opened));
     }
 
     /** Formats a tree as Go prints it, such as {@code map[a:1 b:[x <nil>]]}. */
@@ -77,12 +77,14 @@ final class PatchPrinter {
             case ArrayNode array ->
                 array.valueStream().map(PatchPrinter::print).collect(Collectors.joining(" ", "[", "]"));
             default ->
-                node.isNull() ? "<nil>" : node.isFloatingPointNumber() ? number(node.doubleValue()) : node.asString("");
+                node.isNull()
+                        ? "<nil>"
+                        : node.isFloatingPointNumber() ? formatNumber(node.doubleValue()) : node.asString("");
         };
     }
 
     /** Formats a number with the fewest digits that identify it, and an exponent only if it is very large or small. */
-    private static String number(double value) {
+    private static String formatNumber(double value) {
         if (value == 0 || !Double.isFinite(value)) {
             return value == 0 ? "0" : Double.toString(value);
         }

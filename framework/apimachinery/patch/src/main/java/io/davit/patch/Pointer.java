@@ -10,7 +10,7 @@ final class Pointer {
     private Pointer() {}
 
     /** Returns the unescaped names between the first and the last slash. A path without a slash is rejected. */
-    static List<String> parents(String path, Supplier<? extends RuntimeException> rejection) {
+    static List<String> parentSegments(String path, Supplier<? extends RuntimeException> rejection) {
         int start = path.indexOf('/');
         if (start < 0) {
             throw rejection.get();
@@ -29,7 +29,7 @@ final class Pointer {
     }
 
     /** Parses an index below {@code size}. Negative indexes count from the end. */
-    static int index(String key, int size, Supplier<? extends RuntimeException> rejection) {
+    static int parseIndex(String key, int size, Supplier<? extends RuntimeException> rejection) {
         int index;
         try {
             index = Integer.parseInt(key);

@@ -1,6 +1,6 @@
 package io.davit.patch;
 
-import static io.davit.patch.StrategicMergePatch.DIRECTIVE;
+import static io.davit.patch.StrategicMergePatch.PATCH_DIRECTIVE;
 
 import io.davit.model.json.Json;
 import io.davit.schema.Schema;
@@ -25,12 +25,12 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class StrategicListMerge {
 
-    private final String key;
-    private final @Nullable Schema element;
+    private final String mergeKey;
+    private final @Nullable Schema elementSchema;
 
-    private StrategicListMerge(String key, @Nullable Schema element) {
-        this.key = key;
-        this.element = element;
+    private StrategicListMerge(String mergeKey, @Nullable Schema elementSchema) {
+        this.mergeKey = mergeKey;
+        this.elementSchema = elementSchema;
     }
 
     static StrategicListMerge of(@Nullable Schema list) {
@@ -43,19 +43,19 @@ final class StrategicListMerge {
         if (live.isEmpty() && patch.isEmpty()) {
             return live;
         }
-        List<JsonNode> old = StrategicMergePatch.elements(live);
-        List<JsonNode> changes = StrategicMergePatch.elements(patch);
-        if (!holdsMaps(live, patch)) {
+        List<JsonNode> old = StrategicMergePatch.concat(live);
+        List<JsonNode> changes = StrategicMergePatch.concat(patch);
+        if (!containsMaps(live, patch)) {
             return reorder(distinct(live, patch), changes, old);
         }
-        if (key.isEmpty()) {
+        if (mergeKey.isEmpty()) {
             throw PatchErrors.notApplicable("cannot merge lists without merge key");
         }
         Set<Object> deleted = new HashSet<>();
         boolean replace = false;
         List<JsonNode> plain = new ArrayList<>();
         for (JsonNode change : changes) {
-            JsonNode directive = change.get(DIRECTIVE);
+            JsonNode directive = change.get(PATCH_DIRECTIVE);
             if (directive == null) {
                 plain.add(change);
             } else {
@@ -72,7 +72,7 @@ final class StrategicListMerge {
             plain.forEach(this::keyOf);
             return list(plain);
         }
-        old.removeIf(each -> each.has(key) && deleted.contains(keyOf(each)));
+        old.removeIf(each -> each.has(mergeKey) && deleted.contains(keyOf(each)));
         return reorder(mergeMaps(old, plain), plain, old);
     }
 
@@ -81,14 +81,14 @@ final class StrategicListMerge {
         if (live.isEmpty() && deletions.isEmpty()) {
             return live;
         }
-        if (holdsMaps(live, deletions)) {
+        if (containsMaps(live, deletions)) {
             return merge(live, deletions);
         }
         Set<Object> values = new HashSet<>();
-        deletions.forEach(value -> values.add(JsonTrees.scalar(value)));
+        deletions.forEach(value -> values.add(JsonTrees.scalarKey(value)));
         ArrayNode left = Json.array();
         live.forEach(value -> {
-            if (!values.contains(JsonTrees.scalar(value))) {
+            if (!values.contains(JsonTrees.scalarKey(value))) {
                 left.add(value);
             }
         });
@@ -97,7 +97,7 @@ final class StrategicListMerge {
 
     /** Merges both lists and sorts the result by {@code order}. At least one list must be present. */
     ArrayNode mergeWithOrder(@Nullable ArrayNode live, @Nullable ArrayNode patch, ArrayNode order, boolean merges) {
-        List<JsonNode> desired = StrategicMergePatch.elements(order);
+        List<JsonNode> desired = StrategicMergePatch.concat(order);
         if (patch != null) {
             checkOrder(patch, desired);
         }
@@ -117,10 +117,10 @@ final class StrategicListMerge {
         if (merged.isEmpty()) {
             return merged;
         }
-        if (!key.isEmpty()) {
-            holdsMaps(merged, order);
+        if (!mergeKey.isEmpty()) {
+            containsMaps(merged, order);
         }
-        return reorder(StrategicMergePatch.elements(merged), desired, old);
+        return reorder(StrategicMergePatch.concat(merged), desired, old);
     }
 
     /**
@@ -128,8 +128,8 @@ final class StrategicListMerge {
      * place, so new elements take the positions of deleted ones.
      */
     private List<JsonNode> liveOrder(@Nullable ArrayNode live, @Nullable ArrayNode patch) {
-        List<JsonNode> old = StrategicMergePatch.elements(live);
-        if (key.isEmpty() || patch == null || old.isEmpty()) {
+        List<JsonNode> old = StrategicMergePatch.concat(live);
+        if (mergeKey.isEmpty() || patch == null || old.isEmpty()) {
             return old;
         }
         Set<Object> deleted = new HashSet<>();
@@ -138,7 +138,7 @@ final class StrategicListMerge {
         for (JsonNode change : patch) {
             if (isDeletion(change)) {
                 deleted.add(identity(change));
-            } else if (change.has(key) && !liveKeys.contains(identity(change))) {
+            } else if (change.has(mergeKey) && !liveKeys.contains(identity(change))) {
                 added.add(change);
             }
         }
@@ -149,7 +149,7 @@ final class StrategicListMerge {
     }
 
     private static boolean isDeletion(JsonNode change) {
-        return change.path(DIRECTIVE).asString("").equals("delete");
+        return change.path(PATCH_DIRECTIVE).asString("").equals("delete");
     }
 
     /**
@@ -166,7 +166,7 @@ final class StrategicListMerge {
         int at = 0;
         while (next < patchItems.size() && at < desired.size()) {
             JsonNode each = patchItems.get(next);
-            if (each.has(DIRECTIVE)) {
+            if (each.has(PATCH_DIRECTIVE)) {
                 next++;
             } else {
                 next += identity(desired.get(at)).equals(identity(each)) ? 1 : 0;
@@ -183,7 +183,7 @@ final class StrategicListMerge {
         List<JsonNode> all = new ArrayList<>(old);
         Map<Object, Integer> indexes = new HashMap<>();
         for (int i = 0; i < all.size(); i++) {
-            if (all.get(i).has(key)) {
+            if (all.get(i).has(mergeKey)) {
                 indexes.putIfAbsent(keyOf(all.get(i)), i);
             }
         }
@@ -195,7 +195,7 @@ final class StrategicListMerge {
                 all.set(
                         index,
                         StrategicMergePatch.mergeMap(
-                                (ObjectNode) all.get(index), (ObjectNode) change.deepCopy(), element));
+                                (ObjectNode) all.get(index), (ObjectNode) change.deepCopy(), elementSchema));
             }
         }
         return all;
@@ -239,19 +239,20 @@ final class StrategicListMerge {
     }
 
     private Object identity(JsonNode element) {
-        return element.isObject() ? keyOf(element) : JsonTrees.scalar(element);
+        return element.isObject() ? keyOf(element) : JsonTrees.scalarKey(element);
     }
 
     private Object keyOf(JsonNode map) {
-        JsonNode value = map.get(key);
+        JsonNode value = map.get(mergeKey);
         if (value == null) {
-            throw PatchErrors.notApplicable("map: " + Json.text(map) + " does not contain declared merge key: " + key);
+            throw PatchErrors.notApplicable(
+                    "map: " + Json.text(map) + " does not contain declared merge key: " + mergeKey);
         }
-        return JsonTrees.scalar(value);
+        return JsonTrees.scalarKey(value);
     }
 
     /** Returns whether the lists contain maps rather than scalars. Mixed lists, nulls and nested lists are rejected. */
-    private static boolean holdsMaps(ArrayNode... lists) {
+    private static boolean containsMaps(ArrayNode... lists) {
         JsonNode first = null;
         for (ArrayNode list : lists) {
             for (JsonNode each : list) {
@@ -269,7 +270,7 @@ final class StrategicListMerge {
 
     private static List<JsonNode> distinct(ArrayNode live, ArrayNode patch) {
         Map<Object, JsonNode> values = new LinkedHashMap<>();
-        StrategicMergePatch.elements(live, patch).forEach(value -> values.putIfAbsent(JsonTrees.scalar(value), value));
+        StrategicMergePatch.concat(live, patch).forEach(value -> values.putIfAbsent(JsonTrees.scalarKey(value), value));
         return new ArrayList<>(values.values());
     }
 

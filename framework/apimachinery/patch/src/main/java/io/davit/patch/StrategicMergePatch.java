@@ -29,11 +29,11 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class StrategicMergePatch {
 
-    static final String DIRECTIVE = "$patch";
+    static final String PATCH_DIRECTIVE = "$patch";
 
     private static final String RETAIN_KEYS = "$retainKeys";
-    private static final String DELETE_FROM = "$deleteFromPrimitiveList";
-    private static final String ORDER = "$setElementOrder";
+    private static final String DELETE_FROM_PRIMITIVE_LIST = "$deleteFromPrimitiveList";
+    private static final String SET_ELEMENT_ORDER = "$setElementOrder";
 
     private final ObjectNode patch;
     private final List<String> problems;
@@ -96,17 +96,17 @@ public final class StrategicMergePatch {
 
     /** Merges {@code patch} into {@code into}, modifying both. */
     static ObjectNode mergeMap(ObjectNode into, ObjectNode patch, @Nullable Schema schema) {
-        JsonNode directive = patch.get(DIRECTIVE);
+        JsonNode directive = patch.get(PATCH_DIRECTIVE);
         if (directive != null) {
             return replaceOrDelete(directive, patch);
         }
         retainKeys(into, patch);
         orderLists(into, patch, schema);
         for (Map.Entry<String, JsonNode> member : patch.properties()) {
-            if (member.getKey().startsWith(DELETE_FROM)) {
+            if (member.getKey().startsWith(DELETE_FROM_PRIMITIVE_LIST)) {
                 deleteFrom(
                         into,
-                        target(member.getKey(), "invalid patch format of primitive list"),
+                        directiveTarget(member.getKey(), "invalid patch format of primitive list"),
                         member.getValue(),
                         schema);
             } else {
@@ -118,7 +118,7 @@ public final class StrategicMergePatch {
 
     private static ObjectNode replaceOrDelete(JsonNode directive, ObjectNode patch) {
         return switch (directive.asString("")) {
-            case "replace" -> patch.without(DIRECTIVE);
+            case "replace" -> patch.without(PATCH_DIRECTIVE);
             case "delete" -> Json.object();
             default ->
                 throw PatchErrors.notApplicable(
@@ -133,18 +133,20 @@ public final class StrategicMergePatch {
         }
         JsonNode existing = into.get(name);
         if (existing instanceof ObjectNode map && value instanceof ObjectNode patch) {
-            into.set(name, replaces(schema) ? patch : mergeMap(map, patch, schema));
+            into.set(name, hasReplaceStrategy(schema) ? patch : mergeMap(map, patch, schema));
         } else if (existing instanceof ArrayNode list && value instanceof ArrayNode patch) {
-            into.set(name, merges(schema) ? StrategicListMerge.of(schema).merge(list, patch) : patch);
+            into.set(
+                    name,
+                    hasMergeStrategy(schema) ? StrategicListMerge.of(schema).merge(list, patch) : patch);
         } else if (isDirective(value)) {
             into.remove(name);
         } else {
-            into.set(name, asSent(value));
+            into.set(name, prepareNewValue(value));
         }
     }
 
     /** Prepares a value that is added or replaces one of another type, where nulls and directives have no meaning. */
-    private static JsonNode asSent(JsonNode value) {
+    private static JsonNode prepareNewValue(JsonNode value) {
         dropNulls(value);
         dropDirectives(value);
         return value;
@@ -193,7 +195,7 @@ public final class StrategicMergePatch {
     }
 
     private static boolean isDirective(JsonNode value) {
-        return value instanceof ObjectNode object && object.has(DIRECTIVE);
+        return value instanceof ObjectNode object && object.has(PATCH_DIRECTIVE);
     }
 
     private static void retainKeys(ObjectNode into, ObjectNode patch) {
@@ -208,7 +210,9 @@ public final class StrategicMergePatch {
         list.forEach(key -> retained.add(key.asString("")));
         patch.properties().forEach(member -> {
             String name = member.getKey();
-            boolean sets = !member.getValue().isNull() && !name.startsWith(DELETE_FROM) && !name.startsWith(ORDER);
+            boolean sets = !member.getValue().isNull()
+                    && !name.startsWith(DELETE_FROM_PRIMITIVE_LIST)
+                    && !name.startsWith(SET_ELEMENT_ORDER);
             if (sets && !retained.contains(name)) {
                 throw ApiException.badRequest("invalid patch format of retainKeys");
             }
@@ -226,18 +230,20 @@ public final class StrategicMergePatch {
 
     private static void orderLists(ObjectNode into, ObjectNode patch, @Nullable Schema schema) {
         for (String directive : List.copyOf(patch.propertyNames())) {
-            if (!directive.startsWith(ORDER)) {
+            if (!directive.startsWith(SET_ELEMENT_ORDER)) {
                 continue;
             }
             if (!(patch.remove(directive) instanceof ArrayNode order)) {
                 throw ApiException.badRequest("invalid patch format of setElementOrder list");
             }
-            String name = target(directive, "invalid patch format of setElementOrder list");
+            String name = directiveTarget(directive, "invalid patch format of setElementOrder list");
             ArrayNode live = list(into.get(name));
             ArrayNode changes = list(patch.remove(name));
             if (live != null || changes != null) {
                 Schema below = field(schema, name);
-                into.set(name, StrategicListMerge.of(below).mergeWithOrder(live, changes, order, merges(below)));
+                into.set(
+                        name,
+                        StrategicListMerge.of(below).mergeWithOrder(live, changes, order, hasMergeStrategy(below)));
             }
         }
     }
@@ -251,9 +257,9 @@ public final class StrategicMergePatch {
     }
 
     /** Returns the name of the list that a directive such as {@code $setElementOrder/ports} refers to. */
-    private static String target(String directive, String malformed) {
+    private static String directiveTarget(String directive, String malformed) {
         int slash = directive.indexOf('/');
-        if (slash < 0 || (slash != DELETE_FROM.length() && slash != ORDER.length())) {
+        if (slash < 0 || (slash != DELETE_FROM_PRIMITIVE_LIST.length() && slash != SET_ELEMENT_ORDER.length())) {
             throw ApiException.badRequest(malformed);
         }
         return directive.substring(slash + 1);
@@ -267,16 +273,16 @@ public final class StrategicMergePatch {
         return property == null ? schema.additionalProperties() : property;
     }
 
-    private static boolean merges(@Nullable Schema schema) {
+    private static boolean hasMergeStrategy(@Nullable Schema schema) {
         return schema != null && schema.patchStrategies().contains("merge");
     }
 
-    private static boolean replaces(@Nullable Schema schema) {
+    private static boolean hasReplaceStrategy(@Nullable Schema schema) {
         return schema != null && schema.patchStrategies().contains("replace");
     }
 
     /** Concatenates lists. */
-    static List<JsonNode> elements(@Nullable ArrayNode... lists) {
+    static List<JsonNode> concat(@Nullable ArrayNode... lists) {
         List<JsonNode> all = new ArrayList<>();
         for (ArrayNode list : lists) {
             if (list != null) {

@@ -38,7 +38,7 @@ class JsonPatchTest {
                 "null|/data|{'a':'1'}",
                 "[]|/data|{'a':'1'}",
             })
-    void applies(String patch, String at, String expected) {
+    void appliesOperations(String patch, String at, String expected) {
         ObjectNode object = (ObjectNode) json(OBJECT);
 
         ObjectNode result = JsonPatch.apply(object, bytes(patch));
@@ -122,8 +122,8 @@ class JsonPatchTest {
             })
     void testOperationComparesParsedValues(String stored, String texts) {
         for (String text : texts.startsWith("{") ? List.of(texts) : List.of(texts.split(","))) {
-            assertThat(passes(stored, text)).as(text).isTrue();
-            assertThat(passes("{'in':[" + stored + "]}", "{'in':[" + text + "]}"))
+            assertThat(testOperationPasses(stored, text)).as(text).isTrue();
+            assertThat(testOperationPasses("{'in':[" + stored + "]}", "{'in':[" + text + "]}"))
                     .as("inside: " + text)
                     .isTrue();
         }
@@ -145,11 +145,11 @@ class JsonPatchTest {
                 "{'a':1}|{'a':1,'b':null}",
             })
     void testOperationDetectsDifferences(String stored, String tested) {
-        assertThat(passes(stored, tested)).isFalse();
-        assertThat(passes(tested, stored)).isFalse();
+        assertThat(testOperationPasses(stored, tested)).isFalse();
+        assertThat(testOperationPasses(tested, stored)).isFalse();
     }
 
-    private static boolean passes(String stored, String tested) {
+    private static boolean testOperationPasses(String stored, String tested) {
         JsonPatch test = JsonPatch.parse(bytes("[{'op':'test','path':'/value','value':" + tested + "}]"));
         return test.tryOn((ObjectNode) json("{'value':" + stored + "}")) instanceof JsonPatch.Result.Patched;
     }
@@ -173,7 +173,7 @@ class JsonPatchTest {
     }
 
     @Test
-    void copiesStayWithinBounds() {
+    void limitsTheSizeOfCopyOperations() {
         List<String> operations = new ArrayList<>();
         for (int i = 0; i < 60; i++) {
             operations.add("{'op':'copy','from':'/data','path':'/data/x" + i + "'}");
@@ -184,7 +184,7 @@ class JsonPatchTest {
     }
 
     @Test
-    void depthStaysWithinBounds() {
+    void limitsNestingDepth() {
         List<String> operations = new ArrayList<>();
         String path = "/data";
         for (int i = 0; i < 15; i++) {

@@ -34,7 +34,7 @@ class MergePatchTest {
                 "{'a':[1]}|{'a':[null,{'c':null}]}|{'a':[null,{}]}",
                 "{'a':1}|{}|{'a':1}",
             })
-    void merges(String object, String patch, String expected) {
+    void appliesMergePatches(String object, String patch, String expected) {
         ObjectNode before = (ObjectNode) json(object);
 
         assertThat(MergePatch.apply(before, bytes(patch))).isEqualTo(json(expected));
@@ -69,17 +69,17 @@ class MergePatchTest {
 
     /** Without lists the standard's own algorithm, written the plainest way, says the same. */
     @Test
-    void agreesWithTheStandardOnMaps() {
+    void matchesTheRfcAlgorithmOnMaps() {
         Random random = new Random(5);
         for (int i = 0; i < 20_000; i++) {
-            ObjectNode object = map(random, 3, false);
-            ObjectNode patch = map(random, 3, true);
+            ObjectNode object = randomMap(random, 3, false);
+            ObjectNode patch = randomMap(random, 3, true);
 
-            assertThat(MergePatch.apply(object, patch)).isEqualTo(standard(object, patch));
+            assertThat(MergePatch.apply(object, patch)).isEqualTo(referenceMerge(object, patch));
         }
     }
 
-    private static JsonNode standard(JsonNode target, JsonNode patch) {
+    private static JsonNode referenceMerge(JsonNode target, JsonNode patch) {
         if (!(patch instanceof ObjectNode changes)) {
             return patch;
         }
@@ -92,27 +92,28 @@ class MergePatchTest {
                 result.remove(name);
             } else {
                 result.put(
-                        name, standard(result.getOrDefault(name, Json.object().nullNode()), value));
+                        name,
+                        referenceMerge(result.getOrDefault(name, Json.object().nullNode()), value));
             }
         });
         return Json.object().setAll(result);
     }
 
-    private static ObjectNode map(Random random, int depth, boolean nulls) {
+    private static ObjectNode randomMap(Random random, int depth, boolean nulls) {
         ObjectNode map = Json.object();
         for (int n = random.nextInt(4); n > 0; n--) {
             String name = "k" + random.nextInt(4);
             switch (random.nextInt(depth > 0 ? 4 : 3)) {
                 case 0 -> map.put(name, random.nextInt(3));
                 case 1 -> map.set(name, nulls ? map.nullNode() : map.stringNode("x"));
-                case 2 -> map.set(name, numbers(random));
-                default -> map.set(name, map(random, depth - 1, nulls));
+                case 2 -> map.set(name, randomNumbers(random));
+                default -> map.set(name, randomMap(random, depth - 1, nulls));
             }
         }
         return map;
     }
 
-    private static ArrayNode numbers(Random random) {
+    private static ArrayNode randomNumbers(Random random) {
         return Json.array().add(random.nextInt(3)).add(random.nextInt(3));
     }
 

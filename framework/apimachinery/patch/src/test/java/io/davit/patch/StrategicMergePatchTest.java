@@ -23,27 +23,28 @@ import tools.jackson.databind.node.ObjectNode;
 
 class StrategicMergePatchTest {
 
-    private static final Schema TEXT = Schema.builder().type("string").build();
+    private static final Schema STRING = Schema.builder().type("string").build();
     private static final Schema NUMBER = Schema.builder().type("integer").build();
-    private static final Schema TEXTS = list(TEXT).build();
-    private static final Schema ENV = map(Map.of("name", TEXT, "value", TEXT));
+    private static final Schema STRING_LIST = list(STRING).build();
+    private static final Schema ENV = map(Map.of("name", STRING, "value", STRING));
     private static final Schema CONTAINER = map(Map.of(
-            "name", TEXT,
-            "image", TEXT,
-            "args", TEXTS,
-            "env", merge(ENV, "name"),
-            "ports", merge(map(Map.of("port", NUMBER, "protocol", TEXT)), "port")));
+            "name", STRING,
+            "image", STRING,
+            "args", STRING_LIST,
+            "env", mergeList(ENV, "name"),
+            "ports", mergeList(map(Map.of("port", NUMBER, "protocol", STRING)), "port")));
     private static final Schema SCHEMA = map(Map.of(
-            "kind", TEXT,
+            "kind", STRING,
             "replicas", NUMBER,
-            "labels", Schema.builder().type("object").additionalProperties(TEXT).build(),
-            "finalizers", list(TEXT).patchStrategies(Set.of("merge")).build(),
+            "labels",
+                    Schema.builder().type("object").additionalProperties(STRING).build(),
+            "finalizers", list(STRING).patchStrategies(Set.of("merge")).build(),
             "tolerations", list(ENV).build(),
-            "containers", merge(CONTAINER, "name"),
+            "containers", mergeList(CONTAINER, "name"),
             "strategy",
                     Schema.builder()
                             .type("object")
-                            .properties(Map.of("type", TEXT, "parameters", map(Map.of("a", NUMBER))))
+                            .properties(Map.of("type", STRING, "parameters", map(Map.of("a", NUMBER))))
                             .patchStrategies(Set.of("retainKeys"))
                             .build(),
             "whole",
@@ -94,7 +95,7 @@ class StrategicMergePatchTest {
                 "{'replicas':2.0}|/replicas|2",
                 "{'labels':'text'}|/labels|'text'",
             })
-    void merges(String patch, String at, String expected) {
+    void appliesStrategicMergePatches(String patch, String at, String expected) {
         ObjectNode object = (ObjectNode) json(OBJECT);
 
         ObjectNode result = StrategicMergePatch.apply(object, bytes(patch), SCHEMA);
@@ -235,12 +236,12 @@ class StrategicMergePatchTest {
         };
         ObjectNode map = Json.object();
         for (int n = random.nextInt(5); n > 0; n--) {
-            map.set(names[random.nextInt(names.length)], value(random, depth));
+            map.set(names[random.nextInt(names.length)], randomValue(random, depth));
         }
         return map;
     }
 
-    private static JsonNode value(Random random, int depth) {
+    private static JsonNode randomValue(Random random, int depth) {
         String[] words = {"main", "side", "delete", "replace", "x", "y", "name"};
         switch (random.nextInt(depth > 0 ? 6 : 3)) {
             case 0:
@@ -256,7 +257,7 @@ class StrategicMergePatchTest {
                     list.add(
                             maps
                                     ? map(random, depth - 1).put("name", words[random.nextInt(words.length)])
-                                    : value(random, 0));
+                                    : randomValue(random, 0));
                 }
                 return list;
         }
@@ -270,7 +271,7 @@ class StrategicMergePatchTest {
         return Schema.builder().type("array").items(items);
     }
 
-    private static Schema merge(Schema items, String key) {
+    private static Schema mergeList(Schema items, String key) {
         return list(items).patchStrategies(Set.of("merge")).patchMergeKey(key).build();
     }
 

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AccountKeys {
 
-    private static final String PRIVATE = "sa.key";
-    private static final String PUBLIC = "sa.pub";
+    private static final String PRIVATE_KEY_FILE = "sa.key";
+    private static final String PUBLIC_KEY_FILE = "sa.pub";
     private static final FileTime NEVER = FileTime.fromMillis(0);
 
     private final @Nullable Path directory;
@@ -40,7 +40,7 @@ public final class AccountKeys {
         this.directory = directory;
     }
 
-    static AccountKeys in(Path directory) {
+    static AccountKeys inDirectory(Path directory) {
         return new AccountKeys(directory);
     }
 
@@ -51,20 +51,20 @@ public final class AccountKeys {
     /** Returns the current signing key. */
     public synchronized RSAPrivateCrtKey signing() {
         List<RSAPublicKey> currentKeys = trusted();
-        return signingKey == null ? change(currentKeys) : signingKey;
+        return signingKey == null ? replaceSigningKey(currentKeys) : signingKey;
     }
 
     /** Rotates the signing key. */
-    synchronized void renew() {
-        change(trusted());
+    synchronized void rotate() {
+        replaceSigningKey(trusted());
     }
 
     /** Verifiers must know a key before it signs a token, so the public key is written first. */
-    private RSAPrivateCrtKey change(List<RSAPublicKey> currentKeys) {
+    private RSAPrivateCrtKey replaceSigningKey(List<RSAPublicKey> currentKeys) {
         RSAPrivateCrtKey created =
                 (RSAPrivateCrtKey) CertificateAuthority.newRsaKeyPair().getPrivate();
         trust(created, currentKeys);
-        write(PRIVATE, Pem.key(created));
+        write(PRIVATE_KEY_FILE, Pem.key(created));
         signingKey = created;
         modifiedTimes = modifiedTimes();
         return created;
@@ -87,7 +87,7 @@ public final class AccountKeys {
 
     private List<FileTime> modifiedTimes() {
         List<FileTime> times = new ArrayList<>();
-        for (String name : List.of(PRIVATE, PUBLIC)) {
+        for (String name : List.of(PRIVATE_KEY_FILE, PUBLIC_KEY_FILE)) {
             try {
                 times.add(directory == null ? NEVER : Files.getLastModifiedTime(directory.resolve(name)));
             } catch (IOException missing) {
@@ -101,9 +101,9 @@ public final class AccountKeys {
     public synchronized List<RSAPublicKey> trusted() {
         if (trustedKeys == null) {
             modifiedTimes = modifiedTimes();
-            List<RSAPublicKey> currentKeys = read(PUBLIC, Pem::publicKeys);
+            List<RSAPublicKey> currentKeys = read(PUBLIC_KEY_FILE, Pem::publicKeys);
             trustedKeys = currentKeys == null ? List.of() : currentKeys;
-            signingKey = read(PRIVATE, AccountKeys::signingKey);
+            signingKey = read(PRIVATE_KEY_FILE, AccountKeys::signingKey);
             if (signingKey != null) {
                 trust(signingKey, trustedKeys);
             }
@@ -134,7 +134,7 @@ public final class AccountKeys {
         if (!currentKeys.contains(publicKey)) {
             List<RSAPublicKey> all = new ArrayList<>(currentKeys);
             all.addFirst(publicKey);
-            write(PUBLIC, Pem.publicKeys(all));
+            write(PUBLIC_KEY_FILE, Pem.publicKeys(all));
             trustedKeys = List.copyOf(all);
         }
     }

@@ -49,7 +49,7 @@ record CertificateAuthority(Credential credential) {
     static final Duration CERTIFICATE_VALIDITY = Duration.ofDays(365);
 
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
-    private static final String SIGNATURE = "SHA256withECDSA";
+    private static final String SIGNATURE_ALGORITHM = "SHA256withECDSA";
 
     static CertificateAuthority create(String commonName, Instant now) {
         return selfSigned(newKeyPair(), commonName(commonName), now);
@@ -65,11 +65,11 @@ record CertificateAuthority(Credential credential) {
     }
 
     Credential issueServing(KeyPair keys, HostNames hosts, Instant now) {
-        return server(keys, "kube-apiserver", hosts, now);
+        return issueServer(keys, "kube-apiserver", hosts, now);
     }
 
-    Credential server(KeyPair keys, String name, HostNames hosts, Instant now) {
-        return issue(keys, commonName(name), List.of(KeyPurposeId.id_kp_serverAuth), alternatives(hosts), now);
+    Credential issueServer(KeyPair keys, String name, HostNames hosts, Instant now) {
+        return issue(keys, commonName(name), List.of(KeyPurposeId.id_kp_serverAuth), subjectAltNames(hosts), now);
     }
 
     /** Returns the time at which a certificate was issued by this class. */
@@ -78,27 +78,27 @@ record CertificateAuthority(Credential credential) {
     }
 
     /** Issues a certificate for both server and client authentication. */
-    Credential member(KeyPair keys, String name, HostNames hosts, Instant now) {
+    Credential issuePeer(KeyPair keys, String name, HostNames hosts, Instant now) {
         return issue(
                 keys,
                 commonName(name),
                 List.of(KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth),
-                alternatives(hosts),
+                subjectAltNames(hosts),
                 now);
     }
 
-    private static GeneralNames alternatives(HostNames hosts) {
+    private static GeneralNames subjectAltNames(HostNames hosts) {
         List<GeneralName> names = new ArrayList<>();
         hosts.names().stream().sorted().forEach(name -> names.add(new GeneralName(GeneralName.dNSName, name)));
         hosts.addresses().stream().sorted().forEach(ip -> names.add(new GeneralName(GeneralName.iPAddress, ip)));
         return new GeneralNames(names.toArray(GeneralName[]::new));
     }
 
-    Credential administrator(KeyPair keys, Instant now) {
-        return client(keys, Keyring.ADMINISTRATOR, List.of(Keyring.ADMINISTRATORS), now);
+    Credential issueAdmin(KeyPair keys, Instant now) {
+        return issueClient(keys, Keyring.ADMINISTRATOR, List.of(Keyring.ADMINISTRATORS), now);
     }
 
-    Credential client(KeyPair keys, String user, List<String> groups, Instant now) {
+    Credential issueClient(KeyPair keys, String user, List<String> groups, Instant now) {
         X500NameBuilder subject = new X500NameBuilder(BCStyle.INSTANCE);
         groups.forEach(group -> subject.addRDN(BCStyle.O, group));
         subject.addRDN(BCStyle.CN, user);
@@ -231,7 +231,7 @@ record CertificateAuthority(Credential credential) {
     private static X509Certificate sign(X509v3CertificateBuilder builder, PrivateKey key) {
         try {
             return new JcaX509CertificateConverter()
-                    .getCertificate(builder.build(new JcaContentSignerBuilder(SIGNATURE).build(key)));
+                    .getCertificate(builder.build(new JcaContentSignerBuilder(SIGNATURE_ALGORITHM).build(key)));
         } catch (OperatorCreationException | GeneralSecurityException e) {
             throw cannotSign(e);
         }

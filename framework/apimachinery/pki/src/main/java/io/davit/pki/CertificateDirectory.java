@@ -46,7 +46,7 @@ public final class CertificateDirectory {
 
     /** Returns the names of the existing certificates. */
     public List<String> names() {
-        return NAMES.stream().filter(files::has).toList();
+        return NAMES.stream().filter(files::hasPair).toList();
     }
 
     /** Returns the certificate for one of the {@link #names}. */
@@ -70,12 +70,12 @@ public final class CertificateDirectory {
 
     /** Rotates the service account signing key. Existing tokens stay valid. */
     public void renewAccountKey() {
-        AccountKeys.in(directory).renew();
+        AccountKeys.inDirectory(directory).rotate();
     }
 
     /** Issues a client certificate with a new key. It is valid for a year and cannot be revoked. */
     public Credential issue(String user, List<String> groups) {
         return files.readCa(KeyringFiles.CA)
-                .client(CertificateAuthority.newRsaKeyPair(), user, groups, clock.instant());
+                .issueClient(CertificateAuthority.newRsaKeyPair(), user, groups, clock.instant());
     }
 }

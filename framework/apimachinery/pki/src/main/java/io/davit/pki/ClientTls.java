@@ -35,7 +35,7 @@ public final class ClientTls {
     /** Returns an insecure context that skips server verification. */
     public static SSLContext trustingAnybody(@Nullable Credential user) {
         try {
-            return context(new TrustManager[] {new Anybody()}, user);
+            return context(new TrustManager[] {new InsecureTrustManager()}, user);
         } catch (GeneralSecurityException e) {
             throw new PkiException("the certificate cannot be used: " + e.getMessage(), e);
         }
@@ -75,7 +75,7 @@ public final class ClientTls {
     }
 
     /** An extended trust manager also replaces hostname verification. */
-    private static final class Anybody extends X509ExtendedTrustManager {
+    private static final class InsecureTrustManager extends X509ExtendedTrustManager {
 
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String type) {}

@@ -15,7 +15,7 @@ public final class CommonFiles {
     private static final String CA_FILE = "ca.crt";
 
     /** The files that kubeadm copies to additional control plane nodes. */
-    private static final List<String> NAMES = List.of(
+    private static final List<String> FILE_NAMES = List.of(
             CA_FILE,
             "ca.key",
             "front-proxy-ca.crt",
@@ -34,7 +34,7 @@ public final class CommonFiles {
      */
     public static Map<String, String> read(Path directory) {
         Map<String, String> files = new TreeMap<>();
-        for (String name : NAMES) {
+        for (String name : FILE_NAMES) {
             Path file = directory.resolve(name);
             try {
                 files.put(name, Files.readString(file, StandardCharsets.US_ASCII));
@@ -52,18 +52,18 @@ public final class CommonFiles {
      * @throws PkiException if the directory belongs to another cluster or cannot be written
      */
     public static void write(Path directory, Map<String, String> files) {
-        NAMES.stream().filter(name -> !files.containsKey(name)).findFirst().ifPresent(missing -> {
+        FILE_NAMES.stream().filter(name -> !files.containsKey(name)).findFirst().ifPresent(missing -> {
             throw new PkiException("the other server did not send " + missing + ", which every server needs");
         });
         Path prepared = directory.resolveSibling(directory.getFileName() + ".new");
         try {
             if (PrivateFiles.hasEntries(directory)) {
-                requireSame(directory.resolve(CA_FILE), files.getOrDefault(CA_FILE, ""));
+                requireSameCa(directory.resolve(CA_FILE), files.getOrDefault(CA_FILE, ""));
                 return;
             }
             PrivateFiles.createDirectory(prepared);
             PrivateFiles.createDirectory(prepared.resolve("etcd"));
-            for (String name : NAMES) {
+            for (String name : FILE_NAMES) {
                 PrivateFiles.replace(prepared.resolve(name), files.getOrDefault(name, ""));
             }
             Files.move(prepared, directory, StandardCopyOption.ATOMIC_MOVE);
@@ -73,7 +73,7 @@ public final class CommonFiles {
         }
     }
 
-    private static void requireSame(Path caFile, String theirs) throws IOException {
+    private static void requireSameCa(Path caFile, String theirs) throws IOException {
         if (!Files.exists(caFile)
                 || !Files.readString(caFile, StandardCharsets.US_ASCII).equals(theirs)) {
             throw new PkiException(

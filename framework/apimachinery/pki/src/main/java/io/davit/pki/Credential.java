@@ -37,12 +37,12 @@ public record Credential(PrivateKey key, List<X509Certificate> chain) {
         return chain.getFirst();
     }
 
-    KeyPair keys() {
+    KeyPair keyPair() {
         return new KeyPair(certificate().getPublicKey(), key);
     }
 
     /** Returns whether the key matches the leaf certificate. */
-    boolean isPair() {
+    boolean keyMatchesCertificate() {
         PublicKey publicKey = certificate().getPublicKey();
         if (key instanceof RSAKey ours && publicKey instanceof RSAKey theirs) {
             return ours.getModulus().equals(theirs.getModulus());

@@ -15,26 +15,30 @@ final class EcKey {
 
     private static final int SEQUENCE = 0x30;
     private static final int INTEGER = 0x02;
-    private static final int OCTETS = 0x04;
+    private static final int OCTET_STRING = 0x04;
     private static final int PARAMETERS = 0xa0;
-    private static final byte[] EC = HexFormat.of().parseHex("06072a8648ce3d0201");
+    private static final byte[] EC_PUBLIC_KEY_OID = HexFormat.of().parseHex("06072a8648ce3d0201");
     private static final byte[] VERSION = HexFormat.of().parseHex("020100");
 
     private EcKey() {}
 
     static byte[] toPkcs8(byte[] key) throws GeneralSecurityException {
         try {
-            ByteBuffer parts = ByteBuffer.wrap(content(ByteBuffer.wrap(key), SEQUENCE));
-            content(parts, INTEGER);
-            content(parts, OCTETS);
-            byte[] curve = content(parts, PARAMETERS);
-            return part(SEQUENCE, VERSION, part(SEQUENCE, EC, curve), part(OCTETS, key));
+            ByteBuffer parts = ByteBuffer.wrap(readElement(ByteBuffer.wrap(key), SEQUENCE));
+            readElement(parts, INTEGER);
+            readElement(parts, OCTET_STRING);
+            byte[] curve = readElement(parts, PARAMETERS);
+            return encodeElement(
+                    SEQUENCE,
+                    VERSION,
+                    encodeElement(SEQUENCE, EC_PUBLIC_KEY_OID, curve),
+                    encodeElement(OCTET_STRING, key));
         } catch (BufferUnderflowException e) {
             throw new GeneralSecurityException("the EC private key is truncated", e);
         }
     }
 
-    private static byte[] content(ByteBuffer from, int tag) throws GeneralSecurityException {
+    private static byte[] readElement(ByteBuffer from, int tag) throws GeneralSecurityException {
         if ((from.get() & 0xff) != tag) {
             throw new GeneralSecurityException("the EC private key does not name its curve");
         }
@@ -57,7 +61,7 @@ final class EcKey {
         return content;
     }
 
-    private static byte[] part(int tag, byte[]... contents) {
+    private static byte[] encodeElement(int tag, byte[]... contents) {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         for (byte[] content : contents) {
             all.writeBytes(content);

@@ -20,11 +20,11 @@ final class EtcdCertificates {
     private static final String CA = "etcd/ca";
     private static final String SERVER = "etcd/server";
     private static final String PEER = "etcd/peer";
-    private static final String HEALTH = "etcd/healthcheck-client";
+    private static final String HEALTHCHECK_CLIENT = "etcd/healthcheck-client";
     private static final String API_SERVER = "apiserver-etcd-client";
 
     /** The CA comes first, because it signs the others. */
-    static final List<String> NAMES = List.of(CA, SERVER, PEER, HEALTH, API_SERVER);
+    static final List<String> NAMES = List.of(CA, SERVER, PEER, HEALTHCHECK_CLIENT, API_SERVER);
 
     private final KeyringFiles files;
     private final Clock clock;
@@ -44,12 +44,12 @@ final class EtcdCertificates {
         } catch (IOException e) {
             throw new PkiException("cannot write certificates to " + directory + ": " + PrivateFiles.describe(e), e);
         }
-        if (!files.has(CA)) {
+        if (!files.hasPair(CA)) {
             files.writePair(
                     CA, CertificateAuthority.create("etcd-ca", clock.instant()).credential());
         }
         for (String name : NAMES.subList(1, NAMES.size())) {
-            KeyPair keys = files.has(name) ? files.readPair(name).keys() : CertificateAuthority.newRsaKeyPair();
+            KeyPair keys = files.hasPair(name) ? files.readPair(name).keyPair() : CertificateAuthority.newRsaKeyPair();
             files.writePair(name, issue(name, keys, hosts));
         }
     }
@@ -60,17 +60,17 @@ final class EtcdCertificates {
             return files.readCa(CA).renew(clock.instant()).credential();
         }
         Credential credential = files.readPair(name);
-        return issue(name, credential.keys(), HostNames.of(credential.certificate()));
+        return issue(name, credential.keyPair(), HostNames.of(credential.certificate()));
     }
 
     /** Issues a certificate. Server and peer certificates are also valid for client authentication. */
     private Credential issue(String name, KeyPair keys, HostNames hosts) {
         CertificateAuthority ca = files.readCa(CA);
         return switch (name) {
-            case SERVER -> ca.member(keys, "kube-etcd", hosts, clock.instant());
-            case PEER -> ca.member(keys, "kube-etcd-peer", hosts, clock.instant());
-            case HEALTH -> ca.client(keys, "kube-etcd-healthcheck-client", List.of(), clock.instant());
-            default -> ca.client(keys, "kube-apiserver-etcd-client", List.of(), clock.instant());
+            case SERVER -> ca.issuePeer(keys, "kube-etcd", hosts, clock.instant());
+            case PEER -> ca.issuePeer(keys, "kube-etcd-peer", hosts, clock.instant());
+            case HEALTHCHECK_CLIENT -> ca.issueClient(keys, "kube-etcd-healthcheck-client", List.of(), clock.instant());
+            default -> ca.issueClient(keys, "kube-apiserver-etcd-client", List.of(), clock.instant());
         };
     }
 }

@@ -18,46 +18,50 @@ final class FixedKeyManager extends X509ExtendedKeyManager {
 
     private static final String ALIAS = "user";
 
-    private final Credential user;
+    private final Credential credential;
 
-    FixedKeyManager(Credential user) {
-        this.user = user;
+    FixedKeyManager(Credential credential) {
+        this.credential = credential;
     }
 
-    private @Nullable String choose(List<String> keyTypes, Principal @Nullable [] issuers) {
+    private @Nullable String chooseAlias(List<String> keyTypes, Principal @Nullable [] issuers) {
         boolean accepted = issuers == null
                 || issuers.length == 0
-                || user.chain().stream()
+                || credential.chain().stream()
                         .anyMatch(each -> Arrays.asList(issuers).contains(each.getIssuerX500Principal()));
-        return accepted && keyTypes.contains(user.certificate().getPublicKey().getAlgorithm()) ? ALIAS : null;
+        return accepted
+                        && keyTypes.contains(
+                                credential.certificate().getPublicKey().getAlgorithm())
+                ? ALIAS
+                : null;
     }
 
     @Override
     public @Nullable String chooseClientAlias(
             String[] keyTypes, Principal @Nullable [] issuers, @Nullable Socket socket) {
-        return choose(Arrays.asList(keyTypes), issuers);
+        return chooseAlias(Arrays.asList(keyTypes), issuers);
     }
 
     @Override
     public @Nullable String chooseEngineClientAlias(
             String[] keyTypes, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
-        return choose(Arrays.asList(keyTypes), issuers);
+        return chooseAlias(Arrays.asList(keyTypes), issuers);
     }
 
     @Override
     public @Nullable String chooseServerAlias(String keyType, Principal @Nullable [] issuers, @Nullable Socket socket) {
-        return choose(List.of(keyType), issuers);
+        return chooseAlias(List.of(keyType), issuers);
     }
 
     @Override
     public @Nullable String chooseEngineServerAlias(
             String keyType, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
-        return choose(List.of(keyType), issuers);
+        return chooseAlias(List.of(keyType), issuers);
     }
 
     @Override
     public String @Nullable [] getClientAliases(String keyType, Principal @Nullable [] issuers) {
-        return choose(List.of(keyType), issuers) == null ? null : new String[] {ALIAS};
+        return chooseAlias(List.of(keyType), issuers) == null ? null : new String[] {ALIAS};
     }
 
     @Override
@@ -67,11 +71,11 @@ final class FixedKeyManager extends X509ExtendedKeyManager {
 
     @Override
     public X509Certificate[] getCertificateChain(String alias) {
-        return user.chain().toArray(X509Certificate[]::new);
+        return credential.chain().toArray(X509Certificate[]::new);
     }
 
     @Override
     public PrivateKey getPrivateKey(String alias) {
-        return user.key();
+        return credential.key();
     }
 }

@@ -21,13 +21,13 @@ public final class FrontProxy {
 
     static final String CA_NAME = "davit-front-proxy-ca";
 
-    private final Supplier<CertificateAuthority> source;
+    private final Supplier<CertificateAuthority> caSupplier;
     private final Clock clock;
     private @Nullable CertificateAuthority ca;
     private @Nullable Credential client;
 
-    FrontProxy(Supplier<CertificateAuthority> source, Clock clock) {
-        this.source = source;
+    FrontProxy(Supplier<CertificateAuthority> caSupplier, Clock clock) {
+        this.caSupplier = caSupplier;
         this.clock = clock;
     }
 
@@ -38,15 +38,15 @@ public final class FrontProxy {
 
     /** Returns the client certificate, which is issued lazily and renewed before it expires. */
     public synchronized Credential client() {
-        if (client == null || Validity.of(client.certificate(), clock).isDue()) {
-            client = issuer().client(CertificateAuthority.newKeyPair(), CLIENT, List.of(), clock.instant());
+        if (client == null || Validity.of(client.certificate(), clock).needsRenewal()) {
+            client = issuer().issueClient(CertificateAuthority.newKeyPair(), CLIENT, List.of(), clock.instant());
         }
         return client;
     }
 
     private synchronized CertificateAuthority issuer() {
         if (ca == null) {
-            ca = source.get();
+            ca = caSupplier.get();
         }
         return ca;
     }

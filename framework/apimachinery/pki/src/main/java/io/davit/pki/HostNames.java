@@ -70,7 +70,7 @@ public record HostNames(Set<String> names, Set<String> addresses) {
 
     /** Returns this machine's loopback names and host name. */
     public static HostNames ofThisMachine() {
-        return of(List.of("localhost", "127.0.0.1", "::1", thisHost()));
+        return of(List.of("localhost", "127.0.0.1", "::1", localHostName()));
     }
 
     /**
@@ -102,7 +102,7 @@ public record HostNames(Set<String> names, Set<String> addresses) {
         return all;
     }
 
-    private static String thisHost() {
+    private static String localHostName() {
         try {
             return InetAddress.getLocalHost().getHostName();
         } catch (UnknownHostException e) {

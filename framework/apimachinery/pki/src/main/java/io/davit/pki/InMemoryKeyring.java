@@ -18,15 +18,15 @@ final class InMemoryKeyring {
         this.ca = CertificateAuthority.create(KeyringFiles.CA_NAME, clock.instant());
     }
 
-    Keyring.Held issue(HostNames hosts) {
-        if (Validity.ofCa(ca.credential().certificate(), clock).isDue()) {
+    Keyring.CertificateSet issue(HostNames hosts) {
+        if (Validity.ofCa(ca.credential().certificate(), clock).needsRenewal()) {
             ca = ca.renew(clock.instant());
         }
         CertificateAuthority issuer = ca;
-        return new Keyring.Held(
+        return new Keyring.CertificateSet(
                 issuer,
                 issuer.issueServing(servingKeys, hosts, clock.instant()),
-                () -> issuer.administrator(administratorKeys(), clock.instant()));
+                () -> issuer.issueAdmin(administratorKeys(), clock.instant()));
     }
 
     private synchronized KeyPair administratorKeys() {

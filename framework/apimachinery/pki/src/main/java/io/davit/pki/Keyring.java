@@ -28,10 +28,10 @@ public final class Keyring {
     private final Clock clock;
     private final AccountKeys accountKeys;
     private final FrontProxy frontProxy;
-    private final Function<HostNames, Held> reloader;
+    private final Function<HostNames, CertificateSet> reloader;
     private final @Nullable KeyringFiles files;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
-    private volatile Held current;
+    private volatile CertificateSet current;
     private HostNames addedHosts = HostNames.of(List.of());
 
     /**
@@ -43,10 +43,10 @@ public final class Keyring {
      * @param administrator the client certificate of a member of {@code system:masters}
      */
     public Keyring(X509Certificate ca, Credential serving, Credential administrator) {
-        this(Clock.systemUTC(), new Held(ca, null, serving, () -> administrator));
+        this(Clock.systemUTC(), new CertificateSet(ca, null, serving, () -> administrator));
     }
 
-    private Keyring(Clock clock, Held held) {
+    private Keyring(Clock clock, CertificateSet held) {
         this(clock, AccountKeys.inMemory(), frontProxyInMemory(clock), held, added -> held, null);
     }
 
@@ -54,8 +54,8 @@ public final class Keyring {
             Clock clock,
             AccountKeys accountKeys,
             FrontProxy frontProxy,
-            Held current,
-            Function<HostNames, Held> reloader,
+            CertificateSet current,
+            Function<HostNames, CertificateSet> reloader,
             @Nullable KeyringFiles files) {
         this.clock = clock;
         this.accountKeys = accountKeys;
@@ -88,7 +88,7 @@ public final class Keyring {
         KeyringFiles files = new KeyringFiles(directory, clock);
         return new Keyring(
                 clock,
-                AccountKeys.in(directory),
+                AccountKeys.inDirectory(directory),
                 new FrontProxy(files::frontProxy, clock),
                 files.open(hosts),
                 added -> files.open(hosts.and(added)),
@@ -123,7 +123,7 @@ public final class Keyring {
 
     /** Returns the serving certificate with the CA in its chain, for clients that pin the CA's hash. */
     public Credential servingWithAuthority() {
-        return current.shown;
+        return current.servingWithChain;
     }
 
     /**
@@ -139,7 +139,7 @@ public final class Keyring {
      * renewal.
      */
     public Credential client(String user, List<String> groups) {
-        return current.issuer().client(CertificateAuthority.newKeyPair(), user, groups, clock.instant());
+        return current.issuer().issueClient(CertificateAuthority.newKeyPair(), user, groups, clock.instant());
     }
 
     /** Returns the signer for certificate signing requests. */
@@ -165,7 +165,7 @@ public final class Keyring {
      * @throws PkiException if files cannot be read or written, in which case nothing has changed
      */
     public synchronized boolean renew() {
-        if (!current.isDue(clock) && (files == null || !files.changed())) {
+        if (!current.needsRenewal(clock) && (files == null || !files.isModified())) {
             return false;
         }
         reissue();
@@ -194,20 +194,20 @@ public final class Keyring {
     }
 
     /** A consistent set of certificates. */
-    static final class Held {
+    static final class CertificateSet {
 
         private final X509Certificate ca;
         private final @Nullable CertificateAuthority issuer;
         private final Credential serving;
-        private final Credential shown;
+        private final Credential servingWithChain;
         private final Supplier<Credential> issueAdministrator;
         private @Nullable Credential administrator;
 
-        Held(CertificateAuthority issuer, Credential serving, Supplier<Credential> issueAdministrator) {
+        CertificateSet(CertificateAuthority issuer, Credential serving, Supplier<Credential> issueAdministrator) {
             this(issuer.credential().certificate(), issuer, serving, issueAdministrator);
         }
 
-        private Held(
+        private CertificateSet(
                 X509Certificate ca,
                 @Nullable CertificateAuthority issuer,
                 Credential serving,
@@ -215,7 +215,7 @@ public final class Keyring {
             this.ca = ca;
             this.issuer = issuer;
             this.serving = serving;
-            this.shown = new Credential(
+            this.servingWithChain = new Credential(
                     serving.key(),
                     Stream.concat(serving.chain().stream(), Stream.of(ca())).toList());
             this.issueAdministrator = issueAdministrator;
@@ -243,14 +243,14 @@ public final class Keyring {
             return administrator;
         }
 
-        private synchronized boolean isDue(Clock clock) {
+        private synchronized boolean needsRenewal(Clock clock) {
             if (issuer == null) {
                 return false;
             }
-            return Validity.ofCa(ca(), clock).isDue()
-                    || Validity.of(serving.certificate(), clock).isDue()
+            return Validity.ofCa(ca(), clock).needsRenewal()
+                    || Validity.of(serving.certificate(), clock).needsRenewal()
                     || (administrator != null
-                            && Validity.of(administrator.certificate(), clock).isDue());
+                            && Validity.of(administrator.certificate(), clock).needsRenewal());
         }
     }
 }

@@ -42,7 +42,7 @@ final class KeyringFiles {
     private final Clock clock;
 
     /** Certificates that were found to be not yet valid. */
-    private final List<String> ahead = new ArrayList<>();
+    private final List<String> notYetValid = new ArrayList<>();
 
     /** The modification times of the loaded certificates. */
     private volatile List<FileTime> modifiedTimes = List.of();
@@ -52,14 +52,14 @@ final class KeyringFiles {
         this.clock = clock;
     }
 
-    Keyring.Held open(HostNames hosts) {
-        Keyring.Held opened = loadOrCreate(hosts);
+    Keyring.CertificateSet open(HostNames hosts) {
+        Keyring.CertificateSet opened = loadOrCreate(hosts);
         modifiedTimes = modifiedTimes();
         return opened;
     }
 
     /** Returns whether the certificates were modified externally. */
-    boolean changed() {
+    boolean isModified() {
         return !modifiedTimes.equals(modifiedTimes());
     }
 
@@ -87,24 +87,25 @@ final class KeyringFiles {
         Credential credential = readPair(name);
         return switch (name) {
             case CA, FRONT_PROXY -> readCa(name).renew(clock.instant()).credential();
-            case SERVING -> ca.issueServing(credential.keys(), HostNames.of(credential.certificate()), clock.instant());
-            case ADMINISTRATOR -> ca.administrator(credential.keys(), clock.instant());
+            case SERVING ->
+                ca.issueServing(credential.keyPair(), HostNames.of(credential.certificate()), clock.instant());
+            case ADMINISTRATOR -> ca.issueAdmin(credential.keyPair(), clock.instant());
             default -> new EtcdCertificates(this, clock).renewCertificate(name);
         };
     }
 
-    private Keyring.Held loadOrCreate(HostNames hosts) {
+    private Keyring.CertificateSet loadOrCreate(HostNames hosts) {
         if (Files.exists(file(CA, ".crt")) || Files.exists(file(CA, ".key"))) {
             return load(hosts);
         }
         if (Files.exists(file(SERVING, ".crt")) || Files.exists(file(ADMINISTRATOR, ".crt"))) {
-            throw bad(file(CA, ".crt"), "is missing, but other certificates exist");
+            throw invalidFile(file(CA, ".crt"), "is missing, but other certificates exist");
         }
         return create(hosts);
     }
 
-    private Keyring.Held create(HostNames hosts) {
-        Keyring.Held keyring;
+    private Keyring.CertificateSet create(HostNames hosts) {
+        Keyring.CertificateSet keyring;
         Path prepared = directory.resolveSibling(directory.getFileName() + ".new");
         try {
             Path parent = directory.toAbsolutePath().getParent();
@@ -112,7 +113,7 @@ final class KeyringFiles {
                 Files.createDirectories(parent);
             }
             if (PrivateFiles.hasEntries(directory)) {
-                throw bad(directory, "contains files that Davit did not create");
+                throw invalidFile(directory, "contains files that Davit did not create");
             }
             PrivateFiles.createDirectory(prepared);
             KeyringFiles files = new KeyringFiles(prepared, clock);
@@ -122,7 +123,7 @@ final class KeyringFiles {
             files.writePair(SERVING, serving);
             Files.move(prepared, directory, StandardCopyOption.ATOMIC_MOVE);
             PrivateFiles.syncDirectory(directory.toAbsolutePath().getParent());
-            keyring = new Keyring.Held(ca, serving, () -> newAdministrator(ca));
+            keyring = new Keyring.CertificateSet(ca, serving, () -> newAdministrator(ca));
         } catch (IOException e) {
             throw new PkiException("cannot write certificates to " + directory + ": " + PrivateFiles.describe(e), e);
         }
@@ -131,12 +132,12 @@ final class KeyringFiles {
 
     private Credential newAdministrator(CertificateAuthority ca) {
         Credential created = reissue(
-                ADMINISTRATOR, CertificateAuthority.newRsaKeyPair(), keys -> ca.administrator(keys, clock.instant()));
+                ADMINISTRATOR, CertificateAuthority.newRsaKeyPair(), keys -> ca.issueAdmin(keys, clock.instant()));
         modifiedTimes = modifiedTimes();
         return created;
     }
 
-    private Keyring.Held load(HostNames hosts) {
+    private Keyring.CertificateSet load(HostNames hosts) {
         CertificateAuthority ca = loadCa(CA);
         X509Certificate issuer = ca.credential().certificate();
         Credential serving = loadOrIssue(
@@ -147,12 +148,12 @@ final class KeyringFiles {
                 keys -> ca.issueServing(keys, hosts, clock.instant()));
         Credential administrator = loadAdministrator(ca);
         warnAboutClockSkew();
-        return new Keyring.Held(ca, serving, () -> administrator);
+        return new Keyring.CertificateSet(ca, serving, () -> administrator);
     }
 
     /** Replaces a non-RSA key, which some client libraries cannot read. The old certificate stays valid. */
     private Credential loadAdministrator(CertificateAuthority ca) {
-        Function<KeyPair, Credential> issue = keys -> ca.administrator(keys, clock.instant());
+        Function<KeyPair, Credential> issue = keys -> ca.issueAdmin(keys, clock.instant());
         Credential credential = loadOrIssue(
                 ADMINISTRATOR, ca.credential().certificate(), CertificateAuthority::newRsaKeyPair, any -> true, issue);
         return credential.key().getAlgorithm().equals("RSA")
@@ -162,7 +163,7 @@ final class KeyringFiles {
 
     /** Created if it is missing, as in directories from earlier releases. */
     CertificateAuthority frontProxy() {
-        if (has(FRONT_PROXY)) {
+        if (hasPair(FRONT_PROXY)) {
             return loadCa(FRONT_PROXY);
         }
         CertificateAuthority created = CertificateAuthority.create(FrontProxy.CA_NAME, clock.instant());
@@ -174,7 +175,7 @@ final class KeyringFiles {
     CertificateAuthority readCa(String name) {
         CertificateAuthority ca = new CertificateAuthority(readPair(name));
         if (ca.credential().certificate().getBasicConstraints() < 0) {
-            throw bad(file(name, ".crt"), "is not a CA certificate");
+            throw invalidFile(file(name, ".crt"), "is not a CA certificate");
         }
         return ca;
     }
@@ -183,7 +184,7 @@ final class KeyringFiles {
         CertificateAuthority ca = readCa(name);
         X509Certificate certificate = ca.credential().certificate();
         Validity validity = Validity.ofCa(certificate, clock);
-        if (validity.isDue()) {
+        if (validity.needsRenewal()) {
             recordValidity(name, certificate, validity);
             CertificateAuthority renewed = ca.renew(clock.instant());
             write(file(name, ".crt"), renewed.credential().certificatePem());
@@ -198,7 +199,7 @@ final class KeyringFiles {
             Supplier<KeyPair> newKeys,
             Predicate<Credential> good,
             Function<KeyPair, Credential> issue) {
-        if (!has(name)) {
+        if (!hasPair(name)) {
             // Only this pair is missing, so it is safe to reissue.
             return reissue(name, newKeys.get(), issue);
         }
@@ -206,14 +207,14 @@ final class KeyringFiles {
         try {
             credential.certificate().verify(issuer.getPublicKey());
         } catch (GeneralSecurityException e) {
-            throw bad(file(name, ".crt"), "was not signed by " + file(CA, ".crt"));
+            throw invalidFile(file(name, ".crt"), "was not signed by " + file(CA, ".crt"));
         }
         Validity validity = Validity.of(credential.certificate(), clock);
-        if (good.test(credential) && !validity.isDue()) {
+        if (good.test(credential) && !validity.needsRenewal()) {
             return credential;
         }
         recordValidity(name, credential.certificate(), validity);
-        Credential renewed = issue.apply(credential.keys());
+        Credential renewed = issue.apply(credential.keyPair());
         write(file(name, ".crt"), renewed.certificatePem());
         return renewed;
     }
@@ -227,8 +228,8 @@ final class KeyringFiles {
     }
 
     private void recordValidity(String name, X509Certificate certificate, Validity validity) {
-        if (validity == Validity.FUTURE) {
-            ahead.add(name + ".crt (" + certificate.getNotBefore().toInstant() + ")");
+        if (validity == Validity.NOT_YET_VALID) {
+            notYetValid.add(name + ".crt (" + certificate.getNotBefore().toInstant() + ")");
         }
     }
 
@@ -236,12 +237,12 @@ final class KeyringFiles {
      * Warns about certificates that were not yet valid, because clients with a copy are rejected without explanation.
      */
     private void warnAboutClockSkew() {
-        if (!ahead.isEmpty()) {
+        if (!notYetValid.isEmpty()) {
             LOG.log(
                     Level.WARNING,
-                    "certificates in " + directory + " are not valid yet: " + String.join(", ", ahead)
+                    "certificates in " + directory + " are not valid yet: " + String.join(", ", notYetValid)
                             + ". The clock was ahead when they were issued, or it is behind now. Reissuing them; replace any earlier copies of the kubeconfig");
-            ahead.clear();
+            notYetValid.clear();
         }
     }
 
@@ -250,8 +251,8 @@ final class KeyringFiles {
         Path keyFile = file(name, ".key");
         List<X509Certificate> chain = read(certificateFile, Pem::certificates);
         PrivateKey key = read(keyFile, Pem::key);
-        if (!new Credential(key, chain).isPair()) {
-            throw bad(keyFile, "does not match " + certificateFile);
+        if (!new Credential(key, chain).keyMatchesCertificate()) {
+            throw invalidFile(keyFile, "does not match " + certificateFile);
         }
         return new Credential(key, chain);
     }
@@ -263,14 +264,14 @@ final class KeyringFiles {
 
     private <T> T read(Path file, Parser<T> parser) {
         if (!Files.exists(file)) {
-            throw bad(file, "is missing");
+            throw invalidFile(file, "is missing");
         }
         try {
             return parser.parse(Files.readAllBytes(file));
         } catch (IOException e) {
             throw new PkiException("cannot read " + file + ": " + PrivateFiles.describe(e), e);
         } catch (GeneralSecurityException e) {
-            throw bad(file, "is damaged");
+            throw invalidFile(file, "is damaged");
         }
     }
 
@@ -290,7 +291,7 @@ final class KeyringFiles {
         }
     }
 
-    boolean has(String name) {
+    boolean hasPair(String name) {
         return Files.exists(file(name, ".crt")) && Files.exists(file(name, ".key"));
     }
 
@@ -298,7 +299,7 @@ final class KeyringFiles {
         return directory.resolve(name + extension);
     }
 
-    private PkiException bad(Path file, String description) {
+    private PkiException invalidFile(Path file, String description) {
         return new PkiException(
                 file + " " + description + ": restore it, or delete " + directory + " to regenerate all certificates");
     }

@@ -56,13 +56,13 @@ public record Kubeconfig(URI server, X509Certificate authority, Credential user,
                         server,
                         base64(Pem.certificates(List.of(authority))),
                         base64(user.certificatePem()),
-                        base64(Pem.clientKey(user.key())),
-                        entry(),
+                        base64(Pem.encodeClientKey(user.key())),
+                        userEntryName(),
                         namespace);
     }
 
     /** Returns the name of the user entry. */
-    private String entry() {
+    private String userEntryName() {
         String name = user.owner();
         return NAME + "-" + (name.equals(Keyring.ADMINISTRATOR) ? "admin" : name.replaceAll("[^A-Za-z0-9._@-]", "-"));
     }
@@ -76,7 +76,7 @@ public record Kubeconfig(URI server, X509Certificate authority, Credential user,
     public void writeTo(Path file) {
         try {
             if (Files.exists(file)
-                    && !isGeneratedByDavit(Files.readString(file, StandardCharsets.ISO_8859_1), entry())) {
+                    && !isGeneratedByDavit(Files.readString(file, StandardCharsets.ISO_8859_1), userEntryName())) {
                 throw new PkiException(
                         file + " has entries that Davit did not write: specify another file, or move this one");
             }

@@ -26,8 +26,8 @@ import java.util.stream.Collectors;
  */
 public final class Pem {
 
-    private static final Base64.Encoder LINES = Base64.getMimeEncoder(64, new byte[] {'\n'});
-    private static final String KEY = "PRIVATE KEY";
+    private static final Base64.Encoder BASE64_ENCODER = Base64.getMimeEncoder(64, new byte[] {'\n'});
+    private static final String PRIVATE_KEY = "PRIVATE KEY";
     private static final String RSA_KEY = "RSA PRIVATE KEY";
     private static final String EC_KEY = "EC PRIVATE KEY";
     private static final String PUBLIC_KEY = "PUBLIC KEY";
@@ -42,7 +42,7 @@ public final class Pem {
         StringBuilder text = new StringBuilder();
         for (X509Certificate certificate : chain) {
             try {
-                text.append(block("CERTIFICATE", certificate.getEncoded()));
+                text.append(encodeBlock("CERTIFICATE", certificate.getEncoded()));
             } catch (CertificateEncodingException e) {
                 throw new IllegalArgumentException("cannot encode the certificate", e);
             }
@@ -51,12 +51,12 @@ public final class Pem {
     }
 
     static String key(PrivateKey key) {
-        return block(KEY, key.getEncoded());
+        return encodeBlock(PRIVATE_KEY, key.getEncoded());
     }
 
     /** Encodes a private key, using PKCS #1 for RSA because some client libraries support no other format. */
-    static String clientKey(PrivateKey key) {
-        return key.getAlgorithm().equals("RSA") ? block(RSA_KEY, RsaKey.toPkcs1(key)) : key(key);
+    static String encodeClientKey(PrivateKey key) {
+        return key.getAlgorithm().equals("RSA") ? encodeBlock(RSA_KEY, RsaKey.toPkcs1(key)) : key(key);
     }
 
     /** Parses all certificates in PEM data, which must contain at least one. */
@@ -74,11 +74,11 @@ public final class Pem {
     static PrivateKey key(byte[] text) throws GeneralSecurityException {
         String pem = new String(text, StandardCharsets.US_ASCII);
         try {
-            Optional<byte[]> curve = content(EC_KEY, pem);
+            Optional<byte[]> curve = decodeBlock(EC_KEY, pem);
             byte[] encoded = curve.isPresent()
                     ? EcKey.toPkcs8(curve.get())
-                    : content(KEY, pem)
-                            .or(() -> content(RSA_KEY, pem).map(RsaKey::toPkcs8))
+                    : decodeBlock(PRIVATE_KEY, pem)
+                            .or(() -> decodeBlock(RSA_KEY, pem).map(RsaKey::toPkcs8))
                             .orElseThrow(() -> new GeneralSecurityException("no PKCS #8, RSA or EC private key found"));
             return key(new PKCS8EncodedKeySpec(encoded));
         } catch (IllegalArgumentException e) {
@@ -87,14 +87,16 @@ public final class Pem {
     }
 
     static String publicKeys(Collection<RSAPublicKey> keys) {
-        return keys.stream().map(key -> block(PUBLIC_KEY, key.getEncoded())).collect(Collectors.joining());
+        return keys.stream()
+                .map(key -> encodeBlock(PUBLIC_KEY, key.getEncoded()))
+                .collect(Collectors.joining());
     }
 
     static List<RSAPublicKey> publicKeys(byte[] text) throws GeneralSecurityException {
         List<RSAPublicKey> keys = new ArrayList<>();
         String end = "-----END " + PUBLIC_KEY + "-----";
         for (String part : new String(text, StandardCharsets.US_ASCII).split(end, -1)) {
-            Optional<byte[]> encoded = content(PUBLIC_KEY, part + end);
+            Optional<byte[]> encoded = decodeBlock(PUBLIC_KEY, part + end);
             if (encoded.isPresent()) {
                 keys.add((RSAPublicKey)
                         KeyFactory.getInstance("RSA").generatePublic(new X509EncodedKeySpec(encoded.get())));
@@ -103,7 +105,7 @@ public final class Pem {
         return List.copyOf(keys);
     }
 
-    private static Optional<byte[]> content(String label, String pem) {
+    private static Optional<byte[]> decodeBlock(String label, String pem) {
         String start = "-----BEGIN " + label + "-----";
         int from = pem.indexOf(start);
         int to = pem.indexOf("-----END " + label + "-----");
@@ -124,7 +126,8 @@ public final class Pem {
         throw wrong;
     }
 
-    private static String block(String label, byte[] encoded) {
-        return "-----BEGIN " + label + "-----\n" + LINES.encodeToString(encoded) + "\n-----END " + label + "-----\n";
+    private static String encodeBlock(String label, byte[] encoded) {
+        return "-----BEGIN " + label + "-----\n" + BASE64_ENCODER.encodeToString(encoded) + "\n-----END " + label
+                + "-----\n";
     }
 }

@@ -18,7 +18,7 @@ final class RsaKey {
             HexFormat.of().parseHex("30820000" + "020100" + "300d06092a864886f70d0101010500" + "04820000");
 
     private static final int TOTAL_LENGTH_OFFSET = 2;
-    private static final int KEY_LENGTH = HEADER.length - 2;
+    private static final int KEY_LENGTH_OFFSET = HEADER.length - 2;
 
     private RsaKey() {}
 
@@ -32,7 +32,7 @@ final class RsaKey {
                 .put(HEADER)
                 .put(key)
                 .putShort(TOTAL_LENGTH_OFFSET, (short) (HEADER.length + key.length - TOTAL_LENGTH_OFFSET - Short.BYTES))
-                .putShort(KEY_LENGTH, (short) key.length)
+                .putShort(KEY_LENGTH_OFFSET, (short) key.length)
                 .array();
     }
 }

@@ -44,7 +44,7 @@ public record ServerIdentity(List<X509Certificate> authorities, PrivateKey autho
         return new ServerIdentity(
                 List.of(ca.credential().certificate()),
                 ca.credential().key(),
-                ca.server(CertificateAuthority.newKeyPair(), name, hosts, clock.instant()));
+                ca.issueServer(CertificateAuthority.newKeyPair(), name, hosts, clock.instant()));
     }
 
     /** Each CA has a unique name, so that clients select the right one. */
@@ -61,7 +61,7 @@ public record ServerIdentity(List<X509Certificate> authorities, PrivateKey autho
     public ServerIdentity renewed(HostNames hosts, Duration overlap, Clock clock) {
         X509Certificate newest = authorities.getFirst();
         String name = serving.owner();
-        if (Validity.ofCa(newest, clock).isDue()) {
+        if (Validity.ofCa(newest, clock).needsRenewal()) {
             CertificateAuthority next = newCa(name, clock);
             return new ServerIdentity(
                     Stream.concat(Stream.of(next.credential().certificate()), authorities.stream())
@@ -78,7 +78,7 @@ public record ServerIdentity(List<X509Certificate> authorities, PrivateKey autho
                             authorities,
                             authorityKey,
                             new CertificateAuthority(new Credential(authorityKey, List.of(newest)))
-                                    .server(CertificateAuthority.newKeyPair(), name, hosts, clock.instant()));
+                                    .issueServer(CertificateAuthority.newKeyPair(), name, hosts, clock.instant()));
         }
         return authorities.size() == 1
                         || CertificateAuthority.issuedAt(serving.certificate()).isAfter(cutoff)
@@ -87,7 +87,7 @@ public record ServerIdentity(List<X509Certificate> authorities, PrivateKey autho
     }
 
     private boolean isOutdated(X509Certificate newest, HostNames hosts, Clock clock) {
-        return Validity.of(serving.certificate(), clock).isDue()
+        return Validity.of(serving.certificate(), clock).needsRenewal()
                 || !HostNames.of(serving.certificate()).covers(hosts)
                 || !isSignedBy(newest);
     }
@@ -126,10 +126,10 @@ public record ServerIdentity(List<X509Certificate> authorities, PrivateKey autho
                     Pem.certificates(text(texts, CA_BUNDLE)),
                     Pem.key(text(texts, CA_KEY)),
                     Credential.fromPem(text(texts, CERTIFICATE), text(texts, KEY)));
-            if (!read.serving.isPair()) {
+            if (!read.serving.keyMatchesCertificate()) {
                 throw new PkiException("%s does not match %s".formatted(KEY, CERTIFICATE));
             }
-            if (!new Credential(read.authorityKey, read.authorities).isPair()) {
+            if (!new Credential(read.authorityKey, read.authorities).keyMatchesCertificate()) {
                 throw new PkiException("%s does not match the first certificate in %s".formatted(CA_KEY, CA_BUNDLE));
             }
             if (read.authorities.stream().noneMatch(read::isSignedBy)) {

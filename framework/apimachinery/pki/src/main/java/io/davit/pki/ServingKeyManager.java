@@ -22,14 +22,14 @@ public final class ServingKeyManager extends X509ExtendedKeyManager {
      * A handshake fetches the chain and the key separately, and both must come from the same credential even if it
      * changes in between.
      */
-    private record Generations(long number, Credential now, Credential before) {
+    private record Generations(long number, Credential latest, Credential previous) {
 
         String alias() {
             return "serving-" + number;
         }
 
         Credential of(String alias) {
-            return alias.equals(alias()) ? now : before;
+            return alias.equals(alias()) ? latest : previous;
         }
     }
 
@@ -44,8 +44,8 @@ public final class ServingKeyManager extends X509ExtendedKeyManager {
 
     private synchronized Generations current() {
         Credential now = serving.get();
-        if (now != generations.now()) {
-            generations = new Generations(generations.number() + 1, now, generations.now());
+        if (now != generations.latest()) {
+            generations = new Generations(generations.number() + 1, now, generations.latest());
         }
         return generations;
     }
@@ -54,7 +54,7 @@ public final class ServingKeyManager extends X509ExtendedKeyManager {
     public @Nullable String chooseEngineServerAlias(
             String keyType, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
         Generations current = current();
-        return current.now().key().getAlgorithm().equals(keyType) ? current.alias() : null;
+        return current.latest().key().getAlgorithm().equals(keyType) ? current.alias() : null;
     }
 
     @Override

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class SigningRequest {
 
     private static final String PEM_HEADER = "-----BEGIN CERTIFICATE REQUEST-----";
-    private static final String END = "-----END CERTIFICATE REQUEST-----";
+    private static final String PEM_FOOTER = "-----END CERTIFICATE REQUEST-----";
 
     /** The types of subject alternative names that Kubernetes supports. */
     public enum NameKind {
@@ -61,7 +61,7 @@ public final class SigningRequest {
     public static SigningRequest fromPem(byte[] pem) {
         String text = new String(pem, StandardCharsets.US_ASCII);
         int start = text.indexOf(PEM_HEADER);
-        int end = text.indexOf(END, Math.max(start, 0));
+        int end = text.indexOf(PEM_FOOTER, Math.max(start, 0));
         if (start < 0 || end < 0) {
             throw new PkiException("PEM block type must be CERTIFICATE REQUEST");
         }

@@ -7,13 +7,13 @@ import java.time.Instant;
 
 /** Whether a certificate can stay in use or must be renewed. */
 enum Validity {
-    GOOD,
+    VALID,
 
     /** Valid, but about to expire. */
-    ENDING,
+    EXPIRING,
 
     /** Not yet valid, because the clock was ahead when it was issued. */
-    FUTURE;
+    NOT_YET_VALID;
 
     /** A CA is renewed early enough that the certificates it issues always get their full year. */
     private static final Duration CA_RENEW_BEFORE = CertificateAuthority.CERTIFICATE_VALIDITY.multipliedBy(2);
@@ -30,12 +30,12 @@ enum Validity {
 
     private static Validity of(X509Certificate certificate, Duration early, Instant now) {
         if (certificate.getNotBefore().toInstant().isAfter(now)) {
-            return FUTURE;
+            return NOT_YET_VALID;
         }
-        return certificate.getNotAfter().toInstant().isAfter(now.plus(early)) ? GOOD : ENDING;
+        return certificate.getNotAfter().toInstant().isAfter(now.plus(early)) ? VALID : EXPIRING;
     }
 
-    boolean isDue() {
-        return this != GOOD;
+    boolean needsRenewal() {
+        return this != VALID;
     }
 }

@@ -19,12 +19,12 @@ class AccountKeysTest {
     private Path directory;
 
     @Test
-    void keepsItsKey() throws IOException {
-        assertThat(AccountKeys.in(directory).trusted()).isEmpty();
-        AccountKeys keys = AccountKeys.in(directory);
+    void persistsTheSigningKey() throws IOException {
+        assertThat(AccountKeys.inDirectory(directory).trusted()).isEmpty();
+        AccountKeys keys = AccountKeys.inDirectory(directory);
         RSAPrivateCrtKey signing = keys.signing();
 
-        AccountKeys again = AccountKeys.in(directory);
+        AccountKeys again = AccountKeys.inDirectory(directory);
 
         assertThat(again.trusted()).hasSize(1).isEqualTo(keys.trusted());
         assertThat(again.signing()).isEqualTo(signing);
@@ -34,26 +34,26 @@ class AccountKeysTest {
 
     @Test
     void trustsThePreviousKeyAfterRotation() throws IOException {
-        AccountKeys before = AccountKeys.in(directory);
+        AccountKeys before = AccountKeys.inDirectory(directory);
         before.signing();
         Files.delete(directory.resolve("sa.key"));
 
-        AccountKeys after = AccountKeys.in(directory);
+        AccountKeys after = AccountKeys.inDirectory(directory);
         after.signing();
 
         assertThat(after.trusted()).hasSize(2);
         assertThat(after.trusted().getLast()).isEqualTo(before.trusted().getFirst());
-        assertThat(AccountKeys.in(directory).trusted()).isEqualTo(after.trusted());
+        assertThat(AccountKeys.inDirectory(directory).trusted()).isEqualTo(after.trusted());
     }
 
     @Test
     void aRunningServerReloadsANewKey() throws IOException {
-        AccountKeys running = AccountKeys.in(directory);
+        AccountKeys running = AccountKeys.inDirectory(directory);
         RSAPrivateCrtKey before = running.signing();
         running.takeOver();
         assertThat(running.signing()).isEqualTo(before);
 
-        AccountKeys.in(directory).renew();
+        AccountKeys.inDirectory(directory).rotate();
         Files.setLastModifiedTime(
                 directory.resolve("sa.key"), FileTime.from(Instant.now().plusSeconds(5)));
         running.takeOver();
@@ -68,10 +68,10 @@ class AccountKeysTest {
 
     @Test
     void trustsAManuallyAddedKey() throws IOException {
-        AccountKeys.in(directory).signing();
+        AccountKeys.inDirectory(directory).signing();
         Files.delete(directory.resolve("sa.pub"));
 
-        assertThat(AccountKeys.in(directory).trusted()).hasSize(1);
+        assertThat(AccountKeys.inDirectory(directory).trusted()).hasSize(1);
     }
 
     @Test
@@ -79,7 +79,7 @@ class AccountKeysTest {
         Files.writeString(directory.resolve("sa.key"), "nothing");
 
         assertThatExceptionOfType(PkiException.class)
-                .isThrownBy(() -> AccountKeys.in(directory).signing())
+                .isThrownBy(() -> AccountKeys.inDirectory(directory).signing())
                 .withMessageContaining("sa.key does not contain a PEM-encoded RSA key");
     }
 }

@@ -23,7 +23,7 @@ class CertificateDirectoryTest {
     Path temp;
 
     @Test
-    void signsForUsersWithTheirGroups() throws Exception {
+    void issuesClientCertificatesWithGroups() throws Exception {
         Keyring keyring = Keyring.in(temp.resolve("pki"), HOSTS, Clock.systemUTC());
 
         Credential jane = directory(Clock.systemUTC()).issue("jane", List.of("dev", "ops, night"));

@@ -22,38 +22,41 @@ import org.junit.jupiter.api.Test;
 
 class ClientTlsTest {
 
-    private final Keyring ours = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
-    private final Keyring theirs = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
+    private final Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
+    private final Keyring otherKeyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
 
     @Test
     void trustsItsCa() throws Exception {
-        assertThat(greeting(ClientTls.trusting(List.of(ours.authority()), null)))
+        assertThat(readGreeting(ClientTls.trusting(List.of(keyring.authority()), null)))
                 .isEqualTo("hello");
     }
 
     @Test
     void trustsAnyOfItsCas() throws Exception {
-        List<X509Certificate> both = List.of(theirs.authority(), ours.authority());
-        assertThat(greeting(ClientTls.trusting(both, ours.administrator()))).isEqualTo("hello");
+        List<X509Certificate> both = List.of(otherKeyring.authority(), keyring.authority());
+        assertThat(readGreeting(ClientTls.trusting(both, keyring.administrator())))
+                .isEqualTo("hello");
     }
 
     @Test
     void rejectsOtherCas() {
-        assertThatThrownBy(() -> greeting(ClientTls.trusting(List.of(theirs.authority()), null)))
+        assertThatThrownBy(() -> readGreeting(ClientTls.trusting(List.of(otherKeyring.authority()), null)))
                 .isInstanceOf(SSLException.class);
-        assertThatThrownBy(() -> greeting(ClientTls.trusting(List.of(), null))).isInstanceOf(SSLException.class);
+        assertThatThrownBy(() -> readGreeting(ClientTls.trusting(List.of(), null)))
+                .isInstanceOf(SSLException.class);
     }
 
     @Test
     void skipsVerificationWhenInsecure() throws Exception {
-        assertThat(greeting(ClientTls.trustingAnybody(null))).isEqualTo("hello");
+        assertThat(readGreeting(ClientTls.trustingAnybody(null))).isEqualTo("hello");
     }
 
     @Test
     void trustsACaPinnedByHash() throws Exception {
-        assertThat(greeting(ClientTls.trustingAuthority(PinnedAuthority.hash(ours.authority()))))
+        assertThat(readGreeting(ClientTls.trustingAuthority(PinnedAuthority.hash(keyring.authority()))))
                 .isEqualTo("hello");
-        assertThatThrownBy(() -> greeting(ClientTls.trustingAuthority(PinnedAuthority.hash(theirs.authority()))))
+        assertThatThrownBy(
+                        () -> readGreeting(ClientTls.trustingAuthority(PinnedAuthority.hash(otherKeyring.authority()))))
                 .isInstanceOf(SSLException.class)
                 .hasMessageContaining("does not match the pinned hash");
     }
@@ -61,14 +64,15 @@ class ClientTlsTest {
     /** Whoever has a client certificate could otherwise pass for a server. */
     @Test
     void rejectsAClientCertificateAsServerCertificate() {
-        assertThatThrownBy(() -> greeting(
-                        ClientTls.trustingAuthority(PinnedAuthority.hash(ours.authority())), ours.administrator()))
+        assertThatThrownBy(() -> readGreeting(
+                        ClientTls.trustingAuthority(PinnedAuthority.hash(keyring.authority())),
+                        keyring.administrator()))
                 .isInstanceOf(SSLException.class);
     }
 
     @Test
-    void readsItsOwnPem() throws Exception {
-        Credential user = ours.administrator();
+    void roundTripsPem() throws Exception {
+        Credential user = keyring.administrator();
         Credential read = Credential.fromPem(
                 user.certificatePem().getBytes(StandardCharsets.US_ASCII),
                 user.keyPem().getBytes(StandardCharsets.US_ASCII));
@@ -77,12 +81,12 @@ class ClientTlsTest {
     }
 
     /** What a server with our certificate says to such a client. */
-    private String greeting(SSLContext client) throws Exception {
-        return greeting(client, ours.serving());
+    private String readGreeting(SSLContext client) throws Exception {
+        return readGreeting(client, keyring.serving());
     }
 
-    private String greeting(SSLContext client, Credential credential) throws Exception {
-        try (SSLServerSocket server = (SSLServerSocket) serving(credential)
+    private String readGreeting(SSLContext client, Credential credential) throws Exception {
+        try (SSLServerSocket server = (SSLServerSocket) serverContext(credential)
                 .getServerSocketFactory()
                 .createServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             CompletableFuture<Void> greeted = CompletableFuture.runAsync(() -> greet(server));
@@ -104,10 +108,10 @@ class ClientTlsTest {
     }
 
     /** With the authority, as the API server shows it. */
-    private SSLContext serving(Credential own) throws Exception {
+    private SSLContext serverContext(Credential own) throws Exception {
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);
-        Certificate[] chain = {own.certificate(), ours.authority()};
+        Certificate[] chain = {own.certificate(), keyring.authority()};
         store.setKeyEntry("server", own.key(), new char[0], chain);
         KeyManagerFactory managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         managers.init(store, new char[0]);

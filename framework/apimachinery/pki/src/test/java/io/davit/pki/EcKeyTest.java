@@ -19,7 +19,7 @@ class EcKeyTest {
 
     @ParameterizedTest
     @CsvSource({"secp256r1,1.2.840.10045.3.1.7", "secp384r1,1.3.132.0.34", "secp521r1,1.3.132.0.35"})
-    void readsWhatOpensslWrites(String curve, String number) throws Exception {
+    void parsesOpensslKeys(String curve, String number) throws Exception {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
         generator.initialize(new ECGenParameterSpec(curve));
         ECPrivateKey key = (ECPrivateKey) generator.generateKeyPair().getPrivate();

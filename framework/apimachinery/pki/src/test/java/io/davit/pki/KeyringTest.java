@@ -36,7 +36,7 @@ class KeyringTest {
     private Path pki;
 
     @BeforeEach
-    void namesADirectoryThatIsNotThereYet() {
+    void setUp() {
         pki = temp.resolve("data/pki");
     }
 
@@ -71,7 +71,7 @@ class KeyringTest {
 
     @Test
     void everythingIsSignedByTheCa() throws Exception {
-        Opened keyring = open();
+        KeyringContents keyring = open();
 
         keyring.serving().certificate().verify(keyring.ca().getPublicKey());
         keyring.administrator().certificate().verify(keyring.ca().getPublicKey());
@@ -80,7 +80,7 @@ class KeyringTest {
     }
 
     @Test
-    void theNextStartFindsTheSameCertificates() {
+    void reusesCertificatesAfterARestart() {
         assertThat(open()).isEqualTo(open());
     }
 
@@ -98,9 +98,9 @@ class KeyringTest {
 
     @Test
     void renewsAnExpiringCertificateWithTheSameKey() {
-        Opened first = open();
+        KeyringContents first = open();
 
-        Opened later = openAt(NOW.plus(Duration.ofDays(320)));
+        KeyringContents later = openAt(NOW.plus(Duration.ofDays(320)));
 
         assertThat(later.ca()).isEqualTo(first.ca());
         assertThat(later.serving().certificate()).isNotEqualTo(first.serving().certificate());
@@ -112,9 +112,9 @@ class KeyringTest {
 
     @Test
     void renewsAnExpiringCaAndKeepsOldCertificatesValid() throws Exception {
-        Opened first = open();
+        KeyringContents first = open();
 
-        Opened later = openAt(NOW.plus(Duration.ofDays(9 * 365)));
+        KeyringContents later = openAt(NOW.plus(Duration.ofDays(9 * 365)));
 
         assertThat(later.ca()).isNotEqualTo(first.ca());
         assertThat(later.ca().getSubjectX500Principal()).isEqualTo(first.ca().getSubjectX500Principal());
@@ -124,9 +124,9 @@ class KeyringTest {
 
     @Test
     void reissuesNotYetValidCertificatesWithTheSameKeys() throws Exception {
-        Opened ahead = openAt(NOW.plus(Duration.ofDays(400)));
+        KeyringContents ahead = openAt(NOW.plus(Duration.ofDays(400)));
 
-        Opened now = open();
+        KeyringContents now = open();
 
         for (X509Certificate certificate : List.of(
                 now.ca(), now.serving().certificate(), now.administrator().certificate())) {
@@ -144,16 +144,16 @@ class KeyringTest {
         Instant[] now = {NOW};
         Clock clock = ((InstantSource) () -> now[0]).withZone(ZoneOffset.UTC);
         Keyring keyring = retained ? Keyring.in(pki, HOSTS, clock) : Keyring.inMemory(HOSTS, clock);
-        Opened first = Opened.of(keyring);
-        List<Opened> openeds = new ArrayList<>();
-        keyring.whenRenewed(() -> openeds.add(Opened.of(keyring)));
+        KeyringContents first = KeyringContents.of(keyring);
+        List<KeyringContents> openeds = new ArrayList<>();
+        keyring.whenRenewed(() -> openeds.add(KeyringContents.of(keyring)));
 
         assertThat(keyring.renew()).isFalse();
         now[0] = NOW.plus(Duration.ofDays(310));
         assertThat(keyring.renew()).isTrue();
         assertThat(keyring.renew()).isFalse();
 
-        Opened second = Opened.of(keyring);
+        KeyringContents second = KeyringContents.of(keyring);
         assertThat(openeds).containsExactly(second);
         assertThat(second.ca()).isEqualTo(first.ca());
         assertThat(second.serving().key()).isEqualTo(first.serving().key());
@@ -167,11 +167,11 @@ class KeyringTest {
     }
 
     @Test
-    void nothingIssuedOutlivesTheCa() {
+    void capsCertificateExpiryAtTheCaExpiry() {
         CertificateAuthority ca = CertificateAuthority.create("davit-ca", NOW);
 
         Credential late =
-                ca.client(CertificateAuthority.newKeyPair(), "a", List.of("b"), NOW.plus(Duration.ofDays(3600)));
+                ca.issueClient(CertificateAuthority.newKeyPair(), "a", List.of("b"), NOW.plus(Duration.ofDays(3600)));
 
         assertThat(late.certificate().getNotAfter())
                 .isEqualTo(ca.credential().certificate().getNotAfter());
@@ -179,19 +179,19 @@ class KeyringTest {
 
     @Test
     void reissuesTheServingCertificateForANewHost() {
-        Opened first = open();
+        KeyringContents first = open();
 
         HostNames more = HOSTS.and(HostNames.of(List.of("api.example.com")));
-        Opened second = Opened.of(Keyring.in(pki, more, at(NOW)));
+        KeyringContents second = KeyringContents.of(Keyring.in(pki, more, clockAt(NOW)));
 
         assertThat(second.serving()).isNotEqualTo(first.serving());
         assertThat(second.administrator()).isEqualTo(first.administrator());
-        assertThat(Opened.of(Keyring.in(pki, more, at(NOW)))).isEqualTo(second);
+        assertThat(KeyringContents.of(Keyring.in(pki, more, clockAt(NOW)))).isEqualTo(second);
     }
 
     @Test
     void fastOpenDefersTheAdminCertificate() {
-        Keyring keyring = Keyring.open(pki, HOSTS, at(NOW));
+        Keyring keyring = Keyring.open(pki, HOSTS, clockAt(NOW));
         assertThat(pki.resolve("admin.crt")).doesNotExist();
 
         Credential administrator = keyring.administrator();
@@ -201,11 +201,11 @@ class KeyringTest {
     }
 
     @Test
-    void aLostClientCertificateIsIssuedAgain() throws IOException {
-        Opened first = open();
+    void reissuesAMissingClientCertificate() throws IOException {
+        KeyringContents first = open();
         Files.delete(pki.resolve("admin.crt"));
 
-        Opened second = open();
+        KeyringContents second = open();
 
         assertThat(second.administrator()).isNotEqualTo(first.administrator());
         assertThat(open()).isEqualTo(second);
@@ -223,14 +223,14 @@ class KeyringTest {
 
     @Test
     void anAdministratorWithAnEcKeyGetsAnRsaKey() throws Exception {
-        Opened first = open();
+        KeyringContents first = open();
         CertificateAuthority ca = new CertificateAuthority(Credential.fromPem(
                 Files.readAllBytes(pki.resolve("ca.crt")), Files.readAllBytes(pki.resolve("ca.key"))));
-        Credential old = ca.administrator(CertificateAuthority.newKeyPair(), NOW);
+        Credential old = ca.issueAdmin(CertificateAuthority.newKeyPair(), NOW);
         Files.writeString(pki.resolve("admin.key"), old.keyPem());
         Files.writeString(pki.resolve("admin.crt"), old.certificatePem());
 
-        Opened second = open();
+        KeyringContents second = open();
 
         assertThat(second.administrator().key().getAlgorithm()).isEqualTo("RSA");
         assertThat(second.ca()).isEqualTo(first.ca());
@@ -270,14 +270,14 @@ class KeyringTest {
         Files.delete(pki.resolve("ca.key"));
         assertOneLine(pki.resolve("ca.crt") + " is missing, but other certificates exist");
 
-        Keyring.in(temp.resolve("other"), HOSTS, at(NOW));
+        Keyring.in(temp.resolve("other"), HOSTS, clockAt(NOW));
         Files.copy(temp.resolve("other/ca.crt"), pki.resolve("ca.crt"));
         Files.copy(temp.resolve("other/ca.key"), pki.resolve("ca.key"));
         assertOneLine(pki.resolve("apiserver.crt") + " was not signed by " + pki.resolve("ca.crt"));
     }
 
     @Test
-    void aDirectoryOfOtherFilesIsLeftAlone() throws IOException {
+    void doesNotModifyADirectoryWithUnrelatedFiles() throws IOException {
         Files.createDirectories(pki);
         Files.writeString(pki.resolve("diary.txt"), "mine");
 
@@ -297,7 +297,7 @@ class KeyringTest {
 
     @Test
     void inMemoryCertificatesAreConsistent() throws Exception {
-        Keyring keyring = Keyring.inMemory(HOSTS, at(NOW));
+        Keyring keyring = Keyring.inMemory(HOSTS, clockAt(NOW));
 
         keyring.serving().certificate().verify(keyring.authority().getPublicKey());
         keyring.administrator().certificate().verify(keyring.authority().getPublicKey());
@@ -317,23 +317,23 @@ class KeyringTest {
                 .hasMessageNotContaining("\n");
     }
 
-    private Opened open() {
+    private KeyringContents open() {
         return openAt(NOW);
     }
 
-    private Opened openAt(Instant now) {
-        return Opened.of(Keyring.in(pki, HOSTS, at(now)));
+    private KeyringContents openAt(Instant now) {
+        return KeyringContents.of(Keyring.in(pki, HOSTS, clockAt(now)));
     }
 
-    private static Clock at(Instant now) {
+    private static Clock clockAt(Instant now) {
         return Clock.fixed(now, ZoneOffset.UTC);
     }
 
     /** What a keyring holds, to compare. */
-    private record Opened(X509Certificate ca, Credential serving, Credential administrator) {
+    private record KeyringContents(X509Certificate ca, Credential serving, Credential administrator) {
 
-        static Opened of(Keyring keyring) {
-            return new Opened(keyring.authority(), keyring.serving(), keyring.administrator());
+        static KeyringContents of(Keyring keyring) {
+            return new KeyringContents(keyring.authority(), keyring.serving(), keyring.administrator());
         }
     }
 }

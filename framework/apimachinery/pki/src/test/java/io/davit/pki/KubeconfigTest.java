@@ -36,15 +36,15 @@ class KubeconfigTest {
 
         assertThat(text)
                 .contains("server: https://127.0.0.1:6443\n", "    namespace: default\n", "current-context: davit\n");
-        assertThat(embedded(text, "certificate-authority-data"))
+        assertThat(embeddedData(text, "certificate-authority-data"))
                 .isEqualTo(Pem.certificates(List.of(KEYRING.authority())));
-        assertThat(embedded(text, "client-certificate-data"))
+        assertThat(embeddedData(text, "client-certificate-data"))
                 .isEqualTo(KEYRING.administrator().certificatePem());
     }
 
     @Test
-    void hasTheKeyInTheFormThatAllClientsRead() throws Exception {
-        String key = embedded(kubeconfig.text(), "client-key-data");
+    void encodesTheClientKeyAsPkcs1() throws Exception {
+        String key = embeddedData(kubeconfig.text(), "client-key-data");
 
         assertThat(key).startsWith("-----BEGIN RSA PRIVATE KEY-----\n").endsWith("\n-----END RSA PRIVATE KEY-----\n");
         assertThat(Pem.key(key.getBytes(StandardCharsets.US_ASCII)))
@@ -53,7 +53,7 @@ class KubeconfigTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1024, 2048})
-    void rsaKeysAreWrittenAsOtherToolsWriteThem(int bits) throws Exception {
+    void rsaKeyEncodingMatchesOtherTools(int bits) throws Exception {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
         generator.initialize(bits);
         PrivateKey key = generator.generateKeyPair().getPrivate();
@@ -119,7 +119,7 @@ class KubeconfigTest {
         assertThat(file).hasContent("Chapter 1");
     }
 
-    private static String embedded(String text, String key) {
+    private static String embeddedData(String text, String key) {
         String line = text.lines()
                 .filter(candidate -> candidate.strip().startsWith(key + ": "))
                 .findFirst()

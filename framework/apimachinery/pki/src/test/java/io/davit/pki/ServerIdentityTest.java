@@ -21,21 +21,21 @@ class ServerIdentityTest {
     private static final HostNames HOSTS = HostNames.of(List.of("pages.web.svc"));
     private static final Duration HOUR = Duration.ofHours(1);
 
-    private final ServerIdentity first = ServerIdentity.create("pages", HOSTS, at(START));
+    private final ServerIdentity first = ServerIdentity.create("pages", HOSTS, clockAt(START));
 
-    private static Clock at(Instant time) {
+    private static Clock clockAt(Instant time) {
         return Clock.fixed(time, ZoneOffset.UTC);
     }
 
     @Test
     void isUnchangedUntilRenewalIsDue() {
-        assertThat(first.renewed(HOSTS, HOUR, at(START.plus(Duration.ofDays(300)))))
+        assertThat(first.renewed(HOSTS, HOUR, clockAt(START.plus(Duration.ofDays(300)))))
                 .isSameAs(first);
     }
 
     @Test
     void renewsAnExpiringCertificateWithTheSameCa() {
-        ServerIdentity next = first.renewed(HOSTS, HOUR, at(START.plus(Duration.ofDays(306))));
+        ServerIdentity next = first.renewed(HOSTS, HOUR, clockAt(START.plus(Duration.ofDays(306))));
         assertThat(next.authorities()).isEqualTo(first.authorities());
         assertThat(next.serving()).isNotEqualTo(first.serving());
         assertThat(next.serving().certificate().getNotAfter())
@@ -44,11 +44,11 @@ class ServerIdentityTest {
 
     /** Whoever knows the step before or the one after trusts what is shown: ten years and more of hourly looks, an hour of which clients may lag. */
     @Test
-    void isTrustedByClientsThatAreAStepBehindOrAhead() throws CertificateException {
+    void staysTrustedDuringCaRotation() throws CertificateException {
         List<ServerIdentity> steps = new ArrayList<>(List.of(first));
         for (Instant now = START; now.isBefore(START.plus(Duration.ofDays(3000))); now = now.plus(Duration.ofDays(5))) {
             for (int hours = 0; hours < 4; hours++) {
-                ServerIdentity next = steps.getLast().renewed(HOSTS, HOUR, at(now.plus(HOUR.multipliedBy(hours))));
+                ServerIdentity next = steps.getLast().renewed(HOSTS, HOUR, clockAt(now.plus(HOUR.multipliedBy(hours))));
                 if (next != steps.getLast()) {
                     steps.add(next);
                 }
@@ -56,12 +56,12 @@ class ServerIdentityTest {
         }
         assertThat(steps.getLast().authorities()).hasSize(1).doesNotContainAnyElementsOf(first.authorities());
         for (int i = 1; i < steps.size(); i++) {
-            trusts(steps.get(i - 1), steps.get(i));
-            trusts(steps.get(i), steps.get(i - 1));
+            assertTrusts(steps.get(i - 1), steps.get(i));
+            assertTrusts(steps.get(i), steps.get(i - 1));
         }
     }
 
-    private static void trusts(ServerIdentity client, ServerIdentity server) throws CertificateException {
+    private static void assertTrusts(ServerIdentity client, ServerIdentity server) throws CertificateException {
         X509Certificate certificate = server.serving().certificate();
         assertThat(client.authorities()).anyMatch(ca -> {
             try {
@@ -76,7 +76,7 @@ class ServerIdentityTest {
     @Test
     void reissuesImmediatelyForNewHostsIfTheCaIsTrusted() {
         HostNames more = HOSTS.and(HostNames.of(List.of("other.web.svc")));
-        ServerIdentity next = first.renewed(more, HOUR, at(START.plus(HOUR.multipliedBy(2))));
+        ServerIdentity next = first.renewed(more, HOUR, clockAt(START.plus(HOUR.multipliedBy(2))));
         assertThat(HostNames.of(next.serving().certificate()).covers(more)).isTrue();
     }
 
@@ -88,14 +88,14 @@ class ServerIdentityTest {
 
     @Test
     void reportsInvalidPemData() {
-        ServerIdentity other = ServerIdentity.create("pages", HOSTS, at(START));
+        ServerIdentity other = ServerIdentity.create("pages", HOSTS, clockAt(START));
         assertThatThrownBy(() -> ServerIdentity.fromPem(Map.of())).hasMessageContaining("missing ca.crt");
-        rejects("ca.crt", "nonsense", "cannot be read");
-        rejects("tls.key", other.serving().keyPem(), "tls.key does not match tls.crt");
-        rejects("ca.key", other.serving().keyPem(), "ca.key does not match the first certificate in ca.crt");
+        assertRejected("ca.crt", "nonsense", "cannot be read");
+        assertRejected("tls.key", other.serving().keyPem(), "tls.key does not match tls.crt");
+        assertRejected("ca.key", other.serving().keyPem(), "ca.key does not match the first certificate in ca.crt");
     }
 
-    private void rejects(String name, String text, String message) {
+    private void assertRejected(String name, String text, String message) {
         Map<String, String> texts = new HashMap<>(first.toPem());
         texts.put(name, text);
         assertThatThrownBy(() -> ServerIdentity.fromPem(texts))

@@ -28,7 +28,7 @@ public final class ExemptResources {
         return RESOURCES;
     }
 
-    public static boolean contain(GroupResource resource) {
+    public static boolean contains(GroupResource resource) {
         return RESOURCES.contains(resource);
     }
 }

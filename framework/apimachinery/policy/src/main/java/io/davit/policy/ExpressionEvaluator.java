@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Evaluates expressions of a policy that share one cost budget. */
 final class ExpressionEvaluator {
 
-    private final PolicyVariables names;
+    private final PolicyVariables variables;
     private final Budget budget;
 
     /**
@@ -17,7 +17,7 @@ final class ExpressionEvaluator {
      */
     ExpressionEvaluator(
             Function<String, @Nullable Object> names, Map<String, PolicyExpression> variables, Budget budget) {
-        this.names = new PolicyVariables(variables, names, budget);
+        this.variables = new PolicyVariables(variables, names, budget);
         this.budget = budget;
     }
 
@@ -31,8 +31,8 @@ final class ExpressionEvaluator {
     }
 
     private ExpressionResult evaluate(PolicyExpression.Compiled expression) throws BudgetExceededException {
-        return switch (expression.program().evaluate(names::resolve, budget)) {
-            case Outcome.Result result -> new ExpressionResult.Is(result.value());
+        return switch (expression.program().evaluate(variables::resolve, budget)) {
+            case Outcome.Result result -> new ExpressionResult.Success(result.value());
             case Outcome.Failed failed -> failed(expression, failed.message());
             case Outcome.OverBudget e -> {
                 if (e.limit() == Outcome.Limit.TOTAL) {

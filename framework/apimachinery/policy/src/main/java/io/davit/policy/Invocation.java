@@ -30,17 +30,17 @@ public sealed interface Invocation<P extends Policy> {
          *
          * @param request the request, which conditions see under its own resource and without a namespace object
          */
-        public MatchConditionResult conditions(PolicyRequest request) {
-            if (policy.conditions().isEmpty()) {
+        public MatchConditionResult evaluateMatchConditions(PolicyRequest request) {
+            if (policy.matchConditions().isEmpty()) {
                 return new MatchConditionResult.Matched();
             }
             Function<String, @Nullable Object> names = new PolicyActivation(
                     request, matchedVersion, request.requestVersion().resource(), null, param);
-            return MatchConditionResult.of(policy.conditions(), policy.variables(), names);
+            return MatchConditionResult.of(policy.matchConditions(), policy.variables(), names);
         }
 
         /** Returns the CEL variables other than the policy's own {@code variables}. */
-        Function<String, @Nullable Object> names(PolicyRequest request) {
+        Function<String, @Nullable Object> activation(PolicyRequest request) {
             return new PolicyActivation(
                     request, matchedVersion, matchedVersion.resource(), request.namespaceObject(), param);
         }
@@ -52,8 +52,8 @@ public sealed interface Invocation<P extends Policy> {
      * @param binding null if the error is in the policy
      * @param reason the error
      */
-    record Impossible<P extends Policy>(P policy, @Nullable PolicyBinding binding, String reason)
-            implements Invocation<P> {}
+    record Misconfigured<P extends Policy>(
+            P policy, @Nullable PolicyBinding binding, String reason) implements Invocation<P> {}
 
     /** Returns all invocations for a request, in the order of policies and bindings. */
     static <P extends Policy> List<Invocation<P>> all(
@@ -67,26 +67,26 @@ public sealed interface Invocation<P extends Policy> {
             BoundPolicy<P> bound, PolicyRequest request, ParamSource params, List<Invocation<P>> into) {
         P policy = bound.policy();
         MatchedVersion matchedVersion;
-        ParamSource.Objects objects;
+        ParamSource.ParamLister objects;
         try {
-            matchedVersion = match(policy.constraint(), request);
+            matchedVersion = match(policy.matchConstraints(), request);
             if (matchedVersion == null) {
                 return;
             }
-            objects = policy.params() == null ? null : params.of(policy.params());
+            objects = policy.paramKind() == null ? null : params.of(policy.paramKind());
         } catch (MisconfiguredPolicyException e) {
-            into.add(new Impossible<>(policy, null, "failed to configure policy: " + e.reason()));
+            into.add(new Misconfigured<>(policy, null, "failed to configure policy: " + e.reason()));
             return;
         }
         for (PolicyBinding binding : bound.bindings()) {
             try {
-                if (match(binding.constraint(), request) != null) {
+                if (match(binding.matchResources(), request) != null) {
                     for (ObjectNode param : params(objects, binding, request)) {
                         into.add(new Ready<>(policy, binding, matchedVersion, param));
                     }
                 }
             } catch (MisconfiguredPolicyException e) {
-                into.add(new Impossible<>(policy, binding, "failed to configure binding: " + e.reason()));
+                into.add(new Misconfigured<>(policy, binding, "failed to configure binding: " + e.reason()));
             }
         }
     }
@@ -102,9 +102,9 @@ public sealed interface Invocation<P extends Policy> {
 
     /** Returns the parameter objects, where a null element means no parameter. */
     private static List<@Nullable ObjectNode> params(
-            ParamSource.@Nullable Objects objects, PolicyBinding binding, PolicyRequest request)
+            ParamSource.@Nullable ParamLister objects, PolicyBinding binding, PolicyRequest request)
             throws MisconfiguredPolicyException {
-        ParamReference reference = binding.params();
+        ParamReference reference = binding.paramRef();
         return objects == null || reference == null
                 ? Collections.singletonList(null)
                 : Collections.unmodifiableList(objects.find(reference, request.namespace()));

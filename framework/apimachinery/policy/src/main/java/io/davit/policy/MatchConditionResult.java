@@ -21,7 +21,7 @@ public sealed interface MatchConditionResult {
     record NotMatched() implements MatchConditionResult {}
 
     /** No condition is false, but some failed to evaluate. */
-    record Fail(String reason) implements MatchConditionResult {}
+    record Failed(String reason) implements MatchConditionResult {}
 
     static MatchConditionResult of(
             List<PolicyExpression> conditions,
@@ -37,20 +37,20 @@ public sealed interface MatchConditionResult {
                 outcomes.add(evaluator.evaluate(condition));
             }
         } catch (BudgetExceededException e) {
-            return new Fail(BudgetExceededException.MESSAGE);
+            return new Failed(BudgetExceededException.MESSAGE);
         }
         List<String> failures = new ArrayList<>();
         for (ExpressionResult outcome : outcomes) {
             switch (outcome) {
                 case ExpressionResult.Failed failed -> failures.add(failed.reason());
-                case ExpressionResult.Is is -> {
+                case ExpressionResult.Success is -> {
                     if (!is.value().isTrue()) {
                         return new NotMatched();
                     }
                 }
             }
         }
-        return failures.isEmpty() ? new Matched() : new Fail(join(failures));
+        return failures.isEmpty() ? new Matched() : new Failed(join(failures));
     }
 
     private static String join(List<String> failures) {

@@ -11,19 +11,19 @@ import tools.jackson.databind.JsonNode;
  * The {@code matchConstraints} of a policy or the {@code matchResources} of a binding.
  *
  * @param rules one must match the request, unless there are none
- * @param excluded none may match the request
- * @param equivalent whether the {@code matchPolicy} is {@code Equivalent}
- * @param namespaces the namespace selector; cluster-scoped objects always match
- * @param objects the object selector, matched against the old or the new object
+ * @param excludeRules none may match the request
+ * @param matchEquivalent whether the {@code matchPolicy} is {@code Equivalent}
+ * @param namespaceSelector the namespace selector; cluster-scoped objects always match
+ * @param objectSelector the object selector, matched against the old or the new object
  * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/validating-admission-policy/">Validating
  *     Admission Policy</a>
  */
 public record MatchConstraints(
         List<ResourceRule> rules,
-        List<ResourceRule> excluded,
-        boolean equivalent,
-        LabelSelector namespaces,
-        LabelSelector objects) {
+        List<ResourceRule> excludeRules,
+        boolean matchEquivalent,
+        LabelSelector namespaceSelector,
+        LabelSelector objectSelector) {
 
     /** Matches every request. */
     public static final MatchConstraints ANY =
@@ -31,8 +31,8 @@ public record MatchConstraints(
 
     public static MatchConstraints of(JsonNode match) {
         return new MatchConstraints(
-                rules(match.path("resourceRules")),
-                rules(match.path("excludeResourceRules")),
+                parseRules(match.path("resourceRules")),
+                parseRules(match.path("excludeResourceRules")),
                 match.path("matchPolicy").asString("").equals("Equivalent"),
                 LabelSelector.of(match.get("namespaceSelector")),
                 LabelSelector.of(match.get("objectSelector")));
@@ -40,7 +40,7 @@ public record MatchConstraints(
 
     /** Returns the version under which the request matches, or null if it does not. */
     public @Nullable MatchedVersion match(PolicyRequest request) {
-        if (!selectsObject(request) || find(excluded, request) != null) {
+        if (!selectsObject(request) || find(excludeRules, request) != null) {
             return null;
         }
         MatchedVersion match = rules.isEmpty() ? request.requestVersion() : find(rules, request);
@@ -48,11 +48,15 @@ public record MatchConstraints(
     }
 
     private boolean selectsObject(PolicyRequest request) {
-        return objects.isEverything() || matches(objects, request.labels()) || matches(objects, request.oldLabels());
+        return objectSelector.isEverything()
+                || matches(objectSelector, request.labels())
+                || matches(objectSelector, request.oldLabels());
     }
 
     private boolean selectsNamespace(PolicyRequest request) {
-        return namespaces.isEverything() || !request.hasNamespace() || namespaces.matches(request.namespaceLabels());
+        return namespaceSelector.isEverything()
+                || !request.hasNamespace()
+                || namespaceSelector.matches(request.namespaceLabels());
     }
 
     private static boolean matches(LabelSelector selector, @Nullable Map<String, String> labels) {
@@ -65,7 +69,7 @@ public record MatchConstraints(
                 return request.requestVersion();
             }
         }
-        return candidates.isEmpty() || !equivalent ? null : findEquivalent(candidates, request);
+        return candidates.isEmpty() || !matchEquivalent ? null : findEquivalent(candidates, request);
     }
 
     private static @Nullable MatchedVersion findEquivalent(List<ResourceRule> candidates, PolicyRequest request) {
@@ -83,7 +87,7 @@ public record MatchConstraints(
         return rule.covers(request.operation(), version.resource(), request.subresource(), request.namespace());
     }
 
-    private static List<ResourceRule> rules(JsonNode list) {
+    private static List<ResourceRule> parseRules(JsonNode list) {
         List<ResourceRule> rules = new ArrayList<>();
         list.forEach(rule -> rules.add(ResourceRule.of(rule)));
         return List.copyOf(rules);

@@ -14,12 +14,12 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record MutatingPolicy(
         String name,
-        MatchConstraints constraint,
-        @Nullable ParamKind params,
+        MatchConstraints matchConstraints,
+        @Nullable ParamKind paramKind,
         boolean ignoresFailures,
         boolean reinvokeIfNeeded,
         Map<String, PolicyExpression> variables,
-        List<PolicyExpression> conditions,
+        List<PolicyExpression> matchConditions,
         List<Mutation> mutations)
         implements Policy {
 
@@ -39,7 +39,7 @@ public record MutatingPolicy(
         JsonNode spec = object.path("spec");
         ParamKind params = ParamKind.of(spec.path("paramKind"));
         PolicyExpressions expressions = PolicyExpressions.mutating(params != null);
-        Map<String, PolicyExpression> variables = ValidatingPolicy.variables(spec, expressions);
+        Map<String, PolicyExpression> variables = ValidatingPolicy.compileVariables(spec, expressions);
         return new MutatingPolicy(
                 object.path("metadata").path("name").asString(""),
                 MatchConstraints.of(spec.path("matchConstraints")),
@@ -48,22 +48,29 @@ public record MutatingPolicy(
                 spec.path("reinvocationPolicy").asString("").equals("IfNeeded"),
                 variables,
                 ValidatingPolicy.conditions(spec, expressions),
-                mutations(spec, expressions));
+                compileMutations(spec, expressions));
     }
 
     public MutatingPolicy withVariables(Map<String, PolicyExpression> others) {
         return new MutatingPolicy(
-                name, constraint, params, ignoresFailures, reinvokeIfNeeded, others, conditions, mutations);
+                name,
+                matchConstraints,
+                paramKind,
+                ignoresFailures,
+                reinvokeIfNeeded,
+                others,
+                matchConditions,
+                mutations);
     }
 
-    private static List<Mutation> mutations(JsonNode spec, PolicyExpressions expressions) {
+    private static List<Mutation> compileMutations(JsonNode spec, PolicyExpressions expressions) {
         List<Mutation> mutations = new ArrayList<>();
         for (JsonNode each : spec.path("mutations")) {
             if (each.path("patchType").asString("").equals("JSONPatch")) {
-                mutations.add(new Mutation.Patch(expressions.jsonPatch(text(each.path("jsonPatch")))));
+                mutations.add(new Mutation.Patch(expressions.compileJsonPatch(text(each.path("jsonPatch")))));
             } else {
-                mutations.add(
-                        new Mutation.Apply(expressions.applyConfiguration(text(each.path("applyConfiguration")))));
+                mutations.add(new Mutation.Apply(
+                        expressions.compileApplyConfiguration(text(each.path("applyConfiguration")))));
             }
         }
         return mutations;

@@ -14,21 +14,21 @@ public final class MutationEvaluator {
     private MutationEvaluator() {}
 
     /** Evaluates a mutation to an apply configuration. */
-    public static ObjectNode configuration(
+    public static ObjectNode evaluateApplyConfiguration(
             Mutation.Apply mutation, Invocation.Ready<MutatingPolicy> invocation, PolicyRequest request)
             throws MutationException {
         Value value = evaluate(mutation, invocation, request);
-        if (json(value) instanceof ObjectNode configuration) {
+        if (toJson(value) instanceof ObjectNode configuration) {
             return configuration;
         }
         throw new MutationException("invalid return type: " + value.typeName());
     }
 
     /** Evaluates a mutation to JSON Patch operations. */
-    public static ArrayNode operations(
+    public static ArrayNode evaluateJsonPatch(
             Mutation.Patch mutation, Invocation.Ready<MutatingPolicy> invocation, PolicyRequest request)
             throws MutationException {
-        if (json(evaluate(mutation, invocation, request)) instanceof ArrayNode operations) {
+        if (toJson(evaluate(mutation, invocation, request)) instanceof ArrayNode operations) {
             return operations;
         }
         throw new MutationException("type mismatch: JSONPatchType.expression should evaluate to array");
@@ -40,10 +40,10 @@ public final class MutationEvaluator {
             throw new MutationException(rejected.reason());
         }
         ExpressionEvaluator evaluator = new ExpressionEvaluator(
-                invocation.names(request), invocation.policy().variables(), Budget.perObject());
+                invocation.activation(request), invocation.policy().variables(), Budget.perObject());
         try {
             return switch (evaluator.evaluate(mutation.expression())) {
-                case ExpressionResult.Is is -> is.value();
+                case ExpressionResult.Success is -> is.value();
                 case ExpressionResult.Failed failed -> throw new MutationException(failed.reason());
             };
         } catch (BudgetExceededException e) {
@@ -51,7 +51,7 @@ public final class MutationEvaluator {
         }
     }
 
-    private static JsonNode json(Value value) throws MutationException {
+    private static JsonNode toJson(Value value) throws MutationException {
         List<String> misplaced = value.misplacedTypes();
         if (!misplaced.isEmpty()) {
             throw new MutationException("type mismatch: " + String.join("\n", misplaced));

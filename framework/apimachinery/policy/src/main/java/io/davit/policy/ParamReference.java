@@ -31,7 +31,7 @@ public record ParamReference(
      * @param namespaced whether their kind is namespaced
      * @param request the namespace of the request
      */
-    public String in(boolean namespaced, String request) throws MisconfiguredPolicyException {
+    public String resolveNamespace(boolean namespaced, String request) throws MisconfiguredPolicyException {
         if (!namespaced && !namespace.isEmpty()) {
             throw new MisconfiguredPolicyException(
                     "paramRef.namespace must not be provided for a cluster-scoped `paramKind`");

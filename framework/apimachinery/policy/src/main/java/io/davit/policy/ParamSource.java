@@ -11,10 +11,10 @@ public interface ParamSource {
      *
      * @throws MisconfiguredPolicyException if the kind does not exist
      */
-    Objects of(ParamKind kind) throws MisconfiguredPolicyException;
+    ParamLister of(ParamKind kind) throws MisconfiguredPolicyException;
 
     /** Objects of one kind. */
-    interface Objects {
+    interface ParamLister {
 
         /**
          * Returns the referenced objects, sorted by name. Callers must not modify them.

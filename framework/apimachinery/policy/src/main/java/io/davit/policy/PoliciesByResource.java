@@ -48,7 +48,7 @@ public final class PoliciesByResource<T> {
      * in them.
      */
     public List<T> of(GroupResource resource) {
-        return ExemptResources.contain(resource)
+        return ExemptResources.contains(resource)
                 ? List.of()
                 : Collections.unmodifiableList(byResource.getOrDefault(resource.resource(), forAnyResource));
     }

@@ -9,11 +9,11 @@ public sealed interface Policy permits ValidatingPolicy, MutatingPolicy {
 
     String name();
 
-    MatchConstraints constraint();
+    MatchConstraints matchConstraints();
 
     /** Returns the parameter kind, or null if the policy has no parameters. */
     @Nullable
-    ParamKind params();
+    ParamKind paramKind();
 
     /** Returns whether the {@code failurePolicy} is {@code Ignore}. */
     boolean ignoresFailures();
@@ -22,5 +22,5 @@ public sealed interface Policy permits ValidatingPolicy, MutatingPolicy {
     Map<String, PolicyExpression> variables();
 
     /** Returns the match conditions. */
-    List<PolicyExpression> conditions();
+    List<PolicyExpression> matchConditions();
 }

@@ -23,7 +23,7 @@ final class PolicyActivation implements Function<String, @Nullable Object> {
 
     private final PolicyRequest request;
     private final MatchedVersion matchedVersion;
-    private final GroupVersionResource matched;
+    private final GroupVersionResource matchedResource;
     private final @Nullable ObjectNode namespace;
     private final @Nullable ObjectNode param;
     private @Nullable Fields requestValue;
@@ -31,19 +31,19 @@ final class PolicyActivation implements Function<String, @Nullable Object> {
 
     /**
      * @param matchedVersion the version to which the objects are converted for the policy
-     * @param matched the resource that matched, exposed as {@code request.resource}
+     * @param matchedResource the resource that matched, exposed as {@code request.resource}
      * @param namespace the Namespace; null if there is none or it is not exposed
      * @param param the parameter object; null if there is none
      */
     PolicyActivation(
             PolicyRequest request,
             MatchedVersion matchedVersion,
-            GroupVersionResource matched,
+            GroupVersionResource matchedResource,
             @Nullable ObjectNode namespace,
             @Nullable ObjectNode param) {
         this.request = request;
         this.matchedVersion = matchedVersion;
-        this.matched = matched;
+        this.matchedResource = matchedResource;
         this.namespace = namespace;
         this.param = param;
     }
@@ -58,7 +58,7 @@ final class PolicyActivation implements Function<String, @Nullable Object> {
             case "request" -> requestValue();
             case "namespaceObject" -> orNull(namespaceValue());
             case "authorizer" -> request.authorizer();
-            case "authorizer.requestResource" -> requested(request);
+            case "authorizer.requestResource" -> requestResourceCheck(request);
             default -> request.variable(name);
         };
     }
@@ -69,27 +69,27 @@ final class PolicyActivation implements Function<String, @Nullable Object> {
 
     private Fields requestValue() {
         if (requestValue == null) {
-            requestValue = withNulls(admissionRequest(request, matchedVersion.kind(), matched));
+            requestValue = withNullOptions(admissionRequest(request, matchedVersion.kind(), matchedResource));
         }
         return requestValue;
     }
 
     private @Nullable ObjectNode namespaceValue() {
         if (namespaceValue == null && namespace != null) {
-            namespaceValue = withoutOwnership(namespace);
+            namespaceValue = toNamespaceObject(namespace);
         }
         return namespaceValue;
     }
 
     /** Exposes absent request options as null. */
-    private static Fields withNulls(ObjectNode request) {
+    private static Fields withNullOptions(ObjectNode request) {
         return name -> {
             JsonNode field = request.get(name);
             return field != null && field.isNull() ? Null.NULL : field;
         };
     }
 
-    private static ResourceCheck requested(PolicyRequest request) {
+    private static ResourceCheck requestResourceCheck(PolicyRequest request) {
         GroupVersionResource resource = request.requestVersion().resource();
         return new ResourceCheck(
                 request.authorizer(),
@@ -101,7 +101,7 @@ final class PolicyActivation implements Function<String, @Nullable Object> {
     }
 
     /** Returns the Namespace with only the metadata fields that policies can access. */
-    private static ObjectNode withoutOwnership(ObjectNode namespace) {
+    private static ObjectNode toNamespaceObject(ObjectNode namespace) {
         ObjectNode result = Json.object();
         for (String part : List.of("metadata", "spec", "status")) {
             if (namespace.get(part) != null) {

@@ -9,15 +9,15 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * A policy binding, which selects the requests and parameters for a policy.
  *
- * @param params null if it has no {@code paramRef}
- * @param actions the {@code validationActions}: {@code Deny}, {@code Warn}, {@code Audit}
+ * @param paramRef null if it has no {@code paramRef}
+ * @param validationActions the {@code validationActions}: {@code Deny}, {@code Warn}, {@code Audit}
  */
 public record PolicyBinding(
         String name,
-        String policy,
-        MatchConstraints constraint,
-        @Nullable ParamReference params,
-        List<String> actions) {
+        String policyName,
+        MatchConstraints matchResources,
+        @Nullable ParamReference paramRef,
+        List<String> validationActions) {
 
     public static PolicyBinding of(ObjectNode object) {
         JsonNode spec = object.path("spec");

@@ -16,14 +16,14 @@ import java.util.Map;
 public final class PolicyExpressions {
 
     private final boolean mutates;
-    private final boolean params;
-    private final boolean composes;
+    private final boolean hasParams;
+    private final boolean hasVariables;
     private final Map<String, Type> variables = new LinkedHashMap<>();
 
-    private PolicyExpressions(boolean mutates, boolean params, boolean composes) {
+    private PolicyExpressions(boolean mutates, boolean hasParams, boolean hasVariables) {
         this.mutates = mutates;
-        this.params = params;
-        this.composes = composes;
+        this.hasParams = hasParams;
+        this.hasVariables = hasVariables;
     }
 
     /**
@@ -51,7 +51,7 @@ public final class PolicyExpressions {
     }
 
     /** Compiles a variable and declares it for later expressions, even if it does not compile. */
-    public PolicyExpression variable(String name, String expression) {
+    public PolicyExpression compileVariable(String name, String expression) {
         Declarations declarations = declarations(true);
         return switch (Compiler.compile(expression, declarations)) {
             case Compilation.Compiled compiled -> {
@@ -66,27 +66,27 @@ public final class PolicyExpressions {
     }
 
     /** Compiles a match condition, which cannot use the policy's variables. */
-    public PolicyExpression condition(String expression) {
-        return compile(expression, names(true), "bool", List.of(Type.BOOL));
+    public PolicyExpression compileMatchCondition(String expression) {
+        return compile(expression, baseDeclarations(true), "bool", List.of(Type.BOOL));
     }
 
-    public PolicyExpression validation(String expression) {
+    public PolicyExpression compileValidation(String expression) {
         return compile(expression, declarations(true), "bool", List.of(Type.BOOL));
     }
 
-    public PolicyExpression message(String expression) {
+    public PolicyExpression compileMessage(String expression) {
         return compile(expression, declarations(false), "string", List.of(Type.STRING));
     }
 
-    public PolicyExpression auditAnnotation(String expression) {
+    public PolicyExpression compileAuditAnnotation(String expression) {
         return compile(expression, declarations(true), "one of [string null_type]", List.of(Type.STRING, Type.NULL));
     }
 
-    public PolicyExpression applyConfiguration(String expression) {
+    public PolicyExpression compileApplyConfiguration(String expression) {
         return compile(expression, declarations(true).forMutation(), "Object", List.of(Type.OBJECT_PATCH));
     }
 
-    public PolicyExpression jsonPatch(String expression) {
+    public PolicyExpression compileJsonPatch(String expression) {
         return compile(
                 expression, declarations(true).forMutation(), "list(JSONPatch)", List.of(Type.list(Type.JSON_PATCH)));
     }
@@ -107,17 +107,17 @@ public final class PolicyExpressions {
     }
 
     private Declarations declarations(boolean authorizer) {
-        Declarations names = names(authorizer);
-        return composes ? PolicyTypes.with(names, variables) : names;
+        Declarations names = baseDeclarations(authorizer);
+        return hasVariables ? PolicyTypes.withVariables(names, variables) : names;
     }
 
-    private Declarations names(boolean authorizer) {
+    private Declarations baseDeclarations(boolean authorizer) {
         Declarations all = Declarations.none()
                 .with("object", Type.DYN)
                 .with("oldObject", Type.DYN)
                 .with("namespaceObject", PolicyTypes.NAMESPACE)
                 .with("request", PolicyTypes.REQUEST);
-        if (params) {
+        if (hasParams) {
             all = all.with("params", Type.DYN);
         }
         if (authorizer) {

@@ -70,7 +70,7 @@ public final class PolicyTypeCheck {
     private void check(JsonNode validation, String field, FieldPath path, List<Warning> warnings) {
         List<String> faults = new ArrayList<>();
         for (Kind kind : kinds) {
-            if (Compiler.infer(text(validation, field), kind.names) instanceof Inference.Faulty(String reason)) {
+            if (Compiler.infer(text(validation, field), kind.declarations) instanceof Inference.Faulty(String reason)) {
                 faults.add(format(kind.kind) + ": " + reason + "\n");
             }
         }
@@ -96,18 +96,19 @@ public final class PolicyTypeCheck {
         }
         Map<String, Type> variables = new LinkedHashMap<>();
         for (JsonNode variable : spec.path("variables")) {
-            Type type = switch (Compiler.infer(text(variable, "expression"), PolicyTypes.with(names, variables))) {
-                case Inference.Typed typed -> PolicyTypes.ofVariable(typed.type());
-                case Inference.Faulty faulty -> Type.DYN;
-            };
+            Type type =
+                    switch (Compiler.infer(text(variable, "expression"), PolicyTypes.withVariables(names, variables))) {
+                        case Inference.Typed typed -> PolicyTypes.ofVariable(typed.type());
+                        case Inference.Faulty faulty -> Type.DYN;
+                    };
             variables.put(text(variable, "name"), type);
         }
-        return PolicyTypes.with(names, variables);
+        return PolicyTypes.withVariables(names, variables);
     }
 
     private static String text(JsonNode from, String field) {
         return from.path(field).asString("");
     }
 
-    private record Kind(GroupVersionKind kind, Declarations names) {}
+    private record Kind(GroupVersionKind kind, Declarations declarations) {}
 }

@@ -7,8 +7,8 @@ import java.util.Map;
 /** The CEL types of the variables in policy expressions: users, admission requests and namespaces. */
 public final class PolicyTypes {
 
-    private static final Type TEXTS = Type.list(Type.STRING);
-    private static final Type TEXT_BY_NAME = Type.map(Type.STRING, Type.STRING);
+    private static final Type STRING_LIST = Type.list(Type.STRING);
+    private static final Type STRING_MAP = Type.map(Type.STRING, Type.STRING);
 
     private static final Type KIND = Type.object(
             "kubernetes.GroupVersionKind", Map.of("group", Type.STRING, "version", Type.STRING, "kind", Type.STRING));
@@ -26,9 +26,9 @@ public final class PolicyTypes {
                     "uid",
                     Type.STRING,
                     "groups",
-                    TEXTS,
+                    STRING_LIST,
                     "extra",
-                    Type.map(Type.STRING, TEXTS)));
+                    Type.map(Type.STRING, STRING_LIST)));
 
     /**
      * The type of {@code request}: an AdmissionRequest without its UID, and without its objects, which are separate
@@ -70,15 +70,15 @@ public final class PolicyTypes {
                     Map.entry("name", Type.STRING),
                     Map.entry("generateName", Type.STRING),
                     Map.entry("namespace", Type.STRING),
-                    Map.entry("labels", TEXT_BY_NAME),
-                    Map.entry("annotations", TEXT_BY_NAME),
+                    Map.entry("labels", STRING_MAP),
+                    Map.entry("annotations", STRING_MAP),
                     Map.entry("UID", Type.STRING),
                     Map.entry("creationTimestamp", Type.TIMESTAMP),
                     Map.entry("deletionGracePeriodSeconds", Type.INT),
                     Map.entry("deletionTimestamp", Type.TIMESTAMP),
                     Map.entry("generation", Type.INT),
                     Map.entry("resourceVersion", Type.STRING),
-                    Map.entry("finalizers", TEXTS)));
+                    Map.entry("finalizers", STRING_LIST)));
 
     /** The type of {@code namespaceObject}: a Namespace with a subset of its metadata. */
     static final Type NAMESPACE = Type.object(
@@ -87,7 +87,7 @@ public final class PolicyTypes {
                     "metadata",
                     METADATA,
                     "spec",
-                    Type.object("kubernetes.NamespaceSpec", Map.of("finalizers", TEXTS)),
+                    Type.object("kubernetes.NamespaceSpec", Map.of("finalizers", STRING_LIST)),
                     "status",
                     Type.object(
                             "kubernetes.NamespaceStatus",
@@ -96,7 +96,7 @@ public final class PolicyTypes {
     private PolicyTypes() {}
 
     /** Returns the declarations with {@code variables} set to the given types. */
-    static Declarations with(Declarations names, Map<String, Type> variables) {
+    static Declarations withVariables(Declarations names, Map<String, Type> variables) {
         return names.with("variables", Type.object("kubernetes.variables", variables));
     }
 

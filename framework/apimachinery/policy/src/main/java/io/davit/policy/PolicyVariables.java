@@ -14,24 +14,24 @@ import org.jspecify.annotations.Nullable;
 final class PolicyVariables implements Fields {
 
     private final Map<String, PolicyExpression> expressions;
-    private final Function<String, @Nullable Object> names;
+    private final Function<String, @Nullable Object> activation;
     private final Budget budget;
     private final Map<String, Outcome> outcomes = new HashMap<>();
 
     /**
-     * @param names resolves the other CEL variables that the expressions can use
+     * @param activation resolves the other CEL variables that the expressions can use
      */
     PolicyVariables(
-            Map<String, PolicyExpression> expressions, Function<String, @Nullable Object> names, Budget budget) {
+            Map<String, PolicyExpression> expressions, Function<String, @Nullable Object> activation, Budget budget) {
         this.expressions = expressions;
-        this.names = names;
+        this.activation = activation;
         this.budget = budget;
     }
 
     /** Resolves a name in the policy's expressions; returns null if it is unknown. */
     @Nullable
     Object resolve(String name) {
-        return name.equals("variables") ? this : names.apply(name);
+        return name.equals("variables") ? this : activation.apply(name);
     }
 
     @Override

@@ -9,7 +9,7 @@ import tools.jackson.databind.JsonNode;
  * Matches operations on resources, with {@code *} as a wildcard. {@code pods/*} matches a resource and all its
  * subresources, and {@code *} matches all resources but no subresources.
  *
- * @param names the object names; empty to match all
+ * @param resourceNames the object names; empty to match all
  */
 public record ResourceRule(
         List<String> operations,
@@ -17,25 +17,25 @@ public record ResourceRule(
         List<String> versions,
         List<String> resources,
         String scope,
-        List<String> names) {
+        List<String> resourceNames) {
 
-    private static final String ALL = "*";
+    private static final String WILDCARD = "*";
 
     static ResourceRule of(JsonNode rule) {
         return new ResourceRule(
-                texts(rule.path("operations")),
-                texts(rule.path("apiGroups")),
-                texts(rule.path("apiVersions")),
-                texts(rule.path("resources")),
-                rule.path("scope").asString(ALL),
-                texts(rule.path("resourceNames")));
+                strings(rule.path("operations")),
+                strings(rule.path("apiGroups")),
+                strings(rule.path("apiVersions")),
+                strings(rule.path("resources")),
+                rule.path("scope").asString(WILDCARD),
+                strings(rule.path("resourceNames")));
     }
 
     /** Returns whether the rule matches this operation and resource, regardless of the object's name. */
     boolean covers(String operation, GroupVersionResource resource, String subresource, String namespace) {
-        return has(operations, operation)
-                && has(groups, resource.group())
-                && has(versions, resource.version())
+        return containsOrWildcard(operations, operation)
+                && containsOrWildcard(groups, resource.group())
+                && containsOrWildcard(versions, resource.version())
                 && coversScope(resource, namespace)
                 && coversResource(resource.resource(), subresource);
     }
@@ -50,20 +50,21 @@ public record ResourceRule(
     }
 
     /** Returns whether the rule can match the creation of a resource's objects. */
-    public boolean coversCreating(GroupVersionResource resource, boolean namespaced) {
+    public boolean coversCreate(GroupVersionResource resource, boolean namespaced) {
         return covers("CREATE", resource, "", namespaced ? "any" : "");
     }
 
     /** Returns whether the rule can match any request for a resource or its subresources. */
     public boolean coversAny(GroupVersionResource resource, boolean namespaced) {
-        return has(groups, resource.group())
-                && has(versions, resource.version())
+        return containsOrWildcard(groups, resource.group())
+                && containsOrWildcard(versions, resource.version())
                 && coversScope(resource, namespaced ? "any" : "")
-                && has(resources.stream().map(each -> each.split("/", -1)[0]).toList(), resource.resource());
+                && containsOrWildcard(
+                        resources.stream().map(each -> each.split("/", -1)[0]).toList(), resource.resource());
     }
 
     boolean covers(String name) {
-        return names.isEmpty() || names.contains(name);
+        return resourceNames.isEmpty() || resourceNames.contains(name);
     }
 
     /**
@@ -76,7 +77,7 @@ public record ResourceRule(
         return switch (scope) {
             case "Namespaced" -> !cluster;
             case "Cluster" -> cluster;
-            default -> scope.equals(ALL);
+            default -> scope.equals(WILDCARD);
         };
     }
 
@@ -84,15 +85,15 @@ public record ResourceRule(
         int slash = rule.indexOf('/');
         String ruleResource = slash < 0 ? rule : rule.substring(0, slash);
         String ruleSubresource = slash < 0 ? "" : rule.substring(slash + 1);
-        return (ruleResource.equals(ALL) || ruleResource.equals(resource))
-                && (ruleSubresource.equals(ALL) || ruleSubresource.equals(subresource));
+        return (ruleResource.equals(WILDCARD) || ruleResource.equals(resource))
+                && (ruleSubresource.equals(WILDCARD) || ruleSubresource.equals(subresource));
     }
 
-    private static boolean has(List<String> items, String desired) {
-        return items.contains(ALL) || items.contains(desired);
+    private static boolean containsOrWildcard(List<String> items, String desired) {
+        return items.contains(WILDCARD) || items.contains(desired);
     }
 
-    private static List<String> texts(JsonNode list) {
+    private static List<String> strings(JsonNode list) {
         List<String> texts = new ArrayList<>();
         list.forEach(each -> texts.add(each.asString("")));
         return List.copyOf(texts);

@@ -16,13 +16,13 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record ValidatingPolicy(
         String name,
-        MatchConstraints constraint,
-        @Nullable ParamKind params,
+        MatchConstraints matchConstraints,
+        @Nullable ParamKind paramKind,
         boolean ignoresFailures,
         Map<String, PolicyExpression> variables,
-        List<PolicyExpression> conditions,
+        List<PolicyExpression> matchConditions,
         List<Validation> validations,
-        List<Annotation> annotations)
+        List<Annotation> auditAnnotations)
         implements Policy {
 
     /**
@@ -46,7 +46,7 @@ public record ValidatingPolicy(
         JsonNode spec = object.path("spec");
         ParamKind params = ParamKind.of(spec.path("paramKind"));
         PolicyExpressions expressions = PolicyExpressions.validating(params != null, true);
-        Map<String, PolicyExpression> variables = variables(spec, expressions);
+        Map<String, PolicyExpression> variables = compileVariables(spec, expressions);
         return new ValidatingPolicy(
                 object.path("metadata").path("name").asString(""),
                 MatchConstraints.of(spec.path("matchConstraints")),
@@ -54,20 +54,27 @@ public record ValidatingPolicy(
                 spec.path("failurePolicy").asString("").equals("Ignore"),
                 variables,
                 conditions(spec, expressions),
-                validations(spec, expressions),
-                annotations(spec, expressions));
+                compileValidations(spec, expressions),
+                compileAuditAnnotations(spec, expressions));
     }
 
     public ValidatingPolicy withVariables(Map<String, PolicyExpression> others) {
         return new ValidatingPolicy(
-                name, constraint, params, ignoresFailures, others, conditions, validations, annotations);
+                name,
+                matchConstraints,
+                paramKind,
+                ignoresFailures,
+                others,
+                matchConditions,
+                validations,
+                auditAnnotations);
     }
 
-    static Map<String, PolicyExpression> variables(JsonNode spec, PolicyExpressions expressions) {
+    static Map<String, PolicyExpression> compileVariables(JsonNode spec, PolicyExpressions expressions) {
         Map<String, PolicyExpression> variables = new LinkedHashMap<>();
         for (JsonNode variable : spec.path("variables")) {
             String name = text(variable, "name");
-            variables.put(name, expressions.variable(name, text(variable, "expression")));
+            variables.put(name, expressions.compileVariable(name, text(variable, "expression")));
         }
         return variables;
     }
@@ -75,20 +82,20 @@ public record ValidatingPolicy(
     static List<PolicyExpression> conditions(JsonNode spec, PolicyExpressions expressions) {
         List<PolicyExpression> conditions = new ArrayList<>();
         spec.path("matchConditions")
-                .forEach(condition -> conditions.add(expressions.condition(text(condition, "expression"))));
+                .forEach(condition -> conditions.add(expressions.compileMatchCondition(text(condition, "expression"))));
         return conditions;
     }
 
-    private static List<Validation> validations(JsonNode spec, PolicyExpressions expressions) {
+    private static List<Validation> compileValidations(JsonNode spec, PolicyExpressions expressions) {
         List<Validation> validations = new ArrayList<>();
         for (JsonNode each : spec.path("validations")) {
             String text = text(each, "expression");
             String message = text(each, "messageExpression");
             validations.add(new Validation(
-                    expressions.validation(text),
+                    expressions.compileValidation(text),
                     text,
                     text(each, "message"),
-                    message.isEmpty() ? null : expressions.message(message),
+                    message.isEmpty() ? null : expressions.compileMessage(message),
                     reason(text(each, "reason"))));
         }
         return validations;
@@ -103,11 +110,11 @@ public record ValidatingPolicy(
         };
     }
 
-    private static List<Annotation> annotations(JsonNode spec, PolicyExpressions expressions) {
+    private static List<Annotation> compileAuditAnnotations(JsonNode spec, PolicyExpressions expressions) {
         List<Annotation> annotations = new ArrayList<>();
         spec.path("auditAnnotations")
-                .forEach(each -> annotations.add(
-                        new Annotation(text(each, "key"), expressions.auditAnnotation(text(each, "valueExpression")))));
+                .forEach(each -> annotations.add(new Annotation(
+                        text(each, "key"), expressions.compileAuditAnnotation(text(each, "valueExpression")))));
         return annotations;
     }
 

@@ -54,7 +54,7 @@ public record ValidationResults(
     public record Annotation(String key, String value) {}
 
     /** The audit annotation key for {@link #auditFailures} failures. */
-    public static final String FAILURE = "validation.policy.admission.k8s.io/validation_failure";
+    public static final String VALIDATION_FAILURE_ANNOTATION = "validation.policy.admission.k8s.io/validation_failure";
 
     private static final int MAX_ANNOTATION_LENGTH = 10 * 1024;
 
@@ -91,7 +91,7 @@ public record ValidationResults(
         Map<String, Set<String>> values = new LinkedHashMap<>();
         for (Invocation<ValidatingPolicy> invocation : Invocation.all(List.of(bound), request, params)) {
             switch (invocation) {
-                case Invocation.Impossible<ValidatingPolicy>(
+                case Invocation.Misconfigured<ValidatingPolicy>(
                         ValidatingPolicy policy,
                         PolicyBinding binding,
                         String reason) -> {
@@ -114,26 +114,26 @@ public record ValidationResults(
 
     private Verdict verdict(Invocation.Ready<ValidatingPolicy> invocation, PolicyRequest request, boolean allMessages) {
         ValidatingPolicy policy = invocation.policy();
-        return switch (invocation.conditions(request)) {
+        return switch (invocation.evaluateMatchConditions(request)) {
             case MatchConditionResult.Matched hold -> {
                 evaluatedPolicies.add(policy.name());
-                yield new ValidationRun(policy, invocation.names(request), allMessages).evaluate();
+                yield new ValidationRun(policy, invocation.activation(request), allMessages).evaluate();
             }
             case MatchConditionResult.NotMatched notMatched -> Verdict.EMPTY;
-            case MatchConditionResult.Fail fail ->
+            case MatchConditionResult.Failed fail ->
                 policy.ignoresFailures() ? Verdict.EMPTY : Verdict.failed(fail.reason());
         };
     }
 
     private void applyActions(ValidatingPolicy policy, PolicyBinding binding, Verdict verdict) {
         for (Denial denial : verdict.denials()) {
-            for (String action : binding.actions()) {
+            for (String action : binding.validationActions()) {
                 switch (action) {
                     case "Deny" -> reject(policy, binding, denial.message(), denial.reason());
                     case "Warn" -> warnings.add(new Warning(policy.name(), binding.name(), denial.message()));
                     case "Audit" -> {
                         auditFailures.add(new Warning(policy.name(), binding.name(), denial.message()));
-                        annotations.add(new Annotation(FAILURE, failure(binding, denial)));
+                        annotations.add(new Annotation(VALIDATION_FAILURE_ANNOTATION, failure(binding, denial)));
                     }
                     default -> throw new IllegalStateException("no such action: " + action);
                 }
@@ -149,11 +149,11 @@ public record ValidationResults(
     private static String failure(PolicyBinding binding, Denial denial) {
         ObjectNode failure = Json.object()
                 .put("message", denial.message())
-                .put("policy", binding.policy())
+                .put("policy", binding.policyName())
                 .put("binding", binding.name())
                 .put("expressionIndex", denial.index());
         ArrayNode actions = failure.putArray("validationActions");
-        binding.actions().forEach(actions::add);
+        binding.validationActions().forEach(actions::add);
         return "[" + Json.text(failure) + "]";
     }
 

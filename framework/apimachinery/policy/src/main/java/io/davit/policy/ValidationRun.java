@@ -17,17 +17,17 @@ final class ValidationRun {
     private static final int MAX_MESSAGE_LENGTH = 5 * 1024;
 
     private final ValidatingPolicy policy;
-    private final Function<String, @Nullable Object> names;
-    private final boolean allMessages;
+    private final Function<String, @Nullable Object> activation;
+    private final boolean evaluateAllMessages;
 
     /**
-     * @param names resolves the CEL variables, other than the policy's own
-     * @param allMessages whether to evaluate the message expressions of validations that pass
+     * @param activation resolves the CEL variables, other than the policy's own
+     * @param evaluateAllMessages whether to evaluate the message expressions of validations that pass
      */
-    ValidationRun(ValidatingPolicy policy, Function<String, @Nullable Object> names, boolean allMessages) {
+    ValidationRun(ValidatingPolicy policy, Function<String, @Nullable Object> activation, boolean evaluateAllMessages) {
         this.policy = policy;
-        this.names = names;
-        this.allMessages = allMessages;
+        this.activation = activation;
+        this.evaluateAllMessages = evaluateAllMessages;
     }
 
     Verdict evaluate() {
@@ -39,11 +39,11 @@ final class ValidationRun {
         }
         List<Annotation> annotations = new ArrayList<>();
         List<String> failures = new ArrayList<>();
-        ExpressionEvaluator evaluator = new ExpressionEvaluator(names, policy.variables(), Budget.perObject());
+        ExpressionEvaluator evaluator = new ExpressionEvaluator(activation, policy.variables(), Budget.perObject());
         try {
-            for (ValidatingPolicy.Annotation each : policy.annotations()) {
+            for (ValidatingPolicy.Annotation each : policy.auditAnnotations()) {
                 switch (evaluator.evaluate(each.value())) {
-                    case ExpressionResult.Is is -> {
+                    case ExpressionResult.Success is -> {
                         String text = is.value().text();
                         if (text != null && !text.isBlank()) {
                             annotations.add(new Annotation(each.key(), text.strip()));
@@ -64,19 +64,19 @@ final class ValidationRun {
 
     private List<Denial> validate() throws BudgetExceededException {
         Budget budget = Budget.perObject();
-        ExpressionEvaluator evaluator = new ExpressionEvaluator(names, policy.variables(), budget);
+        ExpressionEvaluator evaluator = new ExpressionEvaluator(activation, policy.variables(), budget);
         List<ExpressionResult> outcomes = new ArrayList<>();
         for (Validation validation : policy.validations()) {
             outcomes.add(evaluator.evaluate(validation.expression()));
         }
         List<String> messages = new ArrayList<>();
-        String messagesFailed = messages(outcomes, messages, budget);
+        String messagesFailed = evaluateMessages(outcomes, messages, budget);
         List<Denial> denials = new ArrayList<>();
         for (int i = 0; i < outcomes.size(); i++) {
             Validation validation = policy.validations().get(i);
             switch (outcomes.get(i)) {
                 case ExpressionResult.Failed failed -> deny(denials, i, failed.reason());
-                case ExpressionResult.Is is -> {
+                case ExpressionResult.Success is -> {
                     if (!messagesFailed.isEmpty()) {
                         deny(denials, i, "failed messageExpression: " + messagesFailed);
                     } else if (!is.value().isTrue()) {
@@ -100,18 +100,19 @@ final class ValidationRun {
      * @param messages receives one string per validation, which is empty if it has no message
      * @return the reason for aborting, or an empty string
      */
-    private String messages(List<ExpressionResult> outcomes, List<String> messages, Budget budget) {
-        ExpressionEvaluator evaluator = new ExpressionEvaluator(names, policy.variables(), budget);
+    private String evaluateMessages(List<ExpressionResult> outcomes, List<String> messages, Budget budget) {
+        ExpressionEvaluator evaluator = new ExpressionEvaluator(activation, policy.variables(), budget);
         try {
             for (int i = 0; i < outcomes.size(); i++) {
-                boolean passed = outcomes.get(i) instanceof ExpressionResult.Is outcome
+                boolean passed = outcomes.get(i) instanceof ExpressionResult.Success outcome
                         && outcome.value().isTrue();
-                PolicyExpression expression = passed && !allMessages
+                PolicyExpression expression = passed && !evaluateAllMessages
                         ? null
                         : policy.validations().get(i).messageExpression();
-                String text = expression != null && evaluator.evaluate(expression) instanceof ExpressionResult.Is is
-                        ? is.value().text()
-                        : null;
+                String text =
+                        expression != null && evaluator.evaluate(expression) instanceof ExpressionResult.Success is
+                                ? is.value().text()
+                                : null;
                 messages.add(text == null ? "" : text);
             }
             return "";

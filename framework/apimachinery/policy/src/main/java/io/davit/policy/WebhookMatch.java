@@ -11,12 +11,12 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Matches requests against an admission webhook's rules and selectors.
  *
- * @param conditions its match conditions
+ * @param matchConditions its match conditions
  * @see <a
  *     href="https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#webhook-configuration">Webhook
  *     configuration</a>
  */
-public record WebhookMatch(MatchConstraints constraint, List<PolicyExpression> conditions) {
+public record WebhookMatch(MatchConstraints matchConstraints, List<PolicyExpression> matchConditions) {
 
     /** Parses one webhook of a webhook configuration. */
     public static WebhookMatch of(JsonNode webhook) {
@@ -30,29 +30,29 @@ public record WebhookMatch(MatchConstraints constraint, List<PolicyExpression> c
         PolicyExpressions expressions = PolicyExpressions.ofWebhook();
         List<PolicyExpression> conditions = new ArrayList<>();
         webhook.path("matchConditions")
-                .forEach(each -> conditions.add(
-                        expressions.condition(each.path("expression").asString(""))));
+                .forEach(each -> conditions.add(expressions.compileMatchCondition(
+                        each.path("expression").asString(""))));
         return new WebhookMatch(MatchConstraints.of(constraint), List.copyOf(conditions));
     }
 
     /** Returns the version in which the webhook receives the request, or null if it does not match. */
     public @Nullable MatchedVersion of(PolicyRequest request) {
-        return constraint.rules().isEmpty() ? null : constraint.match(request);
+        return matchConstraints.rules().isEmpty() ? null : matchConstraints.match(request);
     }
 
     /** Evaluates the match conditions. */
-    public MatchConditionResult conditions(PolicyRequest request, MatchedVersion as) {
-        return conditions.isEmpty()
+    public MatchConditionResult evaluateMatchConditions(PolicyRequest request, MatchedVersion as) {
+        return matchConditions.isEmpty()
                 ? new MatchConditionResult.Matched()
                 : MatchConditionResult.of(
-                        conditions,
+                        matchConditions,
                         Map.of(),
                         new PolicyActivation(
                                 request, as, request.requestVersion().resource(), null, null));
     }
 
     /** Builds the {@code request} of an AdmissionReview. */
-    public static ObjectNode review(PolicyRequest request, MatchedVersion as, String uid) {
+    public static ObjectNode admissionRequest(PolicyRequest request, MatchedVersion as, String uid) {
         ObjectNode review = Json.object().put("uid", uid);
         review.setAll(PolicyActivation.admissionRequest(request, as.kind(), as.resource()));
         review.set("object", request.object(as));

@@ -46,8 +46,8 @@ class ResourceRuleTest {
 
     @Test
     void namespacesAreClusterScoped() {
-        assertThat(covers(namespaces("Cluster"), NAMESPACES, "", "a")).isTrue();
-        assertThat(covers(namespaces("Namespaced"), NAMESPACES, "", "a")).isFalse();
+        assertThat(covers(namespaceRule("Cluster"), NAMESPACES, "", "a")).isTrue();
+        assertThat(covers(namespaceRule("Namespaced"), NAMESPACES, "", "a")).isFalse();
         assertThat(covers(rule("deployments", "Namespaced"), DEPLOYMENTS, "", "a"))
                 .isTrue();
         assertThat(covers(rule("deployments", "Cluster"), DEPLOYMENTS, "", "a")).isFalse();
@@ -56,7 +56,7 @@ class ResourceRuleTest {
     @Test
     void matchesResourceNamesIfSpecified() {
         assertThat(rule("deployments", "*").covers("anything")).isTrue();
-        ResourceRule named = ResourceRule.of(tree("{\"resourceNames\":[\"one\"]}"));
+        ResourceRule named = ResourceRule.of(parse("{\"resourceNames\":[\"one\"]}"));
         assertThat(named.covers("one")).isTrue();
         assertThat(named.covers("two")).isFalse();
         assertThat(named.covers("")).isFalse();
@@ -68,16 +68,16 @@ class ResourceRuleTest {
     }
 
     private static ResourceRule rule(String resource, String scope) {
-        return ResourceRule.of(tree("""
+        return ResourceRule.of(parse("""
                 {"operations":["CREATE"],"apiGroups":["apps"],"apiVersions":["v1"],"resources":["%s"],"scope":"%s"}""".formatted(resource, scope)));
     }
 
-    private static ResourceRule namespaces(String scope) {
-        return ResourceRule.of(tree("""
+    private static ResourceRule namespaceRule(String scope) {
+        return ResourceRule.of(parse("""
                 {"operations":["*"],"apiGroups":[""],"apiVersions":["*"],"resources":["*"],"scope":"%s"}""".formatted(scope)));
     }
 
-    private static ObjectNode tree(String json) {
+    private static ObjectNode parse(String json) {
         return Json.parseObject(json.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -12,28 +12,28 @@ final class ObjectCountEvaluator implements QuotaEvaluator {
     private static final Set<String> LEGACY_COUNTED_RESOURCES =
             Set.of("configmaps", "secrets", "replicationcontrollers", "resourcequotas");
 
-    private final List<String> names;
+    private final List<String> resourceNames;
 
     ObjectCountEvaluator(GroupResource resource) {
-        List<String> all = new ArrayList<>(List.of(QuotaEvaluator.count(resource)));
+        List<String> all = new ArrayList<>(List.of(QuotaEvaluator.objectCountResourceName(resource)));
         if (resource.group().isEmpty() && LEGACY_COUNTED_RESOURCES.contains(resource.resource())) {
             all.add(resource.resource());
         }
-        this.names = List.copyOf(all);
+        this.resourceNames = List.copyOf(all);
     }
 
     @Override
-    public boolean counts(String resource) {
-        return names.contains(resource);
+    public boolean matchesResource(String resource) {
+        return resourceNames.contains(resource);
     }
 
     @Override
     public ResourceList usage(ObjectNode object) {
-        return ResourceList.ofEach(names, 1);
+        return ResourceList.ofEach(resourceNames, 1);
     }
 
     @Override
-    public boolean countsOnly() {
+    public boolean isCountOnly() {
         return true;
     }
 }

@@ -14,14 +14,14 @@ import tools.jackson.databind.node.ObjectNode;
 /** Counts pods with their requests and limits. Terminated pods count only as objects. */
 final class PodEvaluator implements QuotaEvaluator {
 
-    private static final String COUNT = "count/pods";
-    private static final String REQUESTS = "requests.";
-    private static final String LIMITS = "limits.";
+    private static final String POD_COUNT = "count/pods";
+    private static final String REQUESTS_PREFIX = "requests.";
+    private static final String LIMITS_PREFIX = "limits.";
     private static final String HUGE_PAGES = "hugepages-";
     private static final String DEVICE_CLASS = "requests.deviceclass.resource.kubernetes.io/";
 
     /** The resources that a quota can name plainly, or with the prefix {@code requests.} or {@code limits.}. */
-    private static final Set<String> COMPUTE = Set.of("cpu", "memory", "ephemeral-storage");
+    private static final Set<String> COMPUTE_RESOURCES = Set.of("cpu", "memory", "ephemeral-storage");
 
     /** If a quota limits one of these, every container must specify it. */
     private static final Set<String> REQUIRED_RESOURCES =
@@ -30,18 +30,18 @@ final class PodEvaluator implements QuotaEvaluator {
     private static final Set<String> TERMINAL_PHASES = Set.of("Failed", "Succeeded");
 
     @Override
-    public boolean counts(String resource) {
-        return resource.equals(COUNT)
+    public boolean matchesResource(String resource) {
+        return resource.equals(POD_COUNT)
                 || resource.equals("pods")
-                || COMPUTE.contains(withoutPrefix(resource))
+                || COMPUTE_RESOURCES.contains(withoutPrefix(resource))
                 || resource.startsWith(HUGE_PAGES)
-                || resource.startsWith(REQUESTS + HUGE_PAGES)
+                || resource.startsWith(REQUESTS_PREFIX + HUGE_PAGES)
                 || resource.startsWith(DEVICE_CLASS)
-                || resource.startsWith(REQUESTS) && isExtended(resource.substring(REQUESTS.length()));
+                || resource.startsWith(REQUESTS_PREFIX) && isExtended(resource.substring(REQUESTS_PREFIX.length()));
     }
 
     private static String withoutPrefix(String resource) {
-        return Stream.of(REQUESTS, LIMITS)
+        return Stream.of(REQUESTS_PREFIX, LIMITS_PREFIX)
                 .filter(resource::startsWith)
                 .findFirst()
                 .map(prefix -> resource.substring(prefix.length()))
@@ -63,10 +63,10 @@ final class PodEvaluator implements QuotaEvaluator {
             case "NotBestEffort" -> !qos.equals("BestEffort");
             case "PriorityClass" -> {
                 String name = pod.path("spec").path("priorityClassName").asString("");
-                yield ScopeValues.of(scope).match(name.isEmpty() ? Set.of() : Set.of(name));
+                yield ScopeValues.of(scope).matches(name.isEmpty() ? Set.of() : Set.of(name));
             }
             case "CrossNamespacePodAffinity" ->
-                reachesOtherNamespaces(pod.path("spec").path("affinity"));
+                usesCrossNamespaceAffinity(pod.path("spec").path("affinity"));
             default -> false;
         };
     }
@@ -75,7 +75,7 @@ final class PodEvaluator implements QuotaEvaluator {
         return pod.path("spec").path("activeDeadlineSeconds").asLong(-1) >= 0;
     }
 
-    private static boolean reachesOtherNamespaces(JsonNode affinity) {
+    private static boolean usesCrossNamespaceAffinity(JsonNode affinity) {
         return Stream.of("podAffinity", "podAntiAffinity")
                 .map(affinity::path)
                 .flatMap(terms -> Stream.concat(
@@ -92,7 +92,7 @@ final class PodEvaluator implements QuotaEvaluator {
 
     /** Containers need not specify resources if the pod has pod-level resources. */
     @Override
-    public String missing(Set<String> counted, ObjectNode pod) {
+    public String missingRequirements(Set<String> counted, ObjectNode pod) {
         JsonNode spec = pod.path("spec");
         if (spec.path("resources").path("requests").size()
                         + spec.path("resources").path("limits").size()
@@ -121,7 +121,7 @@ final class PodEvaluator implements QuotaEvaluator {
 
     @Override
     public ResourceList usage(ObjectNode pod) {
-        ResourceList object = ResourceList.of(COUNT, Quantity.of(1));
+        ResourceList object = ResourceList.of(POD_COUNT, Quantity.of(1));
         if (TERMINAL_PHASES.contains(pod.path("status").path("phase").asString(""))) {
             return object;
         }
@@ -130,24 +130,24 @@ final class PodEvaluator implements QuotaEvaluator {
         ResourceList limits = ResourceList.ofPod(spec, "limits");
         return object.plus(usage(
                 ResourceList.ofPod(spec, "requests").plus(overhead),
-                limits.plus(overhead.only(limits.withoutZeros().names()))));
+                limits.plus(overhead.mask(limits.withoutZeros().names()))));
     }
 
     private static ResourceList usage(ResourceList requests, ResourceList limits) {
         Map<String, Quantity> usage = new TreeMap<>();
         usage.put("pods", Quantity.of(1));
-        requests.each((resource, amount) -> {
-            boolean both = COMPUTE.contains(resource) || resource.startsWith(HUGE_PAGES);
+        requests.forEach((resource, amount) -> {
+            boolean both = COMPUTE_RESOURCES.contains(resource) || resource.startsWith(HUGE_PAGES);
             if (both) {
                 usage.put(resource, amount);
             }
             if (both || isExtended(resource)) {
-                usage.put(REQUESTS + resource, amount);
+                usage.put(REQUESTS_PREFIX + resource, amount);
             }
         });
-        limits.each((resource, amount) -> {
-            if (COMPUTE.contains(resource)) {
-                usage.put(LIMITS + resource, amount);
+        limits.forEach((resource, amount) -> {
+            if (COMPUTE_RESOURCES.contains(resource)) {
+                usage.put(LIMITS_PREFIX + resource, amount);
             }
         });
         return ResourceList.of(usage);

@@ -19,7 +19,7 @@ final class PvcEvaluator implements QuotaEvaluator {
     private static final String CLASS_ANNOTATION = "volume.beta.kubernetes.io/storage-class";
 
     @Override
-    public boolean counts(String resource) {
+    public boolean matchesResource(String resource) {
         return resource.equals("count/" + CLAIMS)
                 || resource.equals(CLAIMS)
                 || resource.equals(STORAGE)
@@ -42,7 +42,7 @@ final class PvcEvaluator implements QuotaEvaluator {
                 classes.add(name.asString());
             }
         }
-        return ScopeValues.of(scope).match(classes);
+        return ScopeValues.of(scope).matches(classes);
     }
 
     @Override

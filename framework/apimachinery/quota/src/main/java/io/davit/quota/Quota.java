@@ -27,7 +27,7 @@ public record Quota(String name, ResourceList hard, ResourceList used, List<Json
 
     /** Reads the quota from its spec, with zero usage. */
     public static Quota fromSpec(ObjectNode quota) {
-        return read(quota, quota.path("spec").path("hard"), ResourceList.none());
+        return read(quota, quota.path("spec").path("hard"), ResourceList.empty());
     }
 
     private static Quota read(ObjectNode quota, JsonNode hard, ResourceList used) {
@@ -48,7 +48,9 @@ public record Quota(String name, ResourceList hard, ResourceList used, List<Json
 
     /** Returns the limited resources that objects of a kind consume. */
     public Set<String> matchingResources(QuotaEvaluator quotaEvaluator) {
-        return hard.names().stream().filter(quotaEvaluator::counts).collect(Collectors.toCollection(TreeSet::new));
+        return hard.names().stream()
+                .filter(quotaEvaluator::matchesResource)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Returns the resources whose limits the additional usage would exceed. */

@@ -10,18 +10,18 @@ public interface QuotaEvaluator {
 
     /** Returns the meter for a resource, which by default counts objects. */
     static QuotaEvaluator of(GroupResource resource) {
-        QuotaEvaluator special = QuotaEvaluators.SPECIAL.get(resource);
+        QuotaEvaluator special = QuotaEvaluators.BY_RESOURCE.get(resource);
         return special == null ? new ObjectCountEvaluator(resource) : special;
     }
 
     /** Returns the name of a resource's object count quota: {@code count/<plural>.<group>}. */
-    static String count(GroupResource resource) {
+    static String objectCountResourceName(GroupResource resource) {
         return "count/"
                 + (resource.group().isEmpty() ? resource.resource() : resource.resource() + "." + resource.group());
     }
 
     /** Returns whether objects of this kind consume the quota resource. */
-    boolean counts(String resource);
+    boolean matchesResource(String resource);
 
     /** Returns whether an object matches a scope requirement with scopeName, operator and values. */
     default boolean matchesScope(JsonNode scope, ObjectNode object) {
@@ -32,7 +32,7 @@ public interface QuotaEvaluator {
      * Returns the requests and limits that a quota requires but the object omits, such as {@code cpu for: a,b; memory
      * for: a}, or an empty string.
      */
-    default String missing(Set<String> counted, ObjectNode object) {
+    default String missingRequirements(Set<String> counted, ObjectNode object) {
         return "";
     }
 
@@ -40,7 +40,7 @@ public interface QuotaEvaluator {
     ResourceList usage(ObjectNode object);
 
     /** Returns whether all objects have the same usage, so that their metadata is enough to count them. */
-    default boolean countsOnly() {
+    default boolean isCountOnly() {
         return false;
     }
 }

@@ -10,17 +10,17 @@ final class QuotaEvaluators {
     /** A no-op meter for Events and for resources that are never stored. */
     private static final QuotaEvaluator NONE = new QuotaEvaluator() {
         @Override
-        public boolean counts(String resource) {
+        public boolean matchesResource(String resource) {
             return false;
         }
 
         @Override
         public ResourceList usage(ObjectNode object) {
-            return ResourceList.none();
+            return ResourceList.empty();
         }
     };
 
-    static final Map<GroupResource, QuotaEvaluator> SPECIAL = Map.ofEntries(
+    static final Map<GroupResource, QuotaEvaluator> BY_RESOURCE = Map.ofEntries(
             Map.entry(new GroupResource("", "pods"), new PodEvaluator()),
             Map.entry(new GroupResource("", "services"), new ServiceEvaluator()),
             Map.entry(new GroupResource("", "persistentvolumeclaims"), new PvcEvaluator()),

@@ -22,7 +22,7 @@ public final class ResourceList {
 
     private ResourceList() {}
 
-    public static ResourceList none() {
+    public static ResourceList empty() {
         return new ResourceList();
     }
 
@@ -70,13 +70,13 @@ public final class ResourceList {
             if (container.path("restartPolicy").asString("").equals("Always")) {
                 total.add(containerResources);
                 sidecars.add(containerResources);
-                before.raise(sidecars);
+                before.mergeMax(sidecars);
             } else {
                 containerResources.add(sidecars);
-                before.raise(containerResources);
+                before.mergeMax(containerResources);
             }
         }
-        total.raise(before);
+        total.mergeMax(before);
         of(spec.path("resources").path(field)).byResource.forEach((resource, amount) -> {
             if (POD_LEVEL_RESOURCES.stream().anyMatch(resource::startsWith)) {
                 total.byResource.put(resource, amount);
@@ -94,7 +94,7 @@ public final class ResourceList {
         return byResource.getOrDefault(resource, Quantity.ZERO);
     }
 
-    public void each(BiConsumer<String, Quantity> action) {
+    public void forEach(BiConsumer<String, Quantity> action) {
         byResource.forEach(action);
     }
 
@@ -114,20 +114,20 @@ public final class ResourceList {
 
     public ResourceList minus(ResourceList others) {
         ResourceList difference = of(byResource);
-        others.each((resource, amount) ->
+        others.forEach((resource, amount) ->
                 difference.byResource.put(resource, of(resource).minus(amount)));
         return difference;
     }
 
     /** Returns the increase over the earlier quantities; zero for those that did not increase. */
-    public ResourceList growthFrom(ResourceList before) {
+    public ResourceList increaseOver(ResourceList before) {
         ResourceList growth = minus(before);
         growth.byResource.replaceAll((resource, amount) -> amount.max(Quantity.ZERO));
         return growth;
     }
 
     /** Returns the amounts of the given resources only. */
-    public ResourceList only(Set<String> resources) {
+    public ResourceList mask(Set<String> resources) {
         return filter((resource, amount) -> resources.contains(resource));
     }
 
@@ -136,7 +136,7 @@ public final class ResourceList {
     }
 
     /** Returns the resources with negative amounts. */
-    public Set<String> negative() {
+    public Set<String> negativeResources() {
         return filter((resource, amount) -> amount.signum() < 0).names();
     }
 
@@ -169,7 +169,7 @@ public final class ResourceList {
         others.byResource.forEach((resource, amount) -> byResource.merge(resource, amount, Quantity::plus));
     }
 
-    private void raise(ResourceList others) {
+    private void mergeMax(ResourceList others) {
         others.byResource.forEach((resource, amount) -> byResource.merge(resource, amount, Quantity::max));
     }
 }

@@ -14,7 +14,7 @@ record ScopeValues(String operator, Set<String> values) {
     }
 
     /** Returns whether the requirement matches an object's names, or their absence. */
-    boolean match(Set<String> names) {
+    boolean matches(Set<String> names) {
         return switch (operator) {
             case "Exists" -> !names.isEmpty();
             case "DoesNotExist" -> names.isEmpty();

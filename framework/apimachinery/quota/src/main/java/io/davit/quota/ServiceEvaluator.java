@@ -10,11 +10,11 @@ final class ServiceEvaluator implements QuotaEvaluator {
 
     private static final String LOAD_BALANCERS = "services.loadbalancers";
     private static final String NODE_PORTS = "services.nodeports";
-    private static final List<String> EACH = List.of("count/services", "services");
+    private static final List<String> COUNT_RESOURCES = List.of("count/services", "services");
 
     @Override
-    public boolean counts(String resource) {
-        return EACH.contains(resource) || resource.equals(LOAD_BALANCERS) || resource.equals(NODE_PORTS);
+    public boolean matchesResource(String resource) {
+        return COUNT_RESOURCES.contains(resource) || resource.equals(LOAD_BALANCERS) || resource.equals(NODE_PORTS);
     }
 
     @Override
@@ -25,13 +25,13 @@ final class ServiceEvaluator implements QuotaEvaluator {
         boolean allocates = spec.path("allocateLoadBalancerNodePorts").asBoolean(true);
         JsonNode ports = spec.path("ports");
         long nodePorts =
-                type.equals("NodePort") || balanced && allocates ? ports.size() : balanced ? withNodePort(ports) : 0;
-        return ResourceList.ofEach(EACH, 1)
+                type.equals("NodePort") || balanced && allocates ? ports.size() : balanced ? countNodePorts(ports) : 0;
+        return ResourceList.ofEach(COUNT_RESOURCES, 1)
                 .plus(ResourceList.ofEach(List.of(LOAD_BALANCERS), balanced ? 1 : 0))
                 .plus(ResourceList.ofEach(List.of(NODE_PORTS), nodePorts));
     }
 
-    private static long withNodePort(JsonNode ports) {
+    private static long countNodePorts(JsonNode ports) {
         return StreamSupport.stream(ports.spliterator(), false)
                 .filter(port -> port.path("nodePort").asInt(0) != 0)
                 .count();

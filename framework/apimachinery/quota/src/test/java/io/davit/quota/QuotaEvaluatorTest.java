@@ -20,7 +20,7 @@ class QuotaEvaluatorTest {
                   {"name": "a", "resources": {"requests": {"cpu": "100m", "memory": "1Gi"}, "limits": {"cpu": "1"}}},
                   {"name": "b", "resources": {"requests": {"cpu": "200m", "example.com/gpu": "2"}}}]}}""");
 
-        assertThat(meter("", "pods").usage(pod))
+        assertThat(evaluator("", "pods").usage(pod))
                 .hasToString("count/pods=1,cpu=300m,limits.cpu=1,memory=1Gi,pods=1,"
                         + "requests.cpu=300m,requests.example.com/gpu=2,requests.memory=1Gi");
     }
@@ -31,7 +31,7 @@ class QuotaEvaluatorTest {
                 {"spec": {"overhead": {"cpu": "50m", "memory": "10Mi"}, "containers": [
                   {"name": "a", "resources": {"requests": {"cpu": "100m"}, "limits": {"cpu": "1"}}}]}}""");
 
-        assertThat(meter("", "pods").usage(pod).only(Set.of("requests.cpu", "limits.cpu", "limits.memory")))
+        assertThat(evaluator("", "pods").usage(pod).mask(Set.of("requests.cpu", "limits.cpu", "limits.memory")))
                 .hasToString("limits.cpu=1050m,requests.cpu=150m");
     }
 
@@ -41,7 +41,7 @@ class QuotaEvaluatorTest {
                 {"status": {"phase": "Succeeded"}, "spec": {"containers": [
                   {"name": "a", "resources": {"requests": {"cpu": "100m"}}}]}}""");
 
-        assertThat(meter("", "pods").usage(pod)).hasToString("count/pods=1");
+        assertThat(evaluator("", "pods").usage(pod)).hasToString("count/pods=1");
     }
 
     @Test
@@ -49,7 +49,7 @@ class QuotaEvaluatorTest {
         ObjectNode pod = object("""
                 {"spec": {"containers": [{"name": "b"}, {"name": "a", "resources": {"requests": {"cpu": "1"}}}]}}""");
 
-        assertThat(meter("", "pods").missing(Set.of("requests.cpu", "limits.memory", "pods"), pod))
+        assertThat(evaluator("", "pods").missingRequirements(Set.of("requests.cpu", "limits.memory", "pods"), pod))
                 .isEqualTo("limits.memory for: a,b; requests.cpu for: b");
     }
 
@@ -58,7 +58,8 @@ class QuotaEvaluatorTest {
         ObjectNode pod = object("""
                 {"spec": {"resources": {"requests": {"cpu": "1"}}, "containers": [{"name": "b"}]}}""");
 
-        assertThat(meter("", "pods").missing(Set.of("requests.cpu"), pod)).isEmpty();
+        assertThat(evaluator("", "pods").missingRequirements(Set.of("requests.cpu"), pod))
+                .isEmpty();
     }
 
     @ParameterizedTest
@@ -76,7 +77,7 @@ class QuotaEvaluatorTest {
     void scopesSelectPods(String scope, String pod, boolean selected) {
         ObjectNode desired = Json.object().put("scopeName", scope).put("operator", "Exists");
 
-        assertThat(meter("", "pods").matchesScope(desired, object(pod))).isEqualTo(selected);
+        assertThat(evaluator("", "pods").matchesScope(desired, object(pod))).isEqualTo(selected);
     }
 
     @ParameterizedTest
@@ -90,15 +91,15 @@ class QuotaEvaluatorTest {
         ObjectNode service = object("{\"spec\": {\"ports\": [{\"port\": 1}, {\"port\": 2, \"nodePort\": 30001}]}}");
         ((ObjectNode) service.get("spec")).put("type", type).put("allocateLoadBalancerNodePorts", allocates);
 
-        assertThat(meter("", "services").usage(service)).hasToString(usage);
+        assertThat(evaluator("", "services").usage(service)).hasToString(usage);
     }
 
     @Test
-    void aClaimUsesStorageOfItsClassInWholeBytes() {
+    void chargesPvcsToTheirStorageClassInWholeBytes() {
         ObjectNode claim = object("""
                 {"spec": {"storageClassName": "gold", "resources": {"requests": {"storage": "1500m"}}}}""");
 
-        assertThat(meter("", "persistentvolumeclaims").usage(claim))
+        assertThat(evaluator("", "persistentvolumeclaims").usage(claim))
                 .hasToString("count/persistentvolumeclaims=1,"
                         + "gold.storageclass.storage.k8s.io/persistentvolumeclaims=1,"
                         + "gold.storageclass.storage.k8s.io/requests.storage=2,"
@@ -114,19 +115,19 @@ class QuotaEvaluatorTest {
                     {"deviceClassName": "a", "allocationMode": "ExactCount", "count": 3}]},
                   {"exactly": {"deviceClassName": "b", "allocationMode": "All"}}]}}}""");
 
-        assertThat(meter("resource.k8s.io", "resourceclaims").usage(claim))
+        assertThat(evaluator("resource.k8s.io", "resourceclaims").usage(claim))
                 .hasToString("a.deviceclass.resource.k8s.io/devices=3,b.deviceclass.resource.k8s.io/devices=32,"
                         + "count/resourceclaims.resource.k8s.io=1");
     }
 
     @Test
     void countsOtherObjectsByResource() {
-        assertThat(meter("example.com", "things").usage(Json.object())).hasToString("count/things.example.com=1");
-        assertThat(meter("", "secrets").usage(Json.object())).hasToString("count/secrets=1,secrets=1");
-        assertThat(meter("", "events").usage(Json.object()).isEmpty()).isTrue();
+        assertThat(evaluator("example.com", "things").usage(Json.object())).hasToString("count/things.example.com=1");
+        assertThat(evaluator("", "secrets").usage(Json.object())).hasToString("count/secrets=1,secrets=1");
+        assertThat(evaluator("", "events").usage(Json.object()).isEmpty()).isTrue();
     }
 
-    private static QuotaEvaluator meter(String group, String resource) {
+    private static QuotaEvaluator evaluator(String group, String resource) {
         return QuotaEvaluator.of(new GroupResource(group, resource));
     }
 

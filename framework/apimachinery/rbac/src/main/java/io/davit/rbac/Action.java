@@ -51,7 +51,7 @@ public sealed interface Action {
         }
 
         /** Returns the resource as written in rules, such as {@code pods} or {@code pods/log}. */
-        String inRules() {
+        String combinedResource() {
             return subresource.isEmpty() ? resource : resource + "/" + subresource;
         }
     }

@@ -15,16 +15,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class Grants {
 
-    private final Map<String, List<Grant>> ofUsers = new ConcurrentHashMap<>();
-    private final Map<String, List<Grant>> ofGroups = new ConcurrentHashMap<>();
+    private final Map<String, List<Grant>> byUser = new ConcurrentHashMap<>();
+    private final Map<String, List<Grant>> byGroup = new ConcurrentHashMap<>();
 
     /** Returns the first matching grant to the user or one of the user's groups, or null. */
     @Nullable
     Grant find(User user, Predicate<Grant> desired) {
-        Grant grant = find(ofUsers.get(user.name()), desired);
-        if (grant == null && !ofGroups.isEmpty()) {
+        Grant grant = find(byUser.get(user.name()), desired);
+        if (grant == null && !byGroup.isEmpty()) {
             for (String group : user.groups()) {
-                grant = find(ofGroups.get(group), desired);
+                grant = find(byGroup.get(group), desired);
                 if (grant != null) {
                     return grant;
                 }
@@ -46,17 +46,17 @@ final class Grants {
 
     /** Replaces a binding such that subjects in both versions never lose the role. */
     void replace(@Nullable Binding before, @Nullable Binding now) {
-        Set<Holder> holders = new HashSet<>();
+        Set<SubjectKey> holders = new HashSet<>();
         if (now != null) {
             for (Subject subject : now.subjects()) {
-                Holder holder = Holder.of(subject);
+                SubjectKey holder = SubjectKey.of(subject);
                 holders.add(holder);
                 replace(holder, now.name(), new Grant(now, subject));
             }
         }
         if (before != null) {
             for (Subject subject : before.subjects()) {
-                Holder holder = Holder.of(subject);
+                SubjectKey holder = SubjectKey.of(subject);
                 if (!holders.contains(holder)) {
                     replace(holder, before.name(), null);
                 }
@@ -64,8 +64,8 @@ final class Grants {
         }
     }
 
-    private void replace(Holder holder, String binding, @Nullable Grant now) {
-        (holder.group ? ofGroups : ofUsers).compute(holder.name, (name, existing) -> {
+    private void replace(SubjectKey holder, String binding, @Nullable Grant now) {
+        (holder.group ? byGroup : byUser).compute(holder.name, (name, existing) -> {
             List<Grant> next = new ArrayList<>(existing == null ? List.of() : existing);
             next.removeIf(grant -> grant.binding().name().equals(binding));
             if (now != null) {
@@ -76,13 +76,13 @@ final class Grants {
     }
 
     /** The user or group name of a subject. */
-    private record Holder(boolean group, String name) {
+    private record SubjectKey(boolean group, String name) {
 
-        static Holder of(Subject subject) {
+        static SubjectKey of(Subject subject) {
             return switch (subject) {
-                case Subject.Person person -> new Holder(false, person.name());
-                case Subject.Group group -> new Holder(true, group.name());
-                case Subject.ServiceAccount account -> new Holder(false, account.user());
+                case Subject.Person person -> new SubjectKey(false, person.name());
+                case Subject.Group group -> new SubjectKey(true, group.name());
+                case Subject.ServiceAccount account -> new SubjectKey(false, account.user());
             };
         }
     }

@@ -20,12 +20,12 @@ public final class Refusal {
         return switch (action) {
             case Action.OnPath on ->
                 ApiException.forbidden(
-                        NONE, "", harmless(describeUser(user, action) + " path " + Json.quote(on.path())) + reason);
+                        NONE, "", escapeHtml(describeUser(user, action) + " path " + Json.quote(on.path())) + reason);
             case Action.OnResource on ->
                 ApiException.forbidden(
                         on.groupResource(),
                         on.name(),
-                        harmless(describeUser(user, action) + describeResource(on)) + reason);
+                        escapeHtml(describeUser(user, action) + describeResource(on)) + reason);
         };
     }
 
@@ -34,14 +34,14 @@ public final class Refusal {
     }
 
     private static String describeResource(Action.OnResource on) {
-        return " resource " + Json.quote(on.inRules()) + " in API group " + Json.quote(on.group())
+        return " resource " + Json.quote(on.combinedResource()) + " in API group " + Json.quote(on.group())
                 + (on.namespace().isEmpty()
                         ? " at the cluster scope"
                         : " in the namespace " + Json.quote(on.namespace()));
     }
 
     /** Escapes client-supplied names and paths, because a browser may display the response. */
-    private static String harmless(String text) {
+    private static String escapeHtml(String text) {
         return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
     }
 }

@@ -22,7 +22,7 @@ public record Rights(List<Rule> rules, boolean complete, String problem) {
      * The limit on combinations of verbs, groups, resources and names. No role needs more, and checking them would take
      * too long.
      */
-    private static final int MAX_PARTS = 20_000;
+    private static final int MAX_COMBINATIONS = 20_000;
 
     public Rights {
         rules = List.copyOf(rules);
@@ -34,7 +34,7 @@ public record Rights(List<Rule> rules, boolean complete, String problem) {
 
     /** Returns whether these permissions cover the rule. */
     public boolean include(Rule rule) {
-        return missing(List.of(rule)).isEmpty();
+        return missingRules(List.of(rule)).isEmpty();
     }
 
     /**
@@ -46,7 +46,7 @@ public record Rights(List<Rule> rules, boolean complete, String problem) {
      *     escalation prevention</a>
      */
     public String refusalToGrant(User user, List<Rule> desired) {
-        Set<String> missing = missing(desired);
+        Set<String> missing = missingRules(desired);
         return missing.isEmpty()
                 ? ""
                 : "user " + Json.quote(user.name()) + " (groups=" + Rule.quote(user.groups())
@@ -56,10 +56,10 @@ public record Rights(List<Rule> rules, boolean complete, String problem) {
     }
 
     /** Returns the missing rules, broken down per resource with their verbs combined, and sorted. */
-    private Set<String> missing(List<Rule> desired) {
+    private Set<String> missingRules(List<Rule> desired) {
         List<Rule> inParts = desired.stream().filter(this::isMissing).toList();
-        if (inParts.stream().mapToDouble(Rights::parts).sum() > MAX_PARTS) {
-            return Set.of("rules with more than " + MAX_PARTS
+        if (inParts.stream().mapToDouble(Rights::countCombinations).sum() > MAX_COMBINATIONS) {
+            return Set.of("rules with more than " + MAX_COMBINATIONS
                     + " combinations of verbs, groups, resources and names: split them into several roles");
         }
         Map<Rule, Set<String>> verbs = new LinkedHashMap<>();
@@ -72,8 +72,8 @@ public record Rights(List<Rule> rules, boolean complete, String problem) {
                         missing.add(part.toString());
                     }
                 }
-                for (Rule resourceRule : resources(rule)) {
-                    if (isMissing(with(resourceRule, List.of(verb)))) {
+                for (Rule resourceRule : splitByResource(rule)) {
+                    if (isMissing(withVerbs(resourceRule, List.of(verb)))) {
                         verbs.computeIfAbsent(resourceRule, any -> new LinkedHashSet<>())
                                 .add(verb);
                     }
@@ -81,7 +81,7 @@ public record Rights(List<Rule> rules, boolean complete, String problem) {
             }
         }
         verbs.forEach((resourceRule, ruleVerbs) ->
-                missing.add(with(resourceRule, List.copyOf(ruleVerbs)).toString()));
+                missing.add(withVerbs(resourceRule, List.copyOf(ruleVerbs)).toString()));
         return missing;
     }
 
@@ -90,7 +90,7 @@ public record Rights(List<Rule> rules, boolean complete, String problem) {
     }
 
     /** Breaks a rule down into single resources, each with at most one name and no verbs. */
-    private static List<Rule> resources(Rule rule) {
+    private static List<Rule> splitByResource(Rule rule) {
         List<Rule> parts = new ArrayList<>();
         for (String group : rule.groups()) {
             for (String resource : rule.resources()) {
@@ -105,12 +105,12 @@ public record Rights(List<Rule> rules, boolean complete, String problem) {
         return parts;
     }
 
-    private static Rule with(Rule resourceRule, List<String> verbs) {
+    private static Rule withVerbs(Rule resourceRule, List<String> verbs) {
         return new Rule(
                 verbs, resourceRule.groups(), resourceRule.resources(), resourceRule.names(), resourceRule.paths());
     }
 
-    private static double parts(Rule rule) {
+    private static double countCombinations(Rule rule) {
         double objects = (double) rule.groups().size()
                 * rule.resources().size()
                 * Math.max(1, rule.names().size());

@@ -31,13 +31,13 @@ final class Role {
         return switch (action) {
             case Action.OnPath on -> nonResourceRules.stream().anyMatch(rule -> rule.allows(on));
             case Action.OnResource on ->
-                any(on.inRules(), on)
-                        || any(Rule.ALL, on)
-                        || (!on.subresource().isEmpty() && any(Rule.ALL + "/" + on.subresource(), on));
+                anyRuleAllows(on.combinedResource(), on)
+                        || anyRuleAllows(Rule.WILDCARD, on)
+                        || (!on.subresource().isEmpty() && anyRuleAllows(Rule.WILDCARD + "/" + on.subresource(), on));
         };
     }
 
-    private boolean any(String resource, Action.OnResource on) {
+    private boolean anyRuleAllows(String resource, Action.OnResource on) {
         List<Rule> rules = byResource.get(resource);
         if (rules != null) {
             for (Rule rule : rules) {

@@ -69,9 +69,9 @@ public final class RoleAuthorizer implements Authorizer {
             grant = find(namespace, user, action);
         }
         if (grant != null) {
-            return grant.allow();
+            return grant.decision();
         }
-        String problem = problem(bound(user, namespace));
+        String problem = missingRolesMessage(boundRoles(user, namespace));
         return new Decision.Deny(problem.isEmpty() ? "" : "RBAC: " + problem);
     }
 
@@ -97,7 +97,7 @@ public final class RoleAuthorizer implements Authorizer {
 
     @Override
     public Rights rights(User user, String namespace) {
-        Set<RoleRef> bound = bound(user, namespace);
+        Set<RoleRef> bound = boundRoles(user, namespace);
         List<Rule> rules = new ArrayList<>();
         for (RoleRef each : bound) {
             Role role = roles.get(each);
@@ -105,10 +105,10 @@ public final class RoleAuthorizer implements Authorizer {
                 rules.addAll(role.rules());
             }
         }
-        return new Rights(rules, problem(bound));
+        return new Rights(rules, missingRolesMessage(bound));
     }
 
-    private Set<RoleRef> bound(User user, String namespace) {
+    private Set<RoleRef> boundRoles(User user, String namespace) {
         Set<RoleRef> bound = new LinkedHashSet<>();
         for (String scope : namespace.isEmpty() ? List.of(ALL_NAMESPACES) : List.of(ALL_NAMESPACES, namespace)) {
             Grants existing = grants.get(scope);
@@ -123,10 +123,10 @@ public final class RoleAuthorizer implements Authorizer {
     }
 
     /** Returns an error message that lists the roles which do not exist. */
-    private String problem(Set<RoleRef> bound) {
+    private String missingRolesMessage(Set<RoleRef> bound) {
         List<String> missing = bound.stream()
                 .filter(each -> !roles.containsKey(each))
-                .map(RoleRef::notFound)
+                .map(RoleRef::notFoundMessage)
                 .toList();
         String all = String.join(", ", missing);
         return missing.size() > 1 ? "[" + all + "]" : all;

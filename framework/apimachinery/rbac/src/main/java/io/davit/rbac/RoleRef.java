@@ -9,7 +9,7 @@ public record RoleRef(String namespace, String name) {
         return namespace.isEmpty() ? "ClusterRole" : "Role";
     }
 
-    String notFound() {
+    String notFoundMessage() {
         return (namespace.isEmpty() ? "clusterrole" : "role") + ".rbac.authorization.k8s.io " + Json.quote(name)
                 + " not found";
     }

@@ -17,7 +17,7 @@ import tools.jackson.databind.JsonNode;
 public record Rule(
         List<String> verbs, List<String> groups, List<String> resources, List<String> names, List<String> paths) {
 
-    static final String ALL = "*";
+    static final String WILDCARD = "*";
 
     public Rule {
         verbs = List.copyOf(verbs);
@@ -30,11 +30,11 @@ public record Rule(
     /** Parses a {@code PolicyRule}. */
     public static Rule of(JsonNode rule) {
         return new Rule(
-                texts(rule.path("verbs")),
-                texts(rule.path("apiGroups")),
-                texts(rule.path("resources")),
-                texts(rule.path("resourceNames")),
-                texts(rule.path("nonResourceURLs")));
+                strings(rule.path("verbs")),
+                strings(rule.path("apiGroups")),
+                strings(rule.path("resources")),
+                strings(rule.path("resourceNames")),
+                strings(rule.path("nonResourceURLs")));
     }
 
     /** Returns the narrowest rule that allows an action. */
@@ -45,7 +45,7 @@ public record Rule(
                 new Rule(
                         List.of(on.verb()),
                         List.of(on.group()),
-                        List.of(on.inRules()),
+                        List.of(on.combinedResource()),
                         on.name().isEmpty() ? List.of() : List.of(on.name()),
                         List.of());
         };
@@ -58,7 +58,7 @@ public record Rule(
         return all;
     }
 
-    static List<String> texts(JsonNode list) {
+    static List<String> strings(JsonNode list) {
         List<String> texts = new ArrayList<>();
         list.forEach(item -> texts.add(item.asString("")));
         return texts;
@@ -66,13 +66,13 @@ public record Rule(
 
     /** Returns whether the rule allows an action, given that it matches the action's resource. */
     boolean allowsMatchedResource(Action.OnResource action) {
-        return has(verbs, action.verb())
-                && has(groups, action.group())
+        return containsOrWildcard(verbs, action.verb())
+                && containsOrWildcard(groups, action.group())
                 && (names.isEmpty() || names.contains(action.name()));
     }
 
     boolean allows(Action.OnPath action) {
-        return has(verbs, action.verb()) && coversPath(action.path());
+        return containsOrWildcard(verbs, action.verb()) && coversPath(action.path());
     }
 
     /** Returns whether this rule allows everything that the other one does. */
@@ -86,39 +86,41 @@ public record Rule(
 
     private boolean coversResource(String resource) {
         int slash = resource.indexOf('/');
-        return has(resources, resource) || (slash >= 0 && resources.contains(ALL + resource.substring(slash)));
+        return containsOrWildcard(resources, resource)
+                || (slash >= 0 && resources.contains(WILDCARD + resource.substring(slash)));
     }
 
     private boolean coversPath(String path) {
         for (String each : paths) {
-            if (each.equals(path) || (each.endsWith(ALL) && path.startsWith(each.substring(0, each.length() - 1)))) {
+            if (each.equals(path)
+                    || (each.endsWith(WILDCARD) && path.startsWith(each.substring(0, each.length() - 1)))) {
                 return true;
             }
         }
         return false;
     }
 
-    private static boolean has(List<String> values, String one) {
-        return values.contains(one) || values.contains(ALL);
+    private static boolean containsOrWildcard(List<String> values, String one) {
+        return values.contains(one) || values.contains(WILDCARD);
     }
 
     private static boolean hasAll(List<String> values, List<String> others) {
-        return values.contains(ALL) || values.containsAll(others);
+        return values.contains(WILDCARD) || values.containsAll(others);
     }
 
     /** Formats the rule for error messages. */
     @Override
     public String toString() {
         List<String> parts = new ArrayList<>();
-        show("APIGroups", groups, parts);
-        show("Resources", resources, parts);
-        show("NonResourceURLs", paths, parts);
-        show("ResourceNames", names, parts);
-        show("Verbs", verbs, parts);
+        appendField("APIGroups", groups, parts);
+        appendField("Resources", resources, parts);
+        appendField("NonResourceURLs", paths, parts);
+        appendField("ResourceNames", names, parts);
+        appendField("Verbs", verbs, parts);
         return "{" + String.join(", ", parts) + "}";
     }
 
-    private static void show(String name, List<String> values, List<String> parts) {
+    private static void appendField(String name, List<String> values, List<String> parts) {
         if (!values.isEmpty()) {
             parts.add(name + ":" + quote(values));
         }

@@ -20,8 +20,9 @@ class RightsTest {
         }
     };
 
-    private static final String REJECTED = "user \"alice\" (groups=[\"developers\" \"system:authenticated\"]) is"
-            + " attempting to grant RBAC permissions not currently held:\n";
+    private static final String REJECTION_PREFIX =
+            "user \"alice\" (groups=[\"developers\" \"system:authenticated\"]) is"
+                    + " attempting to grant RBAC permissions not currently held:\n";
 
     private final Rights permissions = new Rights(
             List.of(
@@ -43,13 +44,13 @@ class RightsTest {
     }
 
     @Test
-    void listsWhatIsMissingVerbByVerb() {
+    void listsMissingPermissionsPerVerb() {
         assertThat(rejection(
                         rule("watch,get,list", "", "pods,configmaps", ""),
                         rule("get", "", "secrets", "yours,mine"),
                         rule("get", "apps", "deployments", ""),
                         new Rule(List.of("get"), List.of(), List.of(), List.of(), List.of("/logs", "/logs/a"))))
-                .isEqualTo(REJECTED + """
+                .isEqualTo(REJECTION_PREFIX + """
                         {APIGroups:[""], Resources:["configmaps"], Verbs:["watch"]}
                         {APIGroups:[""], Resources:["pods"], Verbs:["watch" "get" "list"]}
                         {APIGroups:[""], Resources:["secrets"], ResourceNames:["yours"], Verbs:["get"]}
@@ -60,7 +61,7 @@ class RightsTest {
     @Test
     void aNamedPermissionDoesNotCoverAllObjects() {
         assertThat(rejection(rule("get", "", "secrets", "")))
-                .isEqualTo(REJECTED + "{APIGroups:[\"\"], Resources:[\"secrets\"], Verbs:[\"get\"]}");
+                .isEqualTo(REJECTION_PREFIX + "{APIGroups:[\"\"], Resources:[\"secrets\"], Verbs:[\"get\"]}");
     }
 
     @Test
@@ -68,7 +69,7 @@ class RightsTest {
         String many =
                 String.join(",", IntStream.range(0, 1000).mapToObj(i -> "r" + i).toList());
 
-        assertThat(rejection(rule(many, many, many, many))).startsWith(REJECTED + "rules with more than 20000");
+        assertThat(rejection(rule(many, many, many, many))).startsWith(REJECTION_PREFIX + "rules with more than 20000");
     }
 
     private String rejection(Rule... desired) {

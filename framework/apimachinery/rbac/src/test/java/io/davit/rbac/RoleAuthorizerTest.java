@@ -36,17 +36,17 @@ class RoleAuthorizerTest {
             {"metadata":{"name":"f","namespace":"shop"},"roleRef":{"kind":"Role","name":"gone"},"subjects":[{"kind":"User","name":"dora"}]}
             """;
 
-    private final RoleAuthorizer roles = new RoleAuthorizer();
+    private final RoleAuthorizer authorizer = new RoleAuthorizer();
 
     RoleAuthorizerTest() {
         for (ObjectNode each : objects(ROLES)) {
-            roles.role(
+            authorizer.role(
                     new RoleRef(
                             each.path("metadata").path("namespace").asString(""),
                             each.path("metadata").path("name").asString()),
                     Rule.all(each.path("rules")));
         }
-        objects(BINDINGS).forEach(each -> roles.binding(Binding.of(each)));
+        objects(BINDINGS).forEach(each -> authorizer.binding(Binding.of(each)));
     }
 
     @ParameterizedTest(name = "{0} {1} {2} {3} in {4}: {5}")
@@ -94,7 +94,7 @@ class RoleAuthorizerTest {
                 namespace,
                 name);
 
-        assertThat(roles.decide(user(user), action).allowed()).isEqualTo(allowed);
+        assertThat(authorizer.decide(user(user), action).allowed()).isEqualTo(allowed);
     }
 
     @ParameterizedTest(name = "{0} {1} {2}: {3}")
@@ -109,34 +109,36 @@ class RoleAuthorizerTest {
         "root:system:masters, get, /metrics, true"
     })
     void authorizesNonResourceRequests(String user, String verb, String path, boolean allowed) {
-        assertThat(roles.decide(user(user), new Action.OnPath(verb, path)).allowed())
+        assertThat(authorizer.decide(user(user), new Action.OnPath(verb, path)).allowed())
                 .isEqualTo(allowed);
     }
 
     @Test
     void reportsTheReason() {
-        assertThat(roles.decide(user("sa:lab:far"), get("secrets", "key")).reason())
+        assertThat(authorizer.decide(user("sa:lab:far"), get("secrets", "key")).reason())
                 .isEqualTo(
                         "RBAC: allowed by RoleBinding \"d/shop\" of Role \"one-secret\" to ServiceAccount \"far/lab\"");
-        assertThat(roles.decide(user("olaf:ops"), new Action.OnResource("get", "batch", "jobs", "", "", ""))
+        assertThat(authorizer
+                        .decide(user("olaf:ops"), new Action.OnResource("get", "batch", "jobs", "", "", ""))
                         .reason())
                 .isEqualTo("RBAC: allowed by ClusterRoleBinding \"b\" of ClusterRole \"scaler\" to Group \"ops\"");
-        assertThat(roles.decide(user("vera"), get("secrets", "key")).reason()).isEmpty();
-        assertThat(roles.decide(user("dora"), get("secrets", "key")).reason())
+        assertThat(authorizer.decide(user("vera"), get("secrets", "key")).reason())
+                .isEmpty();
+        assertThat(authorizer.decide(user("dora"), get("secrets", "key")).reason())
                 .isEqualTo("RBAC: role.rbac.authorization.k8s.io \"gone\" not found");
     }
 
     @Test
     void deniesWithUpstreamsMessage() {
-        assertThatThrownBy(() -> roles.require(user("jane"), get("secrets", "key")))
+        assertThatThrownBy(() -> authorizer.require(user("jane"), get("secrets", "key")))
                 .hasMessage("secrets \"key\" is forbidden: User \"jane\" cannot get resource \"secrets\" in API group"
                         + " \"\" in the namespace \"shop\"");
-        assertThatThrownBy(() -> roles.require(
+        assertThatThrownBy(() -> authorizer.require(
                         user("dora"), new Action.OnResource("list", "apps", "deployments", "scale", "shop", "")))
                 .hasMessage("deployments.apps is forbidden: User \"dora\" cannot list resource \"deployments/scale\" in"
                         + " API group \"apps\" in the namespace \"shop\": RBAC: role.rbac.authorization.k8s.io \"gone\""
                         + " not found");
-        assertThatThrownBy(() -> roles.require(user("<b>"), new Action.OnPath("get", "/x")))
+        assertThatThrownBy(() -> authorizer.require(user("<b>"), new Action.OnPath("get", "/x")))
                 .hasMessage("forbidden: User \"&lt;b&gt;\" cannot get path \"/x\"");
     }
 
@@ -144,57 +146,57 @@ class RoleAuthorizerTest {
     void reflectsRoleChanges() {
         Action action = get("pods", "p");
         Binding binding = Binding.of(objects(BINDINGS).get(2));
-        assertThat(roles.decide(user("jane"), action).allowed()).isTrue();
+        assertThat(authorizer.decide(user("jane"), action).allowed()).isTrue();
 
-        roles.binding(new Binding("shop", "c", binding.role(), List.of(new Subject.Person("joe"))));
-        assertThat(roles.decide(user("jane"), action).allowed()).isFalse();
-        assertThat(roles.decide(user("joe"), action).allowed()).isTrue();
+        authorizer.binding(new Binding("shop", "c", binding.role(), List.of(new Subject.Person("joe"))));
+        assertThat(authorizer.decide(user("jane"), action).allowed()).isFalse();
+        assertThat(authorizer.decide(user("joe"), action).allowed()).isTrue();
 
-        roles.role(binding.role(), List.of());
-        assertThat(roles.decide(user("joe"), action).allowed()).isFalse();
+        authorizer.role(binding.role(), List.of());
+        assertThat(authorizer.decide(user("joe"), action).allowed()).isFalse();
 
-        roles.withoutRole(binding.role());
-        assertThat(roles.decide(user("joe"), action).reason()).contains("\"viewer\" not found");
+        authorizer.withoutRole(binding.role());
+        assertThat(authorizer.decide(user("joe"), action).reason()).contains("\"viewer\" not found");
 
-        roles.withoutBinding("shop", "c");
-        assertThat(roles.decide(user("joe"), action).reason()).isEmpty();
+        authorizer.withoutBinding("shop", "c");
+        assertThat(authorizer.decide(user("joe"), action).reason()).isEmpty();
     }
 
     @Test
     void aServiceAccountIsAlsoAUser() {
         Action action = get("secrets", "key");
         Binding binding = Binding.of(objects(BINDINGS).get(3));
-        roles.binding(
+        authorizer.binding(
                 new Binding("shop", "d", binding.role(), List.of(new Subject.Person("system:serviceaccount:lab:far"))));
 
-        assertThat(roles.decide(user("sa:lab:far"), action).allowed()).isTrue();
-        assertThat(roles.decide(user("sa:shop:robot"), action).allowed()).isFalse();
-        roles.binding(binding);
-        assertThat(roles.decide(user("sa:lab:far"), action).allowed()).isTrue();
+        assertThat(authorizer.decide(user("sa:lab:far"), action).allowed()).isTrue();
+        assertThat(authorizer.decide(user("sa:shop:robot"), action).allowed()).isFalse();
+        authorizer.binding(binding);
+        assertThat(authorizer.decide(user("sa:lab:far"), action).allowed()).isTrue();
     }
 
     @Test
     void evaluatesOnlyTheUsersBindings() {
         Action action = get("pods", "p");
-        long few = nanos(action);
+        long few = measureDenialNanos(action);
         for (int i = 0; i < 10_000; i++) {
             Subject subject = new Subject.Person("user-" + i);
-            roles.binding(new Binding("shop", "of-" + i, new RoleRef("", "viewer"), List.of(subject)));
-            roles.binding(new Binding("", "of-" + i, new RoleRef("", "scaler"), List.of(subject)));
+            authorizer.binding(new Binding("shop", "of-" + i, new RoleRef("", "viewer"), List.of(subject)));
+            authorizer.binding(new Binding("", "of-" + i, new RoleRef("", "scaler"), List.of(subject)));
         }
 
         // it would be thousands of times as much if each were looked at
-        assertThat(nanos(action)).isLessThan(few * 50 + 1_000_000);
+        assertThat(measureDenialNanos(action)).isLessThan(few * 50 + 1_000_000);
     }
 
     /** What a thousand refusals take, which must look at everything that could allow. */
-    private long nanos(Action action) {
+    private long measureDenialNanos(Action action) {
         User stranger = user("zoe:a:b");
         long best = Long.MAX_VALUE;
         for (int round = 0; round < 20; round++) {
             long start = System.nanoTime();
             for (int i = 0; i < 1000; i++) {
-                assertThat(roles.decide(stranger, action) instanceof Decision.Deny)
+                assertThat(authorizer.decide(stranger, action) instanceof Decision.Deny)
                         .isTrue();
             }
             best = Math.min(best, System.nanoTime() - start);

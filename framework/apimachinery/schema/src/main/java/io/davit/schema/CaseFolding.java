@@ -33,7 +33,7 @@ final class CaseFolding {
     private final String pattern;
     private final StringBuilder out = new StringBuilder();
     private final Deque<Boolean> groups = new ArrayDeque<>();
-    private int at;
+    private int position;
     private boolean ignoresCase;
 
     private CaseFolding(String pattern) {
@@ -44,24 +44,24 @@ final class CaseFolding {
         boolean mayIgnoreCase = pattern.contains("(?") && pattern.indexOf('i') >= 0;
         boolean hasAffectedLetters =
                 pattern.contains("\\x") || pattern.codePoints().anyMatch(c -> c >= 'ß');
-        return mayIgnoreCase && hasAffectedLetters ? new CaseFolding(pattern).write() : pattern;
+        return mayIgnoreCase && hasAffectedLetters ? new CaseFolding(pattern).rewrite() : pattern;
     }
 
-    private String write() {
-        while (at < pattern.length()) {
-            switch (pattern.charAt(at)) {
-                case '(' -> open();
+    private String rewrite() {
+        while (position < pattern.length()) {
+            switch (pattern.charAt(position)) {
+                case '(' -> openGroup();
                 case ')' -> {
                     ignoresCase = groups.isEmpty() ? ignoresCase : groups.pop();
-                    copy(at + 1);
+                    copy(position + 1);
                 }
-                case '[' -> brackets();
+                case '[' -> copyCharacterClass();
                 default -> {
-                    int start = at;
-                    int letter = character();
+                    int start = position;
+                    int letter = copyCharacter();
                     String others = letter == NONE ? "" : caseVariants(letter, letter);
                     if (!others.isEmpty()) {
-                        out.insert(out.length() - (at - start), '[')
+                        out.insert(out.length() - (position - start), '[')
                                 .append(others)
                                 .append(']');
                     }
@@ -72,18 +72,18 @@ final class CaseFolding {
     }
 
     /** Opens a group, which may set the case flag. {@code (?i)} sets it for the rest of the enclosing group. */
-    private void open() {
-        int end = at + 1;
+    private void openGroup() {
+        int end = position + 1;
         boolean ignores = ignoresCase;
-        if (pattern.startsWith("(?", at)) {
+        if (pattern.startsWith("(?", position)) {
             boolean on = true;
-            for (end = at + 2; end < pattern.length() && "imsU-".indexOf(pattern.charAt(end)) >= 0; end++) {
+            for (end = position + 2; end < pattern.length() && "imsU-".indexOf(pattern.charAt(end)) >= 0; end++) {
                 char flag = pattern.charAt(end);
                 on &= flag != '-';
                 ignores = flag == 'i' ? on : ignores;
             }
         }
-        if (!pattern.startsWith(")", end) || end == at + 1) {
+        if (!pattern.startsWith(")", end) || end == position + 1) {
             groups.push(ignoresCase);
         } else {
             end++;
@@ -92,46 +92,46 @@ final class CaseFolding {
         copy(end);
     }
 
-    private void brackets() {
+    private void copyCharacterClass() {
         StringBuilder others = new StringBuilder();
-        copy(pattern.startsWith("[^", at) ? at + 2 : at + 1);
+        copy(pattern.startsWith("[^", position) ? position + 2 : position + 1);
         boolean first = true;
-        while (at < pattern.length() && (first || pattern.charAt(at) != ']')) {
+        while (position < pattern.length() && (first || pattern.charAt(position) != ']')) {
             first = false;
-            int classEnd = pattern.startsWith("[:", at) ? pattern.indexOf(":]", at) : NONE;
+            int classEnd = pattern.startsWith("[:", position) ? pattern.indexOf(":]", position) : NONE;
             if (classEnd != NONE) {
                 copy(classEnd + 2);
                 continue;
             }
-            int from = character();
+            int from = copyCharacter();
             int to = from;
-            if (from != NONE && pattern.startsWith("-", at) && !pattern.startsWith("-]", at)) {
-                copy(at + 1);
-                to = character();
+            if (from != NONE && pattern.startsWith("-", position) && !pattern.startsWith("-]", position)) {
+                copy(position + 1);
+                to = copyCharacter();
             }
             others.append(from == NONE || to == NONE ? "" : caseVariants(from, to));
         }
         out.append(others);
-        copy(at + 1);
+        copy(position + 1);
     }
 
     /**
      * Copies a character or an escape, and returns the character that it matches, or {@link #NONE} for a class or
      * similar.
      */
-    private int character() {
-        int start = at;
-        if (at >= pattern.length()) {
+    private int copyCharacter() {
+        int start = position;
+        if (position >= pattern.length()) {
             return NONE;
         }
-        if (pattern.charAt(at) != '\\') {
-            int letter = pattern.codePointAt(at);
-            copy(at + Character.charCount(letter));
+        if (pattern.charAt(position) != '\\') {
+            int letter = pattern.codePointAt(position);
+            copy(position + Character.charCount(letter));
             return letter;
         }
-        int quoted = pattern.startsWith("\\Q", at) ? pattern.indexOf("\\E", at) : NONE;
-        int end = pattern.startsWith("\\x{", at) ? pattern.indexOf('}', at) : NONE;
-        copy(quoted != NONE ? quoted + 2 : end != NONE ? end + 1 : at + 2);
+        int quoted = pattern.startsWith("\\Q", position) ? pattern.indexOf("\\E", position) : NONE;
+        int end = pattern.startsWith("\\x{", position) ? pattern.indexOf('}', position) : NONE;
+        copy(quoted != NONE ? quoted + 2 : end != NONE ? end + 1 : position + 2);
         try {
             return end == NONE ? NONE : Integer.parseInt(pattern, start + 3, end, 16);
         } catch (NumberFormatException e) {
@@ -164,7 +164,7 @@ final class CaseFolding {
 
     private void copy(int end) {
         int last = Math.min(end, pattern.length());
-        out.append(pattern, at, last);
-        at = last;
+        out.append(pattern, position, last);
+        position = last;
     }
 }

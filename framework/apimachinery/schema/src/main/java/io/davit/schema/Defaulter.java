@@ -41,7 +41,7 @@ public final class Defaulter {
             map.properties().removeIf(member -> {
                 Schema property = schema.property(member.getKey());
                 Schema below = property == null ? others : property;
-                return below != null && isNoValue(member.getValue(), below) && below.defaultValue() == null;
+                return below != null && isNonNullableNull(member.getValue(), below) && below.defaultValue() == null;
             });
             map.forEachEntry((name, member) -> {
                 Schema property = schema.property(name);
@@ -68,13 +68,13 @@ public final class Defaulter {
         schema.properties().forEach((name, property) -> {
             JsonNode fallback = property.defaultValue();
             JsonNode existing = map.get(name);
-            if (fallback != null && (existing == null || isNoValue(existing, property))) {
+            if (fallback != null && (existing == null || isNonNullableNull(existing, property))) {
                 map.set(name, fallback.deepCopy());
             }
         });
         for (Map.Entry<String, JsonNode> member : map.properties()) {
             Schema property = schema.property(member.getKey());
-            if (property == null && others != null && isNoValue(member.getValue(), others)) {
+            if (property == null && others != null && isNonNullableNull(member.getValue(), others)) {
                 JsonNode fallback = others.defaultValue();
                 if (fallback != null) {
                     member.setValue(fallback.deepCopy());
@@ -90,14 +90,14 @@ public final class Defaulter {
         }
         JsonNode fallback = items.defaultValue();
         for (int i = 0; i < list.size(); i++) {
-            if (fallback != null && isNoValue(list.get(i), items)) {
+            if (fallback != null && isNonNullableNull(list.get(i), items)) {
                 list.set(i, fallback.deepCopy());
             }
             defaultValue(list.get(i), items);
         }
     }
 
-    private static boolean isNoValue(JsonNode value, Schema schema) {
+    private static boolean isNonNullableNull(JsonNode value, Schema schema) {
         return value.isNull() && !schema.nullable();
     }
 }

@@ -19,13 +19,13 @@ import tools.jackson.databind.node.ObjectNode;
 /** Checks and cleans objects inside an object, which a schema marks with {@code x-kubernetes-embedded-resource}. */
 final class EmbeddedResources {
 
-    private final List<String> dropped = new ArrayList<>();
+    private final List<String> droppedPaths = new ArrayList<>();
 
     /** Coerces the metadata of embedded objects. Wrong types are a bad request. */
     void coerce(ObjectNode object, Schema schema) {
         try {
             visitChildren(object, schema, FieldPath.root(), this::coerce);
-        } catch (Malformed e) {
+        } catch (MalformedValueException e) {
             throw ApiException.badRequest(e.path + ": Invalid value: " + Json.text(e.value) + ": " + e.reason);
         }
     }
@@ -42,18 +42,18 @@ final class EmbeddedResources {
                 all.coerce(at, object);
             }
             walk(copy, schema, at, all::coerce);
-        } catch (Malformed e) {
+        } catch (MalformedValueException e) {
             errors.invalid(e.path, e.value, e.reason);
         }
     }
 
     /** Returns the unknown metadata fields that {@link #coerce(ObjectNode, Schema)} dropped. */
-    List<String> dropped() {
-        return dropped;
+    List<String> droppedPaths() {
+        return droppedPaths;
     }
 
     static void validate(FieldPath path, JsonNode value, Schema schema, FieldErrors errors) {
-        walk(value, schema, path, (at, embedded) -> validateOne(at, embedded, errors));
+        walk(value, schema, path, (at, embedded) -> validateResource(at, embedded, errors));
     }
 
     private static void walk(
@@ -87,8 +87,8 @@ final class EmbeddedResources {
     }
 
     private void coerce(FieldPath path, ObjectNode embedded) {
-        needText(path, embedded, "apiVersion");
-        needText(path, embedded, "kind");
+        requireString(path, embedded, "apiVersion");
+        requireString(path, embedded, "kind");
         JsonNode metadata = embedded.get("metadata");
         if (metadata == null) {
             return;
@@ -98,27 +98,27 @@ final class EmbeddedResources {
             return;
         }
         if (!(metadata instanceof ObjectNode map)) {
-            throw new Malformed(
+            throw new MalformedValueException(
                     path.child("metadata"),
                     metadata,
                     "json: cannot unmarshal " + ObjectMetaShape.typeName(metadata)
                             + " into Go value of type v1.ObjectMeta");
         }
         JsonNode sorted = Json.sorted(metadata);
-        ObjectMetaShape.conform(map, dropped, path.child("metadata").toString(), problem -> {
-            throw new Malformed(path.child("metadata"), sorted, problem);
+        ObjectMetaShape.coerce(map, droppedPaths, path.child("metadata").toString(), problem -> {
+            throw new MalformedValueException(path.child("metadata"), sorted, problem);
         });
     }
 
-    private static void needText(FieldPath path, ObjectNode embedded, String field) {
+    private static void requireString(FieldPath path, ObjectNode embedded, String field) {
         JsonNode value = embedded.get(field);
         if (value != null && !value.isString()) {
-            throw new Malformed(path.child(field), value, "must be a string");
+            throw new MalformedValueException(path.child(field), value, "must be a string");
         }
     }
 
     /** Thrown for a value of the wrong type. */
-    private static final class Malformed extends RuntimeException {
+    private static final class MalformedValueException extends RuntimeException {
 
         private static final long serialVersionUID = 1L;
 
@@ -126,7 +126,7 @@ final class EmbeddedResources {
         private final transient JsonNode value;
         private final String reason;
 
-        Malformed(FieldPath path, JsonNode value, String reason) {
+        MalformedValueException(FieldPath path, JsonNode value, String reason) {
             super(reason, null, false, false);
             this.path = path;
             this.value = value;
@@ -134,7 +134,7 @@ final class EmbeddedResources {
         }
     }
 
-    static void validateOne(FieldPath path, ObjectNode embedded, FieldErrors errors) {
+    static void validateResource(FieldPath path, ObjectNode embedded, FieldErrors errors) {
         JsonNode apiVersion = embedded.get("apiVersion");
         JsonNode kind = embedded.get("kind");
         if (apiVersion == null) {
@@ -155,7 +155,7 @@ final class EmbeddedResources {
     }
 
     private static void validateApiVersion(FieldPath path, JsonNode value, FieldErrors errors) {
-        if (!isText(path, value, errors)) {
+        if (!validateString(path, value, errors)) {
             return;
         }
         try {
@@ -166,7 +166,7 @@ final class EmbeddedResources {
     }
 
     private static void validateKind(FieldPath path, JsonNode value, FieldErrors errors) {
-        if (!isText(path, value, errors)) {
+        if (!validateString(path, value, errors)) {
             return;
         }
         List<String> problems = Names.dns1035Label(value.asString().toLowerCase(Locale.ROOT));
@@ -176,7 +176,7 @@ final class EmbeddedResources {
         }
     }
 
-    private static boolean isText(FieldPath path, JsonNode value, FieldErrors errors) {
+    private static boolean validateString(FieldPath path, JsonNode value, FieldErrors errors) {
         if (!value.isString()) {
             errors.invalid(path, value, "must be a string");
             return false;

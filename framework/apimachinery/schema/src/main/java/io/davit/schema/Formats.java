@@ -25,18 +25,20 @@ import java.util.function.Predicate;
  */
 public final class Formats {
 
-    private static final Set<String> NUMBERS = Set.of("int32", "int64", "float", "double");
+    private static final Set<String> NUMBER_FORMATS = Set.of("int32", "int64", "float", "double");
 
-    private static final Pattern UUID = hex("^[0-9a-f]{8}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{12}$");
-    private static final Pattern UUID3 = hex("^[0-9a-f]{8}-?[0-9a-f]{4}-?3[0-9a-f]{3}-?[0-9a-f]{4}-?[0-9a-f]{12}$");
+    private static final Pattern UUID =
+            hexPattern("^[0-9a-f]{8}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{12}$");
+    private static final Pattern UUID3 =
+            hexPattern("^[0-9a-f]{8}-?[0-9a-f]{4}-?3[0-9a-f]{3}-?[0-9a-f]{4}-?[0-9a-f]{12}$");
     private static final Pattern UUID4 =
-            hex("^[0-9a-f]{8}-?[0-9a-f]{4}-?4[0-9a-f]{3}-?[89ab][0-9a-f]{3}-?[0-9a-f]{12}$");
+            hexPattern("^[0-9a-f]{8}-?[0-9a-f]{4}-?4[0-9a-f]{3}-?[89ab][0-9a-f]{3}-?[0-9a-f]{12}$");
     private static final Pattern UUID5 =
-            hex("^[0-9a-f]{8}-?[0-9a-f]{4}-?5[0-9a-f]{3}-?[89ab][0-9a-f]{3}-?[0-9a-f]{12}$");
-    private static final Pattern OBJECT_ID = hex("^[0-9a-f]{24}$");
-    private static final Pattern HEX_COLOR = hex("^#?([0-9a-f]{3}|[0-9a-f]{6})$");
+            hexPattern("^[0-9a-f]{8}-?[0-9a-f]{4}-?5[0-9a-f]{3}-?[89ab][0-9a-f]{3}-?[0-9a-f]{12}$");
+    private static final Pattern OBJECT_ID = hexPattern("^[0-9a-f]{24}$");
+    private static final Pattern HEX_COLOR = hexPattern("^#?([0-9a-f]{3}|[0-9a-f]{6})$");
     private static final Pattern MAC =
-            hex("^([0-9a-f]{2}(:[0-9a-f]{2}){5}|[0-9a-f]{2}(-[0-9a-f]{2}){5}|[0-9a-f]{4}(\\.[0-9a-f]{4}){2}"
+            hexPattern("^([0-9a-f]{2}(:[0-9a-f]{2}){5}|[0-9a-f]{2}(-[0-9a-f]{2}){5}|[0-9a-f]{4}(\\.[0-9a-f]{4}){2}"
                     + "|[0-9a-f]{2}(:[0-9a-f]{2}){7}|[0-9a-f]{2}(-[0-9a-f]{2}){7}|[0-9a-f]{4}(\\.[0-9a-f]{4}){3}"
                     + "|[0-9a-f]{2}(:[0-9a-f]{2}){19}|[0-9a-f]{2}(-[0-9a-f]{2}){19}|[0-9a-f]{4}(\\.[0-9a-f]{4}){9}"
                     + "|[0-9a-f]{12}|[0-9a-f]{16}|[0-9a-f]{40})$");
@@ -57,7 +59,7 @@ public final class Formats {
             Map.entry("bsonobjectid", OBJECT_ID::matches),
             Map.entry("uri", Url::isRequest),
             Map.entry("email", MailAddress::isOne),
-            Map.entry("hostname", Formats::hostname),
+            Map.entry("hostname", Formats::isHostname),
             Map.entry("ipv4", text -> text.indexOf('.') >= 0 && Ip.lenient(text) != null),
             Map.entry("ipv6", text -> text.indexOf(':') >= 0 && Ip.standard(text) != null),
             Map.entry("cidr", text -> Cidr.lenient(text) != null),
@@ -66,18 +68,18 @@ public final class Formats {
             Map.entry("uuid3", UUID3::matches),
             Map.entry("uuid4", UUID4::matches),
             Map.entry("uuid5", UUID5::matches),
-            Map.entry("isbn", text -> isbn10(text) || isbn13(text)),
-            Map.entry("isbn10", Formats::isbn10),
-            Map.entry("isbn13", Formats::isbn13),
-            Map.entry("creditcard", Formats::creditCard),
+            Map.entry("isbn", text -> isIsbn10(text) || isIsbn13(text)),
+            Map.entry("isbn10", Formats::isIsbn10),
+            Map.entry("isbn13", Formats::isIsbn13),
+            Map.entry("creditcard", Formats::isCreditCard),
             Map.entry("ssn", text -> text.length() == 11 && SSN.matches(text)),
             Map.entry("hexcolor", HEX_COLOR::matches),
             Map.entry("rgbcolor", RGB_COLOR::matches),
-            Map.entry("byte", Formats::base64),
+            Map.entry("byte", Formats::isBase64),
             Map.entry("password", text -> true),
-            Map.entry("date", Formats::date),
-            Map.entry("duration", Formats::duration),
-            Map.entry("datetime", Formats::dateTime),
+            Map.entry("date", Formats::isDate),
+            Map.entry("duration", Formats::isDuration),
+            Map.entry("datetime", Formats::isDateTime),
             Map.entry("k8sshortname", text -> Names.dns1123Label(text).isEmpty()),
             Map.entry("k8slongname", text -> Names.dns1123Subdomain(text).isEmpty()));
 
@@ -85,18 +87,18 @@ public final class Formats {
 
     /** Whether strings of this format are checked. */
     static boolean isSupported(String format) {
-        return !format.isEmpty() && CHECKS.containsKey(normal(format));
+        return !format.isEmpty() && CHECKS.containsKey(normalize(format));
     }
 
     /** Whether the format is known for strings or numbers. */
     public static boolean supported(String format) {
-        return NUMBERS.contains(format) || isSupported(format);
+        return NUMBER_FORMATS.contains(format) || isSupported(format);
     }
 
     /** Returns whether a format applies to values of a type, which defaults to string. */
     public static boolean supported(String format, String type) {
         return switch (type) {
-            case "", "string" -> isSupported(format) && !NUMBERS.contains(format);
+            case "", "string" -> isSupported(format) && !NUMBER_FORMATS.contains(format);
             case "integer" -> format.equals("int32") || format.equals("int64");
             case "number" -> format.equals("float") || format.equals("double");
             default -> false;
@@ -105,24 +107,24 @@ public final class Formats {
 
     /** Returns whether a string matches a format. An unknown format matches any string. */
     public static boolean matches(String format, String value) {
-        Predicate<String> check = CHECKS.get(normal(format));
+        Predicate<String> check = CHECKS.get(normalize(format));
         return check == null || check.test(value);
     }
 
-    private static String normal(String format) {
+    private static String normalize(String format) {
         return format.replace("-", "");
     }
 
-    private static Pattern hex(String pattern) {
+    private static Pattern hexPattern(String pattern) {
         return Pattern.compile(pattern, Pattern.CASE_INSENSITIVE);
     }
 
-    private static boolean hostname(String text) {
-        if (length(text) > 255 || !HOSTNAME.foundIn(text)) {
+    private static boolean isHostname(String text) {
+        if (byteLength(text) > 255 || !HOSTNAME.foundIn(text)) {
             return false;
         }
         for (String label : text.split("\\.", -1)) {
-            if (length(label) > 63) {
+            if (byteLength(label) > 63) {
                 return false;
             }
         }
@@ -130,11 +132,11 @@ public final class Formats {
     }
 
     /** The length in bytes. */
-    private static int length(String text) {
+    private static int byteLength(String text) {
         return text.getBytes(StandardCharsets.UTF_8).length;
     }
 
-    private static boolean isbn10(String text) {
+    private static boolean isIsbn10(String text) {
         String digits = text.replaceAll("[\\t\\n\\f\\r -]+", "");
         if (!digits.matches("[0-9]{9}[0-9X]")) {
             return false;
@@ -146,7 +148,7 @@ public final class Formats {
         return sum % 11 == 0;
     }
 
-    private static boolean isbn13(String text) {
+    private static boolean isIsbn13(String text) {
         String digits = text.replaceAll("[\\t\\n\\f\\r -]+", "");
         if (!digits.matches("[0-9]{13}")) {
             return false;
@@ -158,7 +160,7 @@ public final class Formats {
         return sum % 10 == 0;
     }
 
-    private static boolean creditCard(String text) {
+    private static boolean isCreditCard(String text) {
         String digits = text.replaceAll("[^0-9]+", "");
         if (!CREDIT_CARD.matches(digits)) {
             return false;
@@ -172,7 +174,7 @@ public final class Formats {
         return sum % 10 == 0;
     }
 
-    private static boolean base64(String text) {
+    private static boolean isBase64(String text) {
         if (text.isEmpty() || text.length() % 4 != 0) {
             return false;
         }
@@ -184,7 +186,7 @@ public final class Formats {
         }
     }
 
-    private static boolean duration(String text) {
+    private static boolean isDuration(String text) {
         try {
             Durations.parseFreely(text);
             return true;
@@ -193,7 +195,7 @@ public final class Formats {
         }
     }
 
-    private static boolean date(String text) {
+    private static boolean isDate(String text) {
         try {
             Timestamp.parse(text, Timestamp.Form.DATE);
             return true;
@@ -203,9 +205,9 @@ public final class Formats {
     }
 
     /** Lowercase is accepted, and anything after a second {@code t} is ignored. */
-    private static boolean dateTime(String text) {
+    private static boolean isDateTime(String text) {
         String[] parts = text.toLowerCase(Locale.ROOT).split("t", -1);
-        if (parts.length < 2 || !date(parts[0])) {
+        if (parts.length < 2 || !isDate(parts[0])) {
             return false;
         }
         return TIME.matches(parts[1])

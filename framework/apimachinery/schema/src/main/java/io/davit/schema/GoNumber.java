@@ -6,7 +6,7 @@ import tools.jackson.databind.JsonNode;
 /** Formats numbers in messages like Go: integers plainly, others like {@code %v} of a float64, with an exponent from a million on. */
 public final class GoNumber {
 
-    private static final double MAX_EXACT = 9007199254740991d;
+    private static final double MAX_SAFE_INTEGER = 9007199254740991d;
     private static final int PLAIN_DIGITS = 6;
     private static final double EPSILON = 1e-9;
 
@@ -33,7 +33,7 @@ public final class GoNumber {
 
     /** Returns whether a double is an integer that JSON can represent exactly. */
     static boolean isSafeInteger(double value) {
-        if (!(Math.abs(value) <= MAX_EXACT)) {
+        if (!(Math.abs(value) <= MAX_SAFE_INTEGER)) {
             return false;
         }
         double truncated = value < 0 ? Math.ceil(value) : Math.floor(value);

@@ -36,8 +36,8 @@ final class ListRules {
             }
         } else if (value instanceof ArrayNode list) {
             switch (schema.listType()) {
-                case SET -> duplicates(path, list, each -> each, errors);
-                case MAP -> duplicates(path, list, each -> keys(each, schema.listMapKeys()), errors);
+                case SET -> reportDuplicates(path, list, each -> each, errors);
+                case MAP -> reportDuplicates(path, list, each -> keys(each, schema.listMapKeys()), errors);
                 case ATOMIC -> {}
             }
             for (int i = 0; i < list.size(); i++) {
@@ -50,7 +50,7 @@ final class ListRules {
         JsonNode of(JsonNode element);
     }
 
-    private static void duplicates(FieldPath path, ArrayNode list, Identity identity, FieldErrors errors) {
+    private static void reportDuplicates(FieldPath path, ArrayNode list, Identity identity, FieldErrors errors) {
         Set<String> seen = new HashSet<>();
         Set<String> reported = new HashSet<>();
         for (int i = 0; i < list.size(); i++) {

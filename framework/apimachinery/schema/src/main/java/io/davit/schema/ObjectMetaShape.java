@@ -18,7 +18,7 @@ final class ObjectMetaShape {
 
     private static final int ANNOTATIONS_MAX_BYTES = 256 * 1024;
 
-    private enum Shape {
+    private enum FieldType {
         TEXT,
         NUMBER,
         BOOLEAN,
@@ -29,45 +29,45 @@ final class ObjectMetaShape {
         ANY
     }
 
-    private static final Map<String, Shape> OWNER = Map.of(
-            "apiVersion", Shape.TEXT,
-            "kind", Shape.TEXT,
-            "name", Shape.TEXT,
-            "uid", Shape.TEXT,
-            "controller", Shape.BOOLEAN,
-            "blockOwnerDeletion", Shape.BOOLEAN);
+    private static final Map<String, FieldType> OWNER_REFERENCE_FIELDS = Map.of(
+            "apiVersion", FieldType.TEXT,
+            "kind", FieldType.TEXT,
+            "name", FieldType.TEXT,
+            "uid", FieldType.TEXT,
+            "controller", FieldType.BOOLEAN,
+            "blockOwnerDeletion", FieldType.BOOLEAN);
 
-    private static final Map<String, Shape> MANAGER = Map.of(
-            "manager", Shape.TEXT,
-            "operation", Shape.TEXT,
-            "apiVersion", Shape.TEXT,
-            "time", Shape.TEXT,
-            "fieldsType", Shape.TEXT,
-            "fieldsV1", Shape.ANY,
-            "subresource", Shape.TEXT);
+    private static final Map<String, FieldType> MANAGED_FIELDS_ENTRY_FIELDS = Map.of(
+            "manager", FieldType.TEXT,
+            "operation", FieldType.TEXT,
+            "apiVersion", FieldType.TEXT,
+            "time", FieldType.TEXT,
+            "fieldsType", FieldType.TEXT,
+            "fieldsV1", FieldType.ANY,
+            "subresource", FieldType.TEXT);
 
-    private static final Map<String, Shape> FIELDS = Map.ofEntries(
-            Map.entry("name", Shape.TEXT),
-            Map.entry("generateName", Shape.TEXT),
-            Map.entry("namespace", Shape.TEXT),
-            Map.entry("selfLink", Shape.TEXT),
-            Map.entry("uid", Shape.TEXT),
-            Map.entry("resourceVersion", Shape.TEXT),
-            Map.entry("generation", Shape.NUMBER),
-            Map.entry("creationTimestamp", Shape.TEXT),
-            Map.entry("deletionTimestamp", Shape.TEXT),
-            Map.entry("deletionGracePeriodSeconds", Shape.NUMBER),
-            Map.entry("labels", Shape.TEXT_MAP),
-            Map.entry("annotations", Shape.TEXT_MAP),
-            Map.entry("ownerReferences", Shape.OWNERS),
-            Map.entry("finalizers", Shape.TEXTS),
-            Map.entry("managedFields", Shape.MANAGERS));
+    private static final Map<String, FieldType> FIELDS = Map.ofEntries(
+            Map.entry("name", FieldType.TEXT),
+            Map.entry("generateName", FieldType.TEXT),
+            Map.entry("namespace", FieldType.TEXT),
+            Map.entry("selfLink", FieldType.TEXT),
+            Map.entry("uid", FieldType.TEXT),
+            Map.entry("resourceVersion", FieldType.TEXT),
+            Map.entry("generation", FieldType.NUMBER),
+            Map.entry("creationTimestamp", FieldType.TEXT),
+            Map.entry("deletionTimestamp", FieldType.TEXT),
+            Map.entry("deletionGracePeriodSeconds", FieldType.NUMBER),
+            Map.entry("labels", FieldType.TEXT_MAP),
+            Map.entry("annotations", FieldType.TEXT_MAP),
+            Map.entry("ownerReferences", FieldType.OWNERS),
+            Map.entry("finalizers", FieldType.TEXTS),
+            Map.entry("managedFields", FieldType.MANAGERS));
 
     private ObjectMetaShape() {}
 
     /** Drops unknown fields, nulls and empty values, and reports values of the wrong type. */
-    static void conform(ObjectNode metadata, List<String> dropped, String path, Consumer<String> onTypeError) {
-        map(metadata, FIELDS, "ObjectMeta", dropped, path, onTypeError);
+    static void coerce(ObjectNode metadata, List<String> dropped, String path, Consumer<String> onTypeError) {
+        coerceMap(metadata, FIELDS, "ObjectMeta", dropped, path, onTypeError);
         metadata.removeIf(ObjectMetaShape::isEmptyValue);
     }
 
@@ -100,13 +100,13 @@ final class ObjectMetaShape {
             String value = label.getValue().asString("");
             Labels.value(value).forEach(problem -> errors.invalid(path.child("labels"), value, problem));
         });
-        annotations(path.child("annotations"), metadata.path("annotations"), errors);
+        validateAnnotations(path.child("annotations"), metadata.path("annotations"), errors);
         metadata.path("finalizers")
                 .forEach(finalizer -> Labels.key(finalizer.asString(""))
                         .forEach(problem -> errors.invalid(path.child("finalizers"), finalizer, problem)));
     }
 
-    private static void annotations(FieldPath path, JsonNode annotations, FieldErrors errors) {
+    private static void validateAnnotations(FieldPath path, JsonNode annotations, FieldErrors errors) {
         long bytes = 0;
         for (Map.Entry<String, JsonNode> annotation : annotations.properties()) {
             String key = annotation.getKey();
@@ -119,9 +119,9 @@ final class ObjectMetaShape {
         }
     }
 
-    private static void map(
+    private static void coerceMap(
             ObjectNode map,
-            Map<String, Shape> fields,
+            Map<String, FieldType> fields,
             String type,
             List<String> dropped,
             String path,
@@ -129,14 +129,14 @@ final class ObjectMetaShape {
         List<String> removed = new ArrayList<>();
         for (Map.Entry<String, JsonNode> member : map.properties()) {
             String name = member.getKey();
-            Shape shape = fields.get(name);
+            FieldType shape = fields.get(name);
             if (shape == null) {
                 dropped.add(path + "." + name);
                 removed.add(name);
             } else if (member.getValue().isNull()) {
                 removed.add(name);
-            } else if (!conforms(member.getValue(), shape, dropped, path + "." + name, onTypeError)) {
-                onTypeError.accept("json: cannot unmarshal " + typeName(misfit(member.getValue(), shape))
+            } else if (!coerceValue(member.getValue(), shape, dropped, path + "." + name, onTypeError)) {
+                onTypeError.accept("json: cannot unmarshal " + typeName(firstNonString(member.getValue(), shape))
                         + " into Go struct field " + type + "." + name + " of type " + goType(shape));
             }
         }
@@ -144,8 +144,8 @@ final class ObjectMetaShape {
     }
 
     /** Returns the first non-string element of a string list or map. */
-    private static JsonNode misfit(JsonNode value, Shape shape) {
-        boolean elements = shape == Shape.TEXTS ? value.isArray() : shape == Shape.TEXT_MAP && value.isObject();
+    private static JsonNode firstNonString(JsonNode value, FieldType shape) {
+        boolean elements = shape == FieldType.TEXTS ? value.isArray() : shape == FieldType.TEXT_MAP && value.isObject();
         return elements
                 ? value.valueStream()
                         .filter(each -> !each.isString())
@@ -154,23 +154,24 @@ final class ObjectMetaShape {
                 : value;
     }
 
-    private static boolean conforms(
-            JsonNode value, Shape shape, List<String> dropped, String path, Consumer<String> onTypeError) {
+    private static boolean coerceValue(
+            JsonNode value, FieldType shape, List<String> dropped, String path, Consumer<String> onTypeError) {
         return switch (shape) {
             case TEXT -> value.isString();
             case NUMBER -> value.isIntegralNumber();
             case BOOLEAN -> value.isBoolean();
             case TEXTS -> value.isArray() && value.valueStream().allMatch(JsonNode::isString);
             case TEXT_MAP -> value.isObject() && value.valueStream().allMatch(JsonNode::isString);
-            case OWNERS -> list(value, OWNER, "OwnerReference", dropped, path, onTypeError);
-            case MANAGERS -> list(value, MANAGER, "ManagedFieldsEntry", dropped, path, onTypeError);
+            case OWNERS -> coerceList(value, OWNER_REFERENCE_FIELDS, "OwnerReference", dropped, path, onTypeError);
+            case MANAGERS ->
+                coerceList(value, MANAGED_FIELDS_ENTRY_FIELDS, "ManagedFieldsEntry", dropped, path, onTypeError);
             case ANY -> true;
         };
     }
 
-    private static boolean list(
+    private static boolean coerceList(
             JsonNode value,
-            Map<String, Shape> fields,
+            Map<String, FieldType> fields,
             String type,
             List<String> dropped,
             String path,
@@ -182,7 +183,7 @@ final class ObjectMetaShape {
             if (!(value.get(i) instanceof ObjectNode element)) {
                 return false;
             }
-            map(element, fields, type, dropped, path + "[" + i + "]", onTypeError);
+            coerceMap(element, fields, type, dropped, path + "[" + i + "]", onTypeError);
         }
         return true;
     }
@@ -197,7 +198,7 @@ final class ObjectMetaShape {
         };
     }
 
-    private static String goType(Shape shape) {
+    private static String goType(FieldType shape) {
         return switch (shape) {
             case TEXT, TEXTS, TEXT_MAP -> "string";
             case NUMBER -> "int64";

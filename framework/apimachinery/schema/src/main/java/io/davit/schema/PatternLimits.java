@@ -21,7 +21,7 @@ public final class PatternLimits {
     /** The maximum repeat count of the last element, and the highest of all elements in the group so far. */
     private int lastRepeat = 1;
 
-    private int max = 1;
+    private int maxRepeat = 1;
 
     /** The compiled size of this group's elements except the last, and that of the enclosing groups. */
     private long size;
@@ -44,20 +44,20 @@ public final class PatternLimits {
         for (int i = 0; i < pattern.length(); i++) {
             switch (pattern.charAt(i)) {
                 case '\\' -> {
-                    i = afterEscape(i);
-                    part();
+                    i = endOfEscape(i);
+                    addElement();
                 }
                 case '[' -> {
                     i = endOfClass(i);
-                    part();
+                    addElement();
                 }
                 case '(' -> {
-                    groups.push(max);
+                    groups.push(maxRepeat);
                     if (groups.size() > MAX_DEPTH) {
                         return "error parsing regexp: expression nests too deeply: `" + pattern + "`";
                     }
                     lastRepeat = 1;
-                    max = 1;
+                    maxRepeat = 1;
                     sizes.push(size + lastSize);
                     size = 0;
                     lastSize = 0;
@@ -65,14 +65,14 @@ public final class PatternLimits {
                 case ')' -> {
                     lastSize += size + 2;
                     size = sizes.isEmpty() ? 0 : sizes.pop();
-                    lastRepeat = max;
-                    max = groups.isEmpty() ? max : Math.max(groups.pop(), lastRepeat);
+                    lastRepeat = maxRepeat;
+                    maxRepeat = groups.isEmpty() ? maxRepeat : Math.max(groups.pop(), lastRepeat);
                 }
                 case '{' -> {
                     int end = pattern.indexOf('}', i);
-                    int times = end < 0 ? -1 : times(pattern.substring(i + 1, end));
+                    int times = end < 0 ? -1 : repeatCount(pattern.substring(i + 1, end));
                     if (times < 0) {
-                        part();
+                        addElement();
                     } else {
                         if ((long) lastRepeat * times > MAX_REPETITIONS) {
                             return "error parsing regexp: invalid repeat count: `" + pattern.substring(i, end + 1)
@@ -80,14 +80,14 @@ public final class PatternLimits {
                         }
                         lastSize *= Math.max(1, times);
                         lastRepeat = Math.max(1, lastRepeat * times);
-                        max = Math.max(max, lastRepeat);
+                        maxRepeat = Math.max(maxRepeat, lastRepeat);
                         i = end;
                     }
                 }
                 case '*', '+', '?' -> {
                     // These repeat without increasing the compiled size.
                 }
-                default -> part();
+                default -> addElement();
             }
             if (size + lastSize > MAX_PROGRAM_SIZE) {
                 return "error parsing regexp: expression too large";
@@ -96,14 +96,14 @@ public final class PatternLimits {
         return null;
     }
 
-    private void part() {
+    private void addElement() {
         lastRepeat = 1;
         size += lastSize;
         lastSize = 1;
     }
 
     /** Returns the end of the escape that starts here: one character, or an entire quoted sequence. */
-    private int afterEscape(int start) {
+    private int endOfEscape(int start) {
         if (start + 1 < pattern.length() && pattern.charAt(start + 1) == 'Q') {
             int end = pattern.indexOf("\\E", start);
             return end < 0 ? pattern.length() : end + 1;
@@ -125,17 +125,17 @@ public final class PatternLimits {
     }
 
     /** Returns the larger number of a repetition range; negative if the braces are literals. */
-    private static int times(String range) {
+    private static int repeatCount(String range) {
         int comma = range.indexOf(',');
         String min = comma < 0 ? range : range.substring(0, comma);
         String upperBound = comma < 0 || comma == range.length() - 1 ? min : range.substring(comma + 1);
-        if (min.isEmpty() || !digits(min) || !digits(upperBound)) {
+        if (min.isEmpty() || !isDigits(min) || !isDigits(upperBound)) {
             return -1;
         }
         return upperBound.length() > 4 ? MAX_REPETITIONS + 1 : Integer.parseInt(upperBound);
     }
 
-    private static boolean digits(String text) {
+    private static boolean isDigits(String text) {
         return text.chars().allMatch(c -> c >= '0' && c <= '9');
     }
 }

@@ -23,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class Pruner {
 
-    private static final Set<String> META = Set.of("apiVersion", "kind", "metadata");
+    private static final Set<String> META_FIELDS = Set.of("apiVersion", "kind", "metadata");
 
     private final Set<String> prunedPaths = new TreeSet<>();
 
@@ -37,7 +37,7 @@ public final class Pruner {
         EmbeddedResources embedded = new EmbeddedResources();
         embedded.coerce(object, schema);
         Pruner pruner = new Pruner();
-        pruner.prunedPaths.addAll(embedded.dropped());
+        pruner.prunedPaths.addAll(embedded.droppedPaths());
         pruner.pruneMap(object, schema, "", true, false);
         return new ArrayList<>(pruner.prunedPaths);
     }
@@ -45,7 +45,7 @@ public final class Pruner {
     /** Prunes a value that is not a resource, such as a default. */
     static List<String> pruneValue(JsonNode value, Schema schema) {
         Pruner pruner = new Pruner();
-        pruner.value(value, schema, "", false);
+        pruner.pruneNode(value, schema, "", false);
         return new ArrayList<>(pruner.prunedPaths);
     }
 
@@ -53,13 +53,13 @@ public final class Pruner {
      * @param retained whether an enclosing list preserves unknown fields, which applies to its elements but not to their
      *     nested values
      */
-    private void value(JsonNode value, @Nullable Schema schema, String path, boolean retained) {
+    private void pruneNode(JsonNode value, @Nullable Schema schema, String path, boolean retained) {
         boolean keeps = retained || (schema != null && schema.preservesUnknownFields());
         if (value instanceof ObjectNode map) {
             pruneMap(map, schema, path, schema != null && schema.embeddedResource(), keeps);
         } else if (value instanceof ArrayNode list) {
             for (int i = 0; i < list.size(); i++) {
-                value(list.get(i), schema == null ? null : schema.items(), path + "[" + i + "]", keeps);
+                pruneNode(list.get(i), schema == null ? null : schema.items(), path + "[" + i + "]", keeps);
             }
         }
     }
@@ -69,15 +69,15 @@ public final class Pruner {
         for (Map.Entry<String, JsonNode> member : map.properties()) {
             String name = member.getKey();
             String below = path.isEmpty() ? name : path + "." + name;
-            if (embedded && META.contains(name)) {
+            if (embedded && META_FIELDS.contains(name)) {
                 continue;
             }
             Schema property = schema == null ? null : schema.property(name);
             if (property != null) {
-                value(member.getValue(), property, below, false);
+                pruneNode(member.getValue(), property, below, false);
             } else if (schema != null
                     && (schema.additionalProperties() != null || schema.additionalPropertiesAllowed() != null)) {
-                value(member.getValue(), schema.additionalProperties(), below, false);
+                pruneNode(member.getValue(), schema.additionalProperties(), below, false);
             } else if (!retained && (schema == null || !schema.preservesUnknownFields())) {
                 removed.add(name);
                 prunedPaths.add(below);

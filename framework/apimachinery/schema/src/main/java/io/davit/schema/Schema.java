@@ -25,12 +25,12 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class Schema {
 
-    private final Builder from;
+    private final Builder builder;
     private final @Nullable Supplier<Schema> definition;
 
-    private Schema(Builder from) {
-        this.from = from;
-        this.definition = from.definition;
+    private Schema(Builder builder) {
+        this.builder = builder;
+        this.definition = builder.definition;
     }
 
     /** Reads the schema of a CustomResourceDefinition. Malformed parts are treated as absent. */
@@ -56,11 +56,11 @@ public final class Schema {
      * if any type is allowed.
      */
     public String type() {
-        return definition == null ? from.type : definition.get().type();
+        return definition == null ? builder.type : definition.get().type();
     }
 
     public Map<String, Schema> properties() {
-        return definition == null ? from.properties : definition.get().properties();
+        return definition == null ? builder.properties : definition.get().properties();
     }
 
     public @Nullable Schema property(String name) {
@@ -69,16 +69,18 @@ public final class Schema {
 
     /** Returns the schema of an array's elements. */
     public @Nullable Schema items() {
-        return definition == null ? from.items : definition.get().items();
+        return definition == null ? builder.items : definition.get().items();
     }
 
     /** Returns the schema of a map's values. */
     public @Nullable Schema additionalProperties() {
-        return definition == null ? from.additionalProperties : definition.get().additionalProperties();
+        return definition == null
+                ? builder.additionalProperties
+                : definition.get().additionalProperties();
     }
 
     public Set<String> required() {
-        return definition == null ? from.required : definition.get().required();
+        return definition == null ? builder.required : definition.get().required();
     }
 
     /**
@@ -86,116 +88,116 @@ public final class Schema {
      * absent.
      */
     public String format() {
-        return definition == null ? from.format : definition.get().format();
+        return definition == null ? builder.format : definition.get().format();
     }
 
     public List<JsonNode> enumeration() {
-        return definition == null || !from.enumeration.isEmpty()
-                ? from.enumeration
+        return definition == null || !builder.enumeration.isEmpty()
+                ? builder.enumeration
                 : definition.get().enumeration();
     }
 
     /** Returns whether a value is in the {@code enum}. Null never is, even if it is listed. */
-    boolean enumerates(JsonNode value) {
-        if (definition != null && from.enumeration.isEmpty()) {
-            return definition.get().enumerates(value);
+    boolean enumContains(JsonNode value) {
+        if (definition != null && builder.enumeration.isEmpty()) {
+            return definition.get().enumContains(value);
         }
         return value.isString()
-                ? from.enumeratedTexts.contains(value.stringValue())
-                : from.enumeration.stream()
+                ? builder.enumStrings.contains(value.stringValue())
+                : builder.enumeration.stream()
                         .anyMatch(each -> !each.isString() && !each.isNull() && Json.same(each, value));
     }
 
     public @Nullable JsonNode defaultValue() {
-        return definition == null || from.defaultValue != null
-                ? from.defaultValue
+        return definition == null || builder.defaultValue != null
+                ? builder.defaultValue
                 : definition.get().defaultValue();
     }
 
     public String description() {
-        return definition == null || !from.description.isEmpty()
-                ? from.description
+        return definition == null || !builder.description.isEmpty()
+                ? builder.description
                 : definition.get().description();
     }
 
     public ListType listType() {
-        return from.listType;
+        return builder.listType;
     }
 
     public List<String> listMapKeys() {
-        return from.listMapKeys;
+        return builder.listMapKeys;
     }
 
     /**
      * Returns whether {@code x-kubernetes-map-type} is {@code atomic}, so that the map or object has a single owner.
      */
     public boolean atomicMap() {
-        return !from.granularMap
-                && (from.atomicMap || (definition != null && definition.get().atomicMap()));
+        return !builder.granularMap
+                && (builder.atomicMap || (definition != null && definition.get().atomicMap()));
     }
 
     /** {@code x-kubernetes-patch-strategy}: any of {@code merge}, {@code replace}, {@code retainKeys}. */
     public Set<String> patchStrategies() {
-        return from.patchStrategies;
+        return builder.patchStrategies;
     }
 
     /** {@code x-kubernetes-patch-merge-key}; empty when absent. */
     public String patchMergeKey() {
-        return from.patchMergeKey;
+        return builder.patchMergeKey;
     }
 
     public boolean intOrString() {
-        return from.intOrString || (definition != null && definition.get().intOrString());
+        return builder.intOrString || (definition != null && definition.get().intOrString());
     }
 
     /** Returns whether null is a valid value, distinct from an absent field. */
     public boolean nullable() {
-        return from.nullable;
+        return builder.nullable;
     }
 
     /** {@code x-kubernetes-preserve-unknown-fields}: whether undeclared fields are exempt from pruning. */
     public boolean preservesUnknownFields() {
-        return from.preservesUnknownFields;
+        return builder.preservesUnknownFields;
     }
 
     /** {@code x-kubernetes-embedded-resource}: the value is an object with apiVersion, kind and metadata. */
     public boolean embeddedResource() {
-        return from.embeddedResource;
+        return builder.embeddedResource;
     }
 
     /** Returns {@code additionalProperties} if it is a boolean rather than a schema; otherwise null. */
     public @Nullable Boolean additionalPropertiesAllowed() {
-        return from.additionalPropertiesAllowed;
+        return builder.additionalPropertiesAllowed;
     }
 
     public Constraints constraints() {
-        return definition == null ? from.constraints : definition.get().constraints();
+        return definition == null ? builder.constraints : definition.get().constraints();
     }
 
     public List<Schema> allOf() {
-        return from.allOf;
+        return builder.allOf;
     }
 
     public List<Schema> anyOf() {
-        return from.anyOf;
+        return builder.anyOf;
     }
 
     public List<Schema> oneOf() {
-        return from.oneOf;
+        return builder.oneOf;
     }
 
     public @Nullable Schema not() {
-        return from.not;
+        return builder.not;
     }
 
     /** Returns the source JSON, including descriptions, or an empty object if the schema was not read from JSON. */
     public ObjectNode source() {
-        return from.source;
+        return builder.source;
     }
 
     /** Returns the CEL rules in {@code x-kubernetes-validations} as written, or a missing node. */
     public JsonNode rules() {
-        return from.source.path("x-kubernetes-validations");
+        return builder.source.path("x-kubernetes-validations");
     }
 
     /**
@@ -203,7 +205,7 @@ public final class Schema {
      * schema.
      */
     public String reference() {
-        return from.reference;
+        return builder.reference;
     }
 
     /** A single-use builder. */
@@ -216,7 +218,7 @@ public final class Schema {
         private Set<String> required = Set.of();
         private String format = "";
         private List<JsonNode> enumeration = List.of();
-        private Set<String> enumeratedTexts = Set.of();
+        private Set<String> enumStrings = Set.of();
         private @Nullable JsonNode defaultValue;
         private String description = "";
         private ListType listType = ListType.ATOMIC;
@@ -274,7 +276,7 @@ public final class Schema {
 
         public Builder enumeration(List<JsonNode> values) {
             enumeration = values;
-            enumeratedTexts = values.stream()
+            enumStrings = values.stream()
                     .filter(JsonNode::isString)
                     .map(JsonNode::stringValue)
                     .collect(Collectors.toUnmodifiableSet());

@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Parses the JSON schema of a custom resource. Large schemas have thousands of fields, so empty values are shared. */
 final class SchemaReader {
 
-    private static final String EXTENSION = "x-kubernetes-";
+    private static final String EXTENSION_PREFIX = "x-kubernetes-";
 
     private SchemaReader() {}
 
@@ -30,15 +30,15 @@ final class SchemaReader {
                 .format(json.path("format").asString(""))
                 .description(json.path("description").asString(""))
                 .nullable(flag(json, "nullable"))
-                .required(texts(json.path("required")))
+                .required(strings(json.path("required")))
                 .properties(properties(json.path("properties"), parts))
                 .enumeration(List.copyOf(json.path("enum").values()))
-                .listType(listType(json.path(EXTENSION + "list-type").asString("")))
-                .listMapKeys(List.copyOf(texts(json.path(EXTENSION + "list-map-keys"))))
-                .atomicMap(json.path(EXTENSION + "map-type").asString("").equals("atomic"))
-                .intOrString(flag(json, EXTENSION + "int-or-string"))
-                .preservesUnknownFields(flag(json, EXTENSION + "preserve-unknown-fields"))
-                .embeddedResource(flag(json, EXTENSION + "embedded-resource"))
+                .listType(listType(json.path(EXTENSION_PREFIX + "list-type").asString("")))
+                .listMapKeys(List.copyOf(strings(json.path(EXTENSION_PREFIX + "list-map-keys"))))
+                .atomicMap(json.path(EXTENSION_PREFIX + "map-type").asString("").equals("atomic"))
+                .intOrString(flag(json, EXTENSION_PREFIX + "int-or-string"))
+                .preservesUnknownFields(flag(json, EXTENSION_PREFIX + "preserve-unknown-fields"))
+                .embeddedResource(flag(json, EXTENSION_PREFIX + "embedded-resource"))
                 .constraints(constraints(json))
                 .allOf(schemas(json.path("allOf")))
                 .anyOf(schemas(json.path("anyOf")))
@@ -101,7 +101,7 @@ final class SchemaReader {
         return List.copyOf(schemas);
     }
 
-    private static Set<String> texts(JsonNode list) {
+    private static Set<String> strings(JsonNode list) {
         Set<String> texts = new LinkedHashSet<>();
         list.forEach(each -> texts.add(each.asString("")));
         return texts.isEmpty() ? Set.of() : texts;

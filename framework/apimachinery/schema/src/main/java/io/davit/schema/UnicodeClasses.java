@@ -11,11 +11,11 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class UnicodeClasses {
 
-    private static final Map<String, String> WRITTEN = new ConcurrentHashMap<>();
+    private static final Map<String, String> RANGE_CACHE = new ConcurrentHashMap<>();
 
     private final String pattern;
     private final StringBuilder out = new StringBuilder();
-    private int at;
+    private int position;
     private boolean inBrackets;
 
     private UnicodeClasses(String pattern) {
@@ -24,49 +24,49 @@ final class UnicodeClasses {
 
     /** Returns the pattern with its classes expanded. Unknown class names are left for the compiler to reject. */
     static String expand(String pattern) {
-        return pattern.contains("\\p") || pattern.contains("\\P") ? new UnicodeClasses(pattern).write() : pattern;
+        return pattern.contains("\\p") || pattern.contains("\\P") ? new UnicodeClasses(pattern).rewrite() : pattern;
     }
 
-    private String write() {
-        while (at < pattern.length()) {
-            char c = pattern.charAt(at);
-            if (c == '\\' && at + 1 < pattern.length()) {
-                escape(pattern.charAt(at + 1));
+    private String rewrite() {
+        while (position < pattern.length()) {
+            char c = pattern.charAt(position);
+            if (c == '\\' && position + 1 < pattern.length()) {
+                scanEscape(pattern.charAt(position + 1));
             } else if (c == '[') {
-                bracket();
+                scanBracket();
             } else {
                 inBrackets &= c != ']';
-                copy(at + 1);
+                copy(position + 1);
             }
         }
         return out.toString();
     }
 
-    private void bracket() {
+    private void scanBracket() {
         if (inBrackets) {
-            int end = pattern.startsWith("[:", at) ? pattern.indexOf(":]", at) : -1;
-            copy(end < 0 ? at + 1 : end + 2);
+            int end = pattern.startsWith("[:", position) ? pattern.indexOf(":]", position) : -1;
+            copy(end < 0 ? position + 1 : end + 2);
             return;
         }
         inBrackets = true;
-        int first = pattern.startsWith("^", at + 1) ? at + 2 : at + 1;
+        int first = pattern.startsWith("^", position + 1) ? position + 2 : position + 1;
         // A leading bracket is a literal.
         copy(pattern.startsWith("]", first) ? first + 1 : first);
     }
 
-    private void escape(char kind) {
+    private void scanEscape(char kind) {
         if (kind == 'Q' && !inBrackets) {
-            int end = pattern.indexOf("\\E", at);
+            int end = pattern.indexOf("\\E", position);
             copy(end < 0 ? pattern.length() : end + 2);
         } else if (kind == 'p' || kind == 'P') {
             expandNamedClass(kind == 'P');
         } else {
-            copy(at + 2);
+            copy(position + 2);
         }
     }
 
     private void expandNamedClass(boolean negative) {
-        int start = at + 2;
+        int start = position + 2;
         boolean braces = pattern.startsWith("{", start);
         int end = braces ? pattern.indexOf('}', start) : start + 1;
         if (end < 0 || end > pattern.length()) {
@@ -78,17 +78,17 @@ final class UnicodeClasses {
         String plain = UnicodeTable.canonical(caret ? name.substring(1) : name);
         String not = negative == caret ? "" : "^";
         // In case-insensitive mode, a standalone class is negated after its case variants are added.
-        String ranges = WRITTEN.computeIfAbsent(inBrackets ? not + plain : plain, UnicodeTable::ranges);
+        String ranges = RANGE_CACHE.computeIfAbsent(inBrackets ? not + plain : plain, UnicodeTable::ranges);
         if (ranges.isEmpty()) {
             copy(braces ? end + 1 : end);
         } else {
             out.append(inBrackets ? ranges : "[" + not + ranges + "]");
-            at = braces ? end + 1 : end;
+            position = braces ? end + 1 : end;
         }
     }
 
     private void copy(int end) {
-        out.append(pattern, at, end);
-        at = end;
+        out.append(pattern, position, end);
+        position = end;
     }
 }

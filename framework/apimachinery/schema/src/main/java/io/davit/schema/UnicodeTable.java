@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class UnicodeTable {
 
-    private static final int END = Character.MAX_CODE_POINT + 1;
+    private static final int CODE_POINT_LIMIT = Character.MAX_CODE_POINT + 1;
 
-    private static final class Lines {
+    private static final class TableHolder {
         /** Maps each name to its ranges, or to an equals sign and its short name. */
         static final Map<String, String> ALL = read();
     }
@@ -46,7 +46,7 @@ final class UnicodeTable {
             return "";
         }
         if (others) {
-            characters.flip(0, END);
+            characters.flip(0, CODE_POINT_LIMIT);
         }
         StringBuilder ranges = new StringBuilder();
         for (int from = characters.nextSetBit(0); from >= 0; ) {
@@ -62,18 +62,18 @@ final class UnicodeTable {
 
     private static @Nullable BitSet characters(String name) {
         return switch (name) {
-            case "Any" -> without(List.of());
+            case "Any" -> complementOf(List.of());
             case "Ascii" -> {
-                BitSet ascii = new BitSet(END);
+                BitSet ascii = new BitSet(CODE_POINT_LIMIT);
                 ascii.set(0, 0x80);
                 yield ascii;
             }
             case "Lc" -> union(List.of("Lu", "Ll", "Lt"));
             case "L", "M", "N", "P", "S", "Z" -> union(subcategories(name));
-            case "C" -> without(List.of("L", "M", "N", "P", "S", "Z"));
-            case "Cn" -> without(List.of("L", "M", "N", "P", "S", "Z", "Cc", "Cf", "Co", "Cs"));
+            case "C" -> complementOf(List.of("L", "M", "N", "P", "S", "Z"));
+            case "Cn" -> complementOf(List.of("L", "M", "N", "P", "S", "Z", "Cc", "Cf", "Co", "Cs"));
             case "Assigned" -> {
-                BitSet assigned = without(List.of());
+                BitSet assigned = complementOf(List.of());
                 assigned.andNot(Objects.requireNonNull(characters("Cn")));
                 yield assigned;
             }
@@ -82,32 +82,32 @@ final class UnicodeTable {
     }
 
     private static List<String> subcategories(String group) {
-        return Lines.ALL.keySet().stream()
+        return TableHolder.ALL.keySet().stream()
                 .filter(name -> name.length() == 2 && name.startsWith(group))
                 .toList();
     }
 
     private static BitSet union(List<String> names) {
-        BitSet all = new BitSet(END);
+        BitSet all = new BitSet(CODE_POINT_LIMIT);
         names.forEach(name -> all.or(Objects.requireNonNull(characters(name))));
         return all;
     }
 
-    private static BitSet without(List<String> names) {
+    private static BitSet complementOf(List<String> names) {
         BitSet rest = union(names);
-        rest.flip(0, END);
+        rest.flip(0, CODE_POINT_LIMIT);
         return rest;
     }
 
     private static @Nullable BitSet codePoints(String name) {
-        String line = Lines.ALL.get(name);
+        String line = TableHolder.ALL.get(name);
         if (line == null) {
             return null;
         }
         if (line.startsWith("= ")) {
             return characters(canonical(line.substring(2)));
         }
-        BitSet characters = new BitSet(END);
+        BitSet characters = new BitSet(CODE_POINT_LIMIT);
         for (String range : line.split(" ")) {
             String[] parts = range.split("[-/]");
             int from = Integer.parseInt(parts[0], 16);

@@ -43,7 +43,7 @@ public final class Validator {
         FieldErrors errors = new FieldErrors();
         errors.addAll(ValueValidator.check(FieldPath.root(), object, change, schema));
         EmbeddedResources.validate(FieldPath.root(), object, schema, errors);
-        lists(object, old, schema, errors);
+        validateListTypes(object, old, schema, errors);
         return errors.causes();
     }
 
@@ -55,11 +55,11 @@ public final class Validator {
         if (status != null && statusSchema != null) {
             errors.addAll(ValueValidator.check(FieldPath.of("status"), status, change.key("status"), statusSchema));
         }
-        lists(object, old, schema, errors);
+        validateListTypes(object, old, schema, errors);
         return errors.causes();
     }
 
-    private static void lists(JsonNode object, JsonNode old, Schema schema, FieldErrors errors) {
+    private static void validateListTypes(JsonNode object, JsonNode old, Schema schema, FieldErrors errors) {
         FieldErrors before = new FieldErrors();
         ListRules.validate(FieldPath.root(), old, schema, before);
         if (before.isEmpty()) {
@@ -82,7 +82,7 @@ public final class Validator {
         EmbeddedResources.coerceDefault(at, value, schema, root, embedded);
         if (embedded.isEmpty()) {
             if (root && value instanceof ObjectNode object) {
-                EmbeddedResources.validateOne(at, object, embedded);
+                EmbeddedResources.validateResource(at, object, embedded);
             }
             EmbeddedResources.validate(at, value, schema, embedded);
         }

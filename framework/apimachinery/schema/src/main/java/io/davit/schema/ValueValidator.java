@@ -29,37 +29,41 @@ import tools.jackson.databind.node.ObjectNode;
 final class ValueValidator {
 
     /** The maximum number of value checks, which take seconds. A typical object needs thousands. */
-    private static final long MAX_VALUES = 5_000_000;
+    private static final long MAX_CHECKS = 5_000_000;
 
     /** No integer format holds a larger value. Checked first, to avoid counting digits. */
-    private static final BigDecimal MAX_WHOLE =
+    private static final BigDecimal MAX_INTEGER =
             BigDecimal.valueOf(Long.MAX_VALUE).multiply(BigDecimal.TWO);
 
     private static final int MAX_CAUSES = 1_000;
 
     /** The total number of characters of long enums that are printed in full. Later ones are truncated. */
-    private static final int MAX_TEXT = 4_000_000;
+    private static final int MAX_TOTAL_ENUM_LENGTH = 4_000_000;
 
-    private static final int LONG_TEXT = 10_000;
+    private static final int LONG_ENUM_LENGTH = 10_000;
 
-    private final FieldPath at;
-    private final boolean typesIntOrString;
-    private final Map<Schema, String> enumerations = new IdentityHashMap<>();
-    private long values;
-    private long reportedCount;
+    private final FieldPath rootPath;
+    private final boolean enforceIntOrString;
+    private final Map<Schema, String> formattedEnums = new IdentityHashMap<>();
+    private long checkCount;
+    private long printedEnumLength;
 
-    private ValueValidator(FieldPath at, boolean typesIntOrString) {
-        this.at = at;
-        this.typesIntOrString = typesIntOrString;
+    private ValueValidator(FieldPath rootPath, boolean enforceIntOrString) {
+        this.rootPath = rootPath;
+        this.enforceIntOrString = enforceIntOrString;
     }
 
     static List<Cause> check(FieldPath at, JsonNode value, @Nullable Correlation old, Schema schema) {
-        return new ValueValidator(at, true).value("", value, old, schema).reportedCauses();
+        return new ValueValidator(at, true)
+                .validateValue("", value, old, schema)
+                .reportedCauses();
     }
 
     /** Validates a default value. As in Kubernetes, int-or-string accepts any type here. */
     static List<Cause> checkDefault(FieldPath at, JsonNode value, Schema schema) {
-        return new ValueValidator(at, false).value("", value, null, schema).reportedCauses();
+        return new ValueValidator(at, false)
+                .validateValue("", value, null, schema)
+                .reportedCauses();
     }
 
     /** The errors found, without duplicates and limited in number, and how many checks were made. */
@@ -67,18 +71,18 @@ final class ValueValidator {
 
         private final Set<Cause> causes = new LinkedHashSet<>();
         private int checks;
-        private long more;
+        private long omittedCount;
 
         boolean isValid() {
             return causes.isEmpty();
         }
 
         List<Cause> reportedCauses() {
-            if (more == 0) {
+            if (omittedCount == 0) {
                 return List.copyOf(causes);
             }
             List<Cause> reported = new ArrayList<>(causes);
-            reported.add(new Cause("FieldValueInvalid", more + " more errors were omitted", ""));
+            reported.add(new Cause("FieldValueInvalid", omittedCount + " more errors were omitted", ""));
             return reported;
         }
 
@@ -86,52 +90,52 @@ final class ValueValidator {
             if (causes.size() < MAX_CAUSES) {
                 causes.add(cause);
             } else if (!causes.contains(cause)) {
-                more++;
+                omittedCount++;
             }
         }
 
         void clear() {
             causes.clear();
-            more = 0;
+            omittedCount = 0;
         }
     }
 
     /** Adds the errors of another outcome. Copying them counts as work. */
-    private void join(Outcome outcome, Outcome other) {
+    private void merge(Outcome outcome, Outcome other) {
         other.causes.forEach(outcome::add);
-        outcome.more += other.more;
+        outcome.omittedCount += other.omittedCount;
         outcome.checks += other.checks;
-        spend(other.causes.size());
+        countChecks(other.causes.size());
     }
 
-    private void spend(long work) {
-        values += work;
-        if (values > MAX_VALUES) {
+    private void countChecks(long work) {
+        checkCount += work;
+        if (checkCount > MAX_CHECKS) {
             throw new ApiException(
                     Reason.REQUEST_ENTITY_TOO_LARGE,
                     "the object is too large to be validated: the number of its values and their schema alternatives exceeds "
-                            + MAX_VALUES);
+                            + MAX_CHECKS);
         }
     }
 
-    private Outcome value(String name, JsonNode value, @Nullable Correlation old, Schema schema) {
-        spend(1);
+    private Outcome validateValue(String name, JsonNode value, @Nullable Correlation old, Schema schema) {
+        countChecks(1);
         Outcome outcome = new Outcome();
         if (value.isNull()) {
             outcome.checks++;
             if (hasType(schema) && !schema.nullable()) {
-                reportTypeError(outcome, name, types(schema), "null");
+                reportTypeError(outcome, name, expectedTypes(schema), "null");
             }
-            enumeration(outcome, name, value, schema);
+            validateEnum(outcome, name, value, schema);
         } else {
             if (hasType(schema) || !schema.format().isEmpty()) {
                 validateType(outcome, name, value, schema);
                 outcome.checks += 2;
             }
-            logic(outcome, name, value, schema);
+            validateJunctors(outcome, name, value, schema);
             outcome.checks += 2;
             if (value.isString()) {
-                validateText(outcome, name, value.stringValue(), schema.constraints());
+                validateString(outcome, name, value.stringValue(), schema.constraints());
                 outcome.checks++;
                 if (Formats.isSupported(schema.format())) {
                     validateFormat(outcome, name, value, schema);
@@ -146,7 +150,7 @@ final class ValueValidator {
                 validateList(outcome, name, list, old, schema);
                 outcome.checks += 2;
             }
-            enumeration(outcome, name, value, schema);
+            validateEnum(outcome, name, value, schema);
             outcome.checks++;
             if (value instanceof ObjectNode map) {
                 validateMap(outcome, name, map, old, schema);
@@ -165,16 +169,16 @@ final class ValueValidator {
     }
 
     private boolean isIntOrString(Schema schema) {
-        return typesIntOrString && schema.intOrString();
+        return enforceIntOrString && schema.intOrString();
     }
 
-    private String types(Schema schema) {
+    private String expectedTypes(Schema schema) {
         return isIntOrString(schema) ? "integer,string" : schema.type();
     }
 
     private void validateType(Outcome outcome, String name, JsonNode value, Schema schema) {
-        String actual = typeWord(value);
-        String format = formatWord(value);
+        String actual = typeName(value);
+        String format = formatName(value);
         String expected = Formats.supported(schema.format(), schema.type()) ? schema.format() : "";
         boolean expectsInteger = isIntOrString(schema) || schema.type().equals("integer");
         boolean expectsNumber = schema.type().equals("number");
@@ -195,11 +199,11 @@ final class ValueValidator {
             return;
         }
         if (hasType(schema) && !is && !isIntegralFloat && !integerForNumber) {
-            reportTypeError(outcome, name, types(schema), actual);
+            reportTypeError(outcome, name, expectedTypes(schema), actual);
         }
     }
 
-    private static String typeWord(JsonNode value) {
+    private static String typeName(JsonNode value) {
         return switch (value.getNodeType()) {
             case OBJECT -> "object";
             case ARRAY -> "array";
@@ -210,7 +214,7 @@ final class ValueValidator {
         };
     }
 
-    private static String formatWord(JsonNode value) {
+    private static String formatName(JsonNode value) {
         return value.isNumber() ? value.isIntegralNumber() ? "int64" : "float64" : "";
     }
 
@@ -218,7 +222,7 @@ final class ValueValidator {
      * Checks {@code allOf}, {@code anyOf}, {@code oneOf} and {@code not} without the old value, because ratcheting
      * applies only to the entire value.
      */
-    private void logic(Outcome outcome, String name, JsonNode value, Schema schema) {
+    private void validateJunctors(Outcome outcome, String name, JsonNode value, Schema schema) {
         if (!schema.anyOf().isEmpty()) {
             validateAnyOf(outcome, name, value, schema.anyOf());
         }
@@ -229,26 +233,26 @@ final class ValueValidator {
             validateAllOf(outcome, name, value, schema.allOf());
         }
         Schema not = schema.not();
-        if (not != null && value(name, value, null, not).isValid()) {
-            composite(outcome, Json.quote(name) + " must not validate the schema (not)");
+        if (not != null && validateValue(name, value, null, not).isValid()) {
+            reportCompositeError(outcome, Json.quote(name) + " must not validate the schema (not)");
         }
     }
 
     private void validateAnyOf(Outcome outcome, String name, JsonNode value, List<Schema> schemas) {
         Outcome best = null;
         for (Schema each : schemas) {
-            Outcome result = value(name, value, null, each);
+            Outcome result = validateValue(name, value, null, each);
             if (result.isValid()) {
-                join(outcome, result);
+                merge(outcome, result);
                 return;
             }
             if (best == null || result.checks > best.checks) {
                 best = result;
             }
         }
-        composite(outcome, Json.quote(name) + " must validate at least one schema (anyOf)");
+        reportCompositeError(outcome, Json.quote(name) + " must validate at least one schema (anyOf)");
         if (best != null) {
-            join(outcome, best);
+            merge(outcome, best);
         }
     }
 
@@ -257,7 +261,7 @@ final class ValueValidator {
         Outcome success = null;
         int validCount = 0;
         for (Schema each : schemas) {
-            Outcome result = value(name, value, null, each);
+            Outcome result = validateValue(name, value, null, each);
             if (result.isValid()) {
                 validCount++;
                 best = null;
@@ -267,32 +271,32 @@ final class ValueValidator {
             }
         }
         if (validCount == 1 && success != null) {
-            join(outcome, success);
+            merge(outcome, success);
             return;
         }
         String found = validCount == 0 ? "Found none valid" : "Found " + validCount + " valid alternatives";
-        composite(outcome, Json.quote(name) + " must validate one and only one schema (oneOf). " + found);
+        reportCompositeError(outcome, Json.quote(name) + " must validate one and only one schema (oneOf). " + found);
         if (best != null) {
-            join(outcome, best);
+            merge(outcome, best);
         }
     }
 
     private void validateAllOf(Outcome outcome, String name, JsonNode value, List<Schema> schemas) {
         int validCount = 0;
         for (Schema each : schemas) {
-            Outcome result = value(name, value, null, each);
+            Outcome result = validateValue(name, value, null, each);
             validCount += result.isValid() ? 1 : 0;
-            join(outcome, result);
+            merge(outcome, result);
         }
         if (validCount < schemas.size()) {
-            composite(
+            reportCompositeError(
                     outcome,
                     Json.quote(name) + " must validate all the schemas (allOf)"
                             + (validCount == 0 ? ". None validated" : ""));
         }
     }
 
-    private void validateText(Outcome outcome, String name, String value, Constraints limits) {
+    private void validateString(Outcome outcome, String name, String value, Constraints limits) {
         int length = value.codePointCount(0, value.length());
         if (limits.maxLength() != null && length > limits.maxLength()) {
             add(
@@ -302,15 +306,15 @@ final class ValueValidator {
                     "Too long: may not be more than " + limits.maxLength()
                             + (limits.maxLength() == 1 ? " byte" : " bytes"));
         } else if (limits.minLength() != null && length < limits.minLength()) {
-            invalid(outcome, name, Quoted.of(value), "should be at least " + limits.minLength() + " chars long");
+            reportInvalid(outcome, name, Quoted.of(value), "should be at least " + limits.minLength() + " chars long");
         } else if (limits.pattern() != null && !findsMatch(limits.pattern(), value)) {
-            invalid(outcome, name, Quoted.of(value), "should match '" + limits.pattern() + "'");
+            reportInvalid(outcome, name, Quoted.of(value), "should match '" + limits.pattern() + "'");
         }
     }
 
     /** Searches for the pattern, at a cost proportional to the string's length. */
     private boolean findsMatch(TextPattern pattern, String value) {
-        spend(value.length() / 16);
+        countChecks(value.length() / 16);
         return pattern.foundIn(value);
     }
 
@@ -331,63 +335,65 @@ final class ValueValidator {
      * floating-point number.
      */
     private void validateNumber(Outcome outcome, String name, JsonNode value, Schema schema) {
-        requireFit(outcome, name, value.decimalValue(), schema, "Checked");
+        validateRepresentable(outcome, name, value.decimalValue(), schema, "Checked");
         Constraints limits = schema.constraints();
         Double factor = limits.multipleOf();
         if (factor != null) {
-            boolean fits = requireFit(outcome, name, limit(factor), schema, "MultipleOf");
+            boolean fits = validateRepresentable(outcome, name, limit(factor), schema, "MultipleOf");
             boolean integer = fits && areIntegers(value, factor);
             validateMultipleOf(outcome, name, value, factor, integer);
         }
         Double minimum = limits.minimum();
         if (minimum != null) {
-            boolean fits = requireFit(outcome, name, limit(minimum), schema, "Minimum boundary");
+            boolean fits = validateRepresentable(outcome, name, limit(minimum), schema, "Minimum boundary");
             boolean integer = fits && areIntegers(value, minimum);
             int order = compare(value, minimum, integer);
             if (limits.exclusiveMinimum() ? order <= 0 : order < 0) {
                 String words =
                         limits.exclusiveMinimum() ? "should be greater than " : "should be greater than or equal to ";
-                invalid(outcome, name, formatNumber(value, integer), words + text(minimum, integer));
+                reportInvalid(outcome, name, formatNumber(value, integer), words + formatLimit(minimum, integer));
             }
         }
         Double maximum = limits.maximum();
         if (maximum != null) {
-            boolean fits = requireFit(outcome, name, limit(maximum), schema, "Maximum boundary");
+            boolean fits = validateRepresentable(outcome, name, limit(maximum), schema, "Maximum boundary");
             boolean integer = fits && areIntegers(value, maximum);
             int order = compare(value, maximum, integer);
             if (limits.exclusiveMaximum() ? order >= 0 : order > 0) {
                 String words = limits.exclusiveMaximum() ? "should be less than " : "should be less than or equal to ";
-                invalid(outcome, name, formatNumber(value, integer), words + text(maximum, integer));
+                reportInvalid(outcome, name, formatNumber(value, integer), words + formatLimit(maximum, integer));
             }
         }
     }
 
     private void validateMultipleOf(Outcome outcome, String name, JsonNode value, double factor, boolean integer) {
-        String quoted = text(factor, integer);
+        String quoted = formatLimit(factor, integer);
         if (integer ? (long) factor <= 0 : factor <= 0) {
             String words = "factor MultipleOf declared for " + name + " must be positive: " + quoted;
             add(outcome, "FieldValueInvalid", name, "Invalid value: " + quoted + ": " + words);
         } else if (!isMultiple(value, factor, integer)) {
-            invalid(outcome, name, formatNumber(value, integer), "should be a multiple of " + quoted);
+            reportInvalid(outcome, name, formatNumber(value, integer), "should be a multiple of " + quoted);
         }
     }
 
     /** Returns whether the type and format can represent a number exactly, and reports an error if not. */
-    private boolean requireFit(Outcome outcome, String name, BigDecimal number, Schema schema, String description) {
-        boolean fits = fits(number, schema);
+    private boolean validateRepresentable(
+            Outcome outcome, String name, BigDecimal number, Schema schema, String description) {
+        boolean fits = isRepresentable(number, schema);
         if (!fits) {
             String format = schema.format().isEmpty() ? " (default format)" : " with format " + schema.format();
-            composite(outcome, description + " value must be of type " + schema.type() + format + " in " + name);
+            reportCompositeError(
+                    outcome, description + " value must be of type " + schema.type() + format + " in " + name);
         }
         return fits;
     }
 
-    private static boolean fits(BigDecimal number, Schema schema) {
+    private static boolean isRepresentable(BigDecimal number, Schema schema) {
         if (schema.type().equals("integer")) {
             boolean isIntegral =
                     number.signum() == 0 || number.stripTrailingZeros().scale() <= 0;
             return isIntegral
-                    && number.abs().compareTo(MAX_WHOLE) <= 0
+                    && number.abs().compareTo(MAX_INTEGER) <= 0
                     && number.toBigInteger().bitLength() < (schema.format().equals("int32") ? 32 : 64);
         }
         return !schema.format().startsWith("float") || Math.abs(number.doubleValue()) <= Float.MAX_VALUE;
@@ -417,7 +423,7 @@ final class ValueValidator {
         return BigDecimal.valueOf(limit);
     }
 
-    private static String text(double limit, boolean integer) {
+    private static String formatLimit(double limit, boolean integer) {
         return integer ? Long.toString((long) limit) : GoNumber.text(limit);
     }
 
@@ -430,12 +436,12 @@ final class ValueValidator {
         if (items != null) {
             for (int i = 0; i < list.size(); i++) {
                 Correlation was = old == null ? null : old.index(i);
-                join(outcome, value(name + "[" + i + "]", list.get(i), was, items));
+                merge(outcome, validateValue(name + "[" + i + "]", list.get(i), was, items));
             }
         }
         Constraints limits = schema.constraints();
         if (limits.minItems() != null && list.size() < limits.minItems()) {
-            invalid(outcome, name, list.size(), "should have at least " + limits.minItems() + " items");
+            reportInvalid(outcome, name, list.size(), "should have at least " + limits.minItems() + " items");
         }
         if (limits.maxItems() != null && list.size() > limits.maxItems()) {
             reportTooMany(outcome, name, list.size(), limits.maxItems());
@@ -445,7 +451,7 @@ final class ValueValidator {
     private void validateMap(Outcome outcome, String name, ObjectNode map, @Nullable Correlation old, Schema schema) {
         Constraints limits = schema.constraints();
         if (limits.minProperties() != null && map.size() < limits.minProperties()) {
-            invalid(outcome, name, map.size(), "should have at least " + limits.minProperties() + " properties");
+            reportInvalid(outcome, name, map.size(), "should have at least " + limits.minProperties() + " properties");
         }
         if (limits.maxProperties() != null && map.size() > limits.maxProperties()) {
             reportTooMany(outcome, name, map.size(), limits.maxProperties());
@@ -461,14 +467,16 @@ final class ValueValidator {
                 String words = name + "." + key + " in body is a forbidden property";
                 add(outcome, "FieldValueInvalid", name, "Invalid value: " + Quoted.of(key) + ": " + words);
             } else if (others != null) {
-                join(outcome, value(name + "." + key, member.getValue(), member(old, name, key), others));
+                merge(
+                        outcome,
+                        validateValue(name + "." + key, member.getValue(), fieldCorrelation(old, name, key), others));
             }
         }
         schema.properties().forEach((key, property) -> {
             JsonNode value = map.get(key);
             if (value != null) {
                 String below = name.isEmpty() ? key : name + "." + key;
-                join(outcome, value(below, value, member(old, name, key), property));
+                merge(outcome, validateValue(below, value, fieldCorrelation(old, name, key), property));
             }
         });
         for (String key : schema.required()) {
@@ -482,39 +490,41 @@ final class ValueValidator {
      * Returns a field's correlation. {@code apiVersion} and {@code kind} have none, because both objects were converted
      * to the same values.
      */
-    private @Nullable Correlation member(@Nullable Correlation old, String name, String key) {
+    private @Nullable Correlation fieldCorrelation(@Nullable Correlation old, String name, String key) {
         boolean type = name.isEmpty() && (key.equals("apiVersion") || key.equals("kind"));
         return old == null || type ? null : old.key(key);
     }
 
-    private void enumeration(Outcome outcome, String name, JsonNode value, Schema schema) {
-        if (schema.enumeration().isEmpty() || schema.enumerates(value)) {
+    private void validateEnum(Outcome outcome, String name, JsonNode value, Schema schema) {
+        if (schema.enumeration().isEmpty() || schema.enumContains(value)) {
             return;
         }
-        spend(schema.enumeration().size() / 16);
+        countChecks(schema.enumeration().size() / 16);
         String quoted = value.isNumber() ? GoNumber.text(value) : Quoted.value(Json.sorted(value));
         add(
                 outcome,
                 "FieldValueNotSupported",
                 name,
-                "Unsupported value: " + quoted + ": supported values: " + enumerationText(schema));
+                "Unsupported value: " + quoted + ": supported values: " + formatEnum(schema));
     }
 
     /** Formats an enum for an error, truncating it once the total output is too long. */
-    private String enumerationText(Schema schema) {
-        String all = enumerations.computeIfAbsent(
+    private String formatEnum(Schema schema) {
+        String all = formattedEnums.computeIfAbsent(
                 schema,
                 each -> each.enumeration().stream()
-                        .map(value -> Json.quote(allowed(value)))
+                        .map(value -> Json.quote(formatEnumValue(value)))
                         .collect(Collectors.joining(", ")));
-        if (all.length() <= LONG_TEXT) {
+        if (all.length() <= LONG_ENUM_LENGTH) {
             return all;
         }
-        reportedCount += all.length();
-        return reportedCount > MAX_TEXT && reportedCount > all.length() ? all.substring(0, LONG_TEXT) + "..." : all;
+        printedEnumLength += all.length();
+        return printedEnumLength > MAX_TOTAL_ENUM_LENGTH && printedEnumLength > all.length()
+                ? all.substring(0, LONG_ENUM_LENGTH) + "..."
+                : all;
     }
 
-    private static String allowed(JsonNode value) {
+    private static String formatEnumValue(JsonNode value) {
         if (value.isString()) {
             return value.stringValue();
         }
@@ -531,7 +541,7 @@ final class ValueValidator {
                 "Invalid value: " + quoted + ": " + name + " in body must be of type " + expected + ": " + quoted);
     }
 
-    private void invalid(Outcome outcome, String name, Object badValue, String words) {
+    private void reportInvalid(Outcome outcome, String name, Object badValue, String words) {
         add(outcome, "FieldValueInvalid", name, "Invalid value: " + badValue + ": " + name + " in body " + words);
     }
 
@@ -541,15 +551,15 @@ final class ValueValidator {
     }
 
     /** Reports an error about the value as a whole, at the path where validation began. */
-    private void composite(Outcome outcome, String words) {
-        outcome.add(new Cause("FieldValueInvalid", "Invalid value: \"\": " + words, at.toString()));
+    private void reportCompositeError(Outcome outcome, String words) {
+        outcome.add(new Cause("FieldValueInvalid", "Invalid value: \"\": " + words, rootPath.toString()));
     }
 
     private void add(Outcome outcome, String reason, String name, String message) {
         String below = name.startsWith(".") ? name.substring(1) : name;
-        String field = at.isRoot()
-                ? below.isEmpty() ? at.toString() : below
-                : below.isEmpty() ? at.toString() : at + "." + below;
+        String field = rootPath.isRoot()
+                ? below.isEmpty() ? rootPath.toString() : below
+                : below.isEmpty() ? rootPath.toString() : rootPath + "." + below;
         outcome.add(new Cause(reason, message, field));
     }
 }

@@ -19,22 +19,22 @@ class CorrelationTest {
             """.getBytes(StandardCharsets.UTF_8)));
 
     @Test
-    void comparesMembersByTheirNames() {
-        assertThat(change("{\"a\":1}", "{\"a\":1}").isUnchanged()).isTrue();
-        assertThat(change("{\"a\":1}", "{\"a\":2}").isUnchanged()).isFalse();
-        assertThat(change("{\"a\":1}", "{}").isUnchanged()).isFalse();
-        assertThat(change("{}", "{\"a\":1}").key("a")).isNull();
+    void correlatesFieldsByName() {
+        assertThat(correlate("{\"a\":1}", "{\"a\":1}").isUnchanged()).isTrue();
+        assertThat(correlate("{\"a\":1}", "{\"a\":2}").isUnchanged()).isFalse();
+        assertThat(correlate("{\"a\":1}", "{}").isUnchanged()).isFalse();
+        assertThat(correlate("{}", "{\"a\":1}").key("a")).isNull();
     }
 
     @Test
-    void comparesElementsOfMapsByTheirKeysAndNotByTheirOrder() {
-        Correlation change = change(
+    void correlatesMapListItemsByKey() {
+        Correlation change = correlate(
                 "{\"map\":[{\"k\":\"x\",\"v\":1},{\"k\":\"y\",\"v\":2}]}",
                 "{\"map\":[{\"k\":\"y\",\"v\":2},{\"k\":\"x\",\"v\":1}]}");
         assertThat(change.isUnchanged()).isTrue();
-        Correlation list = Objects.requireNonNull(
-                change("{\"map\":[{\"k\":\"y\",\"v\":2}]}", "{\"map\":[{\"k\":\"x\",\"v\":1},{\"k\":\"y\",\"v\":2}]}")
-                        .key("map"));
+        Correlation list = Objects.requireNonNull(correlate(
+                        "{\"map\":[{\"k\":\"y\",\"v\":2}]}", "{\"map\":[{\"k\":\"x\",\"v\":1},{\"k\":\"y\",\"v\":2}]}")
+                .key("map"));
         assertThat(list.isUnchanged()).isFalse();
         assertThat(list.index(0)).as("new").isNull();
         Correlation second = Objects.requireNonNull(list.index(1));
@@ -43,22 +43,23 @@ class CorrelationTest {
 
     @Test
     void comparesOtherListsAsAWhole() {
-        assertThat(change("{\"set\":[\"a\",\"b\"]}", "{\"set\":[\"a\",\"b\"]}").isUnchanged())
+        assertThat(correlate("{\"set\":[\"a\",\"b\"]}", "{\"set\":[\"a\",\"b\"]}")
+                        .isUnchanged())
                 .isTrue();
         Correlation set = Objects.requireNonNull(
-                change("{\"set\":[\"a\",\"b\"]}", "{\"set\":[\"b\",\"a\"]}").key("set"));
+                correlate("{\"set\":[\"a\",\"b\"]}", "{\"set\":[\"b\",\"a\"]}").key("set"));
         assertThat(set.isUnchanged()).isFalse();
         assertThat(set.index(0)).isNull();
     }
 
     @Test
     void treatsSchemalessValuesAsChanged() {
-        assertThat(change("{\"open\":{\"x\":1}}", "{\"open\":{\"x\":1}}").isUnchanged())
+        assertThat(correlate("{\"open\":{\"x\":1}}", "{\"open\":{\"x\":1}}").isUnchanged())
                 .isFalse();
-        assertThat(change("{\"open\":{}}", "{\"open\":{}}").isUnchanged()).isTrue();
+        assertThat(correlate("{\"open\":{}}", "{\"open\":{}}").isUnchanged()).isTrue();
     }
 
-    private static Correlation change(String old, String now) {
+    private static Correlation correlate(String old, String now) {
         return Correlation.of(Json.parse(now), Json.parse(old), SCHEMA);
     }
 }

@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 class CustomObjectsTest {
 
-    private static final String TYPE = "FieldValueTypeInvalid";
+    private static final String TYPE_INVALID = "FieldValueTypeInvalid";
     private static final String INVALID = "FieldValueInvalid";
 
     @ParameterizedTest
@@ -101,7 +101,9 @@ class CustomObjectsTest {
         assertThat(validate("{'type':'integer'}", "1.5"))
                 .containsExactly(
                         new Cause(
-                                TYPE, "Invalid value: \"number\": v in body must be of type integer: \"number\"", "v"),
+                                TYPE_INVALID,
+                                "Invalid value: \"number\": v in body must be of type integer: \"number\"",
+                                "v"),
                         new Cause(
                                 INVALID,
                                 "Invalid value: \"\": Checked value must be of type integer (default format) in v",
@@ -109,7 +111,9 @@ class CustomObjectsTest {
         assertThat(validate("{'type':'integer','format':'int64'}", "9223372036854775808"))
                 .containsExactly(
                         new Cause(
-                                TYPE, "Invalid value: \"float64\": v in body must be of type int64: \"float64\"", "v"),
+                                TYPE_INVALID,
+                                "Invalid value: \"float64\": v in body must be of type int64: \"float64\"",
+                                "v"),
                         new Cause(
                                 INVALID,
                                 "Invalid value: \"\": Checked value must be of type integer with format int64 in v",
@@ -183,7 +187,7 @@ class CustomObjectsTest {
     }
 
     @Test
-    void prunesAndNamesWhatItPruned() {
+    void prunesAndReportsUnknownFields() {
         Schema schema = schema(
                 "{'type':'object','properties':{'spec':{'type':'object','properties':{"
                         + "'l':{'type':'array','items':{'type':'object','properties':{'x':{'type':'integer'}}}},"
@@ -236,7 +240,7 @@ class CustomObjectsTest {
 
     /** Whatever the object and the schema, no other exception comes out; and pruning and defaulting are idempotent. */
     @Test
-    void survivesAnyObjectAndSchema() {
+    void handlesRandomObjectsAndSchemas() {
         Random random = new Random(17);
         for (int i = 0; i < 5_000; i++) {
             Schema schema = Schema.read(generate(random, 4, SCHEMA_NAMES));
@@ -282,18 +286,19 @@ class CustomObjectsTest {
     private static ObjectNode generate(Random random, int depth, String[] names) {
         ObjectNode map = Json.object();
         for (int n = random.nextInt(6); n > 0; n--) {
-            map.set(names[random.nextInt(names.length)], value(random, depth, names));
+            map.set(names[random.nextInt(names.length)], randomValue(random, depth, names));
         }
         return map;
     }
 
-    private static JsonNode value(Random random, int depth, String[] names) {
+    private static JsonNode randomValue(Random random, int depth, String[] names) {
         String[] words = {"object", "array", "string", "integer", "number", "set", "map", "a", "date", "(", "boolean"};
         return switch (random.nextInt(depth > 0 ? 7 : 3)) {
             case 0 ->
                 json(new String[] {"null", "0", "-1.5", "true", "9223372036854775808", "1e300"}[random.nextInt(6)]);
             case 1, 2 -> json("'" + words[random.nextInt(words.length)] + "'");
-            case 3 -> Json.array().add(value(random, depth - 1, names)).add(value(random, depth - 1, names));
+            case 3 ->
+                Json.array().add(randomValue(random, depth - 1, names)).add(randomValue(random, depth - 1, names));
             default -> generate(random, depth - 1, names);
         };
     }

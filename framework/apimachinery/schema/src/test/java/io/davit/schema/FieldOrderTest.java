@@ -24,11 +24,11 @@ class FieldOrderTest {
     @RepeatedTest(300)
     void resultsDoNotDependOnFieldOrder(RepetitionInfo repetition) {
         Random random = new Random(repetition.getCurrentRepetition());
-        ObjectNode schema = object(random, 4);
+        ObjectNode schema = randomObject(random, 4);
         ObjectNode object = Json.object();
         NAMES.forEach(name -> {
             if (random.nextBoolean()) {
-                object.set(name, value(random, 4));
+                object.set(name, randomValue(random, 4));
             }
         });
         object.remove(List.of("apiVersion", "kind", "metadata"));
@@ -64,7 +64,7 @@ class FieldOrderTest {
         return tree;
     }
 
-    private static ObjectNode schema(Random random, int depth) {
+    private static ObjectNode randomSchema(Random random, int depth) {
         return switch (random.nextInt(depth > 0 ? 6 : 3)) {
             case 0 -> Json.object().put("type", "integer").put("minimum", random.nextInt(5));
             case 1 -> {
@@ -77,19 +77,19 @@ class FieldOrderTest {
             case 2 -> Json.object().put("type", "boolean").put("nullable", random.nextBoolean());
             case 3 -> {
                 ObjectNode list = Json.object().put("type", "array");
-                list.set("items", schema(random, depth - 1));
+                list.set("items", randomSchema(random, depth - 1));
                 yield list;
             }
             case 4 -> {
                 ObjectNode map = Json.object().put("type", "object").put("maxProperties", 2);
-                map.set("additionalProperties", schema(random, depth - 1));
+                map.set("additionalProperties", randomSchema(random, depth - 1));
                 yield map;
             }
-            default -> object(random, depth);
+            default -> randomObject(random, depth);
         };
     }
 
-    private static ObjectNode object(Random random, int depth) {
+    private static ObjectNode randomObject(Random random, int depth) {
         ObjectNode object = Json.object().put("type", "object");
         if (random.nextInt(4) == 0) {
             object.put("x-kubernetes-preserve-unknown-fields", true);
@@ -98,7 +98,7 @@ class FieldOrderTest {
         ArrayNode required = object.putArray("required");
         for (String name : List.of("a", "b", "c")) {
             if (random.nextInt(3) > 0) {
-                properties.set(name, schema(random, depth - 1));
+                properties.set(name, randomSchema(random, depth - 1));
                 if (random.nextInt(4) == 0) {
                     required.add(name);
                 }
@@ -107,7 +107,7 @@ class FieldOrderTest {
         return object;
     }
 
-    private static JsonNode value(Random random, int depth) {
+    private static JsonNode randomValue(Random random, int depth) {
         return switch (random.nextInt(depth > 0 ? 7 : 4)) {
             case 0 -> Json.parse(Integer.toString(random.nextInt(7)));
             case 1 -> Json.parse(random.nextBoolean() ? "\"x\"" : "\"long\"");
@@ -116,7 +116,7 @@ class FieldOrderTest {
             case 4 -> {
                 ArrayNode list = Json.array();
                 for (int i = random.nextInt(3); i > 0; i--) {
-                    list.add(value(random, depth - 1));
+                    list.add(randomValue(random, depth - 1));
                 }
                 yield list;
             }
@@ -124,7 +124,7 @@ class FieldOrderTest {
                 ObjectNode map = Json.object();
                 for (String name : List.of("a", "b", "c", "d")) {
                     if (random.nextBoolean()) {
-                        map.set(name, value(random, depth - 1));
+                        map.set(name, randomValue(random, depth - 1));
                     }
                 }
                 yield map;

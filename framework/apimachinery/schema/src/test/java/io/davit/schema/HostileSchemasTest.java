@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
 class HostileSchemasTest {
 
     @Test
-    void rejectsExplosivePatterns() {
+    void rejectsOversizedRegexes() {
         assertThat(TextPattern.problem("((a{100}){100}){100}"))
                 .isEqualTo("error parsing regexp: invalid repeat count: `{100}`");
         assertThat(TextPattern.problem("a{1001}")).isEqualTo("error parsing regexp: invalid repeat count: `{1001}`");

@@ -19,7 +19,7 @@ class RecordedBoundsTest {
     @Test
     void rejectsWhatUpstreamRejects() throws IOException {
         List<String> differing = new ArrayList<>();
-        for (String line : recorded()) {
+        for (String line : recordedCases()) {
             String[] parts = line.split("\t");
             List<String> found = problems(parts[0], parts[1]);
             List<String> desired = new ArrayList<>();
@@ -44,7 +44,7 @@ class RecordedBoundsTest {
                 .toList();
     }
 
-    private static List<String> recorded() throws IOException {
+    private static List<String> recordedCases() throws IOException {
         try (InputStream file =
                 Objects.requireNonNull(RecordedBoundsTest.class.getResourceAsStream("/bounds.tsv"), "bounds.tsv")) {
             return new String(file.readAllBytes(), StandardCharsets.UTF_8)

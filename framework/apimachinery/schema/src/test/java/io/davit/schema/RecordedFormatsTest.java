@@ -17,8 +17,8 @@ class RecordedFormatsTest {
 
     @TestFactory
     List<DynamicTest> acceptsTheSameValuesAsKubernetes() throws IOException {
-        List<String> lines = recorded();
-        List<String> texts = texts(lines.getLast().split("\t")[1]);
+        List<String> lines = recordedCases();
+        List<String> texts = strings(lines.getLast().split("\t")[1]);
         return lines.stream()
                 .limit(lines.size() - 1L)
                 .map(line -> line.split("\t"))
@@ -26,18 +26,18 @@ class RecordedFormatsTest {
                     String format = parts[0].substring("format ".length());
                     assertThat(texts)
                             .filteredOn(text -> Formats.matches(format, text))
-                            .hasSameElementsAs(texts(parts[1]));
+                            .hasSameElementsAs(strings(parts[1]));
                 }))
                 .toList();
     }
 
-    private static List<String> texts(String json) {
+    private static List<String> strings(String json) {
         List<String> texts = new ArrayList<>();
         Json.parse(json).forEach(each -> texts.add(each.stringValue()));
         return texts;
     }
 
-    private static List<String> recorded() throws IOException {
+    private static List<String> recordedCases() throws IOException {
         try (InputStream file =
                 Objects.requireNonNull(RecordedFormatsTest.class.getResourceAsStream("/formats.tsv"), "formats.tsv")) {
             return new String(file.readAllBytes(), StandardCharsets.UTF_8)

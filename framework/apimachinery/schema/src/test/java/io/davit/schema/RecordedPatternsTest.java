@@ -18,7 +18,7 @@ class RecordedPatternsTest {
 
     @TestFactory
     List<DynamicTest> matchesLikeGo() throws IOException {
-        List<String[]> lines = recorded();
+        List<String[]> lines = recordedCases();
         List<String> characters = Json.parse(lines.getLast()[2])
                 .stringValue()
                 .codePoints()
@@ -48,7 +48,7 @@ class RecordedPatternsTest {
                 : characters.stream().filter(compiled::foundIn).collect(Collectors.joining());
     }
 
-    private static List<String[]> recorded() throws IOException {
+    private static List<String[]> recordedCases() throws IOException {
         try (InputStream file = Objects.requireNonNull(
                 RecordedPatternsTest.class.getResourceAsStream("/patterns.tsv"), "patterns.tsv")) {
             return new String(file.readAllBytes(), StandardCharsets.UTF_8)

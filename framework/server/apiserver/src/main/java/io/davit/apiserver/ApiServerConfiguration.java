@@ -115,7 +115,7 @@ public class ApiServerConfiguration {
 
     private static void setUp(Registry registry, DavitServerOptions options) {
         if (options.store().isShared()) {
-            SharedKeysCheck.require(registry, options.keyring(), options.clock().instant());
+            SharedKeysCheck.verify(registry, options.keyring(), options.clock().instant());
         }
         CachedObject service =
                 registry.catalog().get(new GroupVersionResource("", "v1", "services"), "default", "kubernetes");
@@ -301,7 +301,7 @@ public class ApiServerConfiguration {
 
     @Bean
     LocalCalls localCalls(HttpHandler handler, ApiHandler api, LoopResources eventLoops) {
-        return new LocalCalls(handler, api::forwards, eventLoops.onServer(LoopResources.DEFAULT_NATIVE));
+        return new LocalCalls(handler, api::mayProxy, eventLoops.onServer(LoopResources.DEFAULT_NATIVE));
     }
 
     /**
@@ -325,7 +325,7 @@ public class ApiServerConfiguration {
                                 ServerTls.context(options.keyring(), options::serving, additionalClientCas(options)))
                         .handshakeTimeout(HANDSHAKE_TIMEOUT))
                 .protocol(HttpProtocol.H2, HttpProtocol.HTTP11)
-                .http2Settings(ApiServerConfiguration::http2)
+                .http2Settings(ApiServerConfiguration::configureHttp2)
                 .childOption(ChannelOption.SO_KEEPALIVE, true)
                 .doOnChannelInit((observer, channel, remote) -> channel.pipeline()
                         .addFirst("davit.idle", new IdleConnectionHandler(IdleConnectionHandler.DEFAULT_TIMEOUT))
@@ -344,7 +344,7 @@ public class ApiServerConfiguration {
     }
 
     /** Clients multiplex all their watches on one connection and cancel many of them at once. */
-    private static void http2(Http2SettingsSpec.Builder settings) {
+    private static void configureHttp2(Http2SettingsSpec.Builder settings) {
         settings.maxConcurrentStreams(1000).maxHeaderListSize(MAX_HEADER_BYTES).maxDecodedRstFramesPerWindow(2000, 30);
     }
 }

@@ -37,15 +37,15 @@ final class CertificateRenewal implements AutoCloseable {
         try {
             while (true) {
                 Thread.sleep(INTERVAL);
-                attempt(keyring::renew);
-                attempt(keyring.accountKeys()::takeOver);
+                tryRenew(keyring::renew);
+                tryRenew(keyring.accountKeys()::takeOver);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private static void attempt(Runnable renewal) {
+    private static void tryRenew(Runnable renewal) {
         try {
             renewal.run();
         } catch (RuntimeException e) {

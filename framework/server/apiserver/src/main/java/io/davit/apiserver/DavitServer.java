@@ -31,7 +31,7 @@ public final class DavitServer implements AutoCloseable {
     private final ConfigurableApplicationContext context;
     private final CertificateRenewal renewal;
     private @Nullable ServerLease lease;
-    private @Nullable AllocationRepairController unused;
+    private @Nullable AllocationRepairController allocationRepair;
 
     private DavitServer(DavitServerOptions options, ConfigurableApplicationContext context) {
         this.options = options;
@@ -49,12 +49,12 @@ public final class DavitServer implements AutoCloseable {
     private void publishAddress() {
         Address address = new Address(options.advertised(), port());
         if (options.store().isShared()) {
-            lease = ServerLease.hold(registry(), address, options.keyring().accountKeys(), options.clock());
+            lease = ServerLease.acquire(registry(), address, options.keyring().accountKeys(), options.clock());
         } else {
             KubernetesEndpoints.publish(registry(), address.ip().isEmpty() ? List.of() : List.of(address));
         }
         ServerLease currentLease = lease;
-        unused = registry().freeUnused(() -> currentLease == null || currentLease.isFirst());
+        allocationRepair = registry().freeUnused(() -> currentLease == null || currentLease.isLeader());
     }
 
     /** Publishes a relay as the endpoint of the {@code kubernetes} Service, if this is a single server on loopback. Internal API. */
@@ -108,10 +108,10 @@ public final class DavitServer implements AutoCloseable {
      */
     public void keepKubeconfig(Path file, URI address) {
         kubeconfig(address).writeTo(file);
-        options.keyring().whenRenewed(() -> rewrite(file, address));
+        options.keyring().whenRenewed(() -> rewriteKubeconfig(file, address));
     }
 
-    private void rewrite(Path file, URI address) {
+    private void rewriteKubeconfig(Path file, URI address) {
         try {
             kubeconfig(address).writeTo(file);
             LOG.info("renewed the certificates and rewrote {}", file);
@@ -149,8 +149,8 @@ public final class DavitServer implements AutoCloseable {
     @Override
     public void close() {
         renewal.close();
-        if (unused != null) {
-            unused.close();
+        if (allocationRepair != null) {
+            allocationRepair.close();
         }
         if (lease != null) {
             lease.close();

@@ -49,7 +49,7 @@ public final class DavitServerOptions implements Cloneable {
     private @Nullable Credential serving;
     private List<X509Certificate> clientAuthorities = List.of();
     private @Nullable TrustedProxies proxies;
-    private Duration eventTtl = EventExpiry.DEFAULT;
+    private Duration eventTtl = EventExpiry.DEFAULT_TTL;
     private boolean serviceAccounts;
     private boolean asOnEtcd;
     private List<HealthCheck> healthChecks = List.of();
@@ -61,7 +61,7 @@ public final class DavitServerOptions implements Cloneable {
     private Authorization authorization = Authorization.USUAL;
     private UnaryOperator<Authorizer> authorizer = UnaryOperator.identity();
     private List<AdmissionStep> admissionSteps = List.of();
-    private ImagePolicy images = ImagePolicy.MISSING;
+    private ImagePolicy imagePolicy = ImagePolicy.MISSING;
     private AdmissionSettings admission = AdmissionSettings.NONE;
     private List<String> enabledPlugins = List.of();
     private List<String> disabledPlugins = List.of();
@@ -370,7 +370,7 @@ public final class DavitServerOptions implements Cloneable {
      * Sets the backend of the {@code ImagePolicyWebhook} admission plugin, which takes effect if the plugin is enabled.
      */
     public DavitServerOptions withImagePolicy(ImagePolicy policy) {
-        return with(copy -> copy.images = policy);
+        return with(copy -> copy.imagePolicy = policy);
     }
 
     AdmissionSettings admission() {
@@ -382,7 +382,7 @@ public final class DavitServerOptions implements Cloneable {
         ImageReviews.Settings imagePolicy = settings.images();
         return with(copy -> {
             copy.admission = settings;
-            copy.images = imagePolicy == null ? copy.images : new ImageReviews(imagePolicy, copy.clock);
+            copy.imagePolicy = imagePolicy == null ? copy.imagePolicy : new ImageReviews(imagePolicy, copy.clock);
         });
     }
 
@@ -407,7 +407,7 @@ public final class DavitServerOptions implements Cloneable {
         return new Extensions(
                 delegate -> authorizer.apply(authorization.over(delegate)),
                 admissionSteps,
-                images,
+                imagePolicy,
                 admission.plugins());
     }
 

@@ -41,9 +41,11 @@ class AggregationTest {
     @BeforeEach
     void start() throws Exception {
         extension = new TlsServer(
-                "weather.sky.svc", List.of(server.keyring().frontProxy().authority()), AggregationTest::weather);
-        admin("POST", "/api/v1/namespaces", "{'metadata': {'name': 'sky'}}");
-        admin(
+                "weather.sky.svc",
+                List.of(server.keyring().frontProxy().authority()),
+                AggregationTest::serveWeatherApi);
+        sendAsAdmin("POST", "/api/v1/namespaces", "{'metadata': {'name': 'sky'}}");
+        sendAsAdmin(
                 "POST",
                 SERVICES,
                 "{'metadata': {'name': 'weather'}, 'spec': {'type': 'ExternalName', 'externalName': 'localhost'}}");
@@ -55,7 +57,7 @@ class AggregationTest {
         server.close();
     }
 
-    private static void weather(HttpExchange exchange) throws IOException {
+    private static void serveWeatherApi(HttpExchange exchange) throws IOException {
         switch (exchange.getRequestURI().getPath()) {
             case WEATHER -> respond(exchange, 200, RESOURCES);
             case "/openapi/v3" ->
@@ -71,11 +73,11 @@ class AggregationTest {
                 exchange.getResponseHeaders().set("Location", "https://elsewhere.example.com/");
                 respond(exchange, 302, "");
             }
-            default -> respond(exchange, 200, seen(exchange));
+            default -> respond(exchange, 200, describeRequest(exchange));
         }
     }
 
-    private static String seen(HttpExchange exchange) throws IOException {
+    private static String describeRequest(HttpExchange exchange) throws IOException {
         ObjectNode seen = Json.object()
                 .put("method", exchange.getRequestMethod())
                 .put("uri", exchange.getRequestURI().toString())
@@ -98,8 +100,8 @@ class AggregationTest {
         exchange.close();
     }
 
-    private JsonNode admin(String method, String path, String body) throws Exception {
-        return Json.parse(server.send(method, path, body.replace('\'', '"'), LocalServer.ADMIN)
+    private JsonNode sendAsAdmin(String method, String path, String body) throws Exception {
+        return Json.parse(server.send(method, path, body.replace('\'', '"'), LocalServer.ADMIN_TOKEN)
                 .body());
     }
 
@@ -108,7 +110,7 @@ class AggregationTest {
     }
 
     private void register(int port, String trust) throws Exception {
-        admin(
+        sendAsAdmin(
                 "POST",
                 API_SERVICES,
                 "{'metadata': {'name': 'v1.weather.example.com'}, 'spec': {'group': 'weather.example.com', 'version': 'v1',"
@@ -116,7 +118,7 @@ class AggregationTest {
                         + " 'weather', 'port': %d}, %s}}".formatted(port, trust));
     }
 
-    private String trusted() {
+    private String caBundleField() {
         return "'caBundle': '%s'"
                 .formatted(Base64.getEncoder().encodeToString(extension.caPem().getBytes(StandardCharsets.UTF_8)));
     }
@@ -125,25 +127,25 @@ class AggregationTest {
         return Await.atMost(Duration.ofSeconds(30))
                 .pollInterval(Duration.ofMillis(50))
                 .alias(path)
-                .until(() -> admin("GET", path, ""), desired);
+                .until(() -> sendAsAdmin("GET", path, ""), desired);
     }
 
-    private static JsonNode available(JsonNode apiService) {
+    private static JsonNode availableCondition(JsonNode apiService) {
         return apiService.path("status").path("conditions").path(0);
     }
 
     private void awaitAvailable() throws Exception {
         await(
                 API_SERVICES + NAME,
-                found -> available(found).path("status").asString("").equals("True"));
+                found -> availableCondition(found).path("status").asString("").equals("True"));
     }
 
     @Test
     void proxiesRequestsWithTheUsersIdentity() throws Exception {
-        register(trusted());
+        register(caBundleField());
         awaitAvailable();
 
-        HttpRequest request = server.request(WEATHER + "/namespaces/sky/winds?watch=0&x=%2F", LocalServer.ADMIN)
+        HttpRequest request = server.request(WEATHER + "/namespaces/sky/winds?watch=0&x=%2F", LocalServer.ADMIN_TOKEN)
                 .header("X-Remote-User", "somebody-else")
                 .header("X-Remote-Extra-Secret", "smuggled")
                 .method("POST", HttpRequest.BodyPublishers.ofString("{}"))
@@ -162,10 +164,11 @@ class AggregationTest {
 
     @Test
     void doesNotProxyUnauthorizedRequests() throws Exception {
-        register(trusted());
+        register(caBundleField());
         awaitAvailable();
 
-        HttpResponse<String> rejected = server.send("GET", WEATHER + "/namespaces/sky/winds", "", LocalServer.ALICE);
+        HttpResponse<String> rejected =
+                server.send("GET", WEATHER + "/namespaces/sky/winds", "", LocalServer.ALICE_TOKEN);
 
         assertThat(rejected.statusCode()).isEqualTo(403);
         assertThat(rejected.body())
@@ -174,11 +177,11 @@ class AggregationTest {
 
     @Test
     void isPartOfDiscoveryAndOpenApi() throws Exception {
-        register(trusted());
+        register(caBundleField());
         awaitAvailable();
 
         await("/apis", groups -> groups.path("groups").toString().contains("weather.example.com/v1"));
-        HttpRequest request = server.request("/apis", LocalServer.ADMIN)
+        HttpRequest request = server.request("/apis", LocalServer.ADMIN_TOKEN)
                 .header("Accept", "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList")
                 .build();
         JsonNode last = Json.parse(server.send(request).body())
@@ -197,22 +200,22 @@ class AggregationTest {
                         .path("subresource")
                         .asString())
                 .isEqualTo("gust");
-        assertThat(admin("GET", WEATHER, "")
+        assertThat(sendAsAdmin("GET", WEATHER, "")
                         .path("resources")
                         .path(0)
                         .path("name")
                         .asString())
                 .isEqualTo("winds");
-        assertThat(admin("GET", "/openapi/v3", "")
+        assertThat(sendAsAdmin("GET", "/openapi/v3", "")
                         .path("paths")
                         .path("apis/weather.example.com/v1")
                         .toString())
                 .contains("hash=1");
-        assertThat(admin("GET", "/openapi/v3/apis/weather.example.com/v1", "")
+        assertThat(sendAsAdmin("GET", "/openapi/v3/apis/weather.example.com/v1", "")
                         .path("uri")
                         .asString())
                 .isEqualTo("/openapi/v3/apis/weather.example.com/v1");
-        JsonNode old = admin("GET", "/openapi/v2", "");
+        JsonNode old = sendAsAdmin("GET", "/openapi/v2", "");
         assertThat(old.path("paths").has(WEATHER + "/winds")).isTrue();
         assertThat(old.path("paths").path("/apis/").has("get")).isTrue();
         assertThat(old.path("definitions").has("com.example.Wind")).isTrue();
@@ -229,10 +232,11 @@ class AggregationTest {
                 client.getOutputStream()
                         .write(
                                 "GET %s HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer %s\r\nConnection: Upgrade\r\nUpgrade: echo\r\n\r\n"
-                                        .formatted(WEATHER + "/winds/x/listen?y=1", LocalServer.ADMIN)
+                                        .formatted(WEATHER + "/winds/x/listen?y=1", LocalServer.ADMIN_TOKEN)
                                         .getBytes(StandardCharsets.US_ASCII));
 
-                assertThat(EchoExtensionServer.head(client.getInputStream())).startsWith("HTTP/1.1 101 ");
+                assertThat(EchoExtensionServer.readHead(client.getInputStream()))
+                        .startsWith("HTTP/1.1 101 ");
                 client.getOutputStream().write("hello".getBytes(StandardCharsets.US_ASCII));
                 assertThat(new String(client.getInputStream().readNBytes(5), StandardCharsets.US_ASCII))
                         .isEqualTo("hello");
@@ -246,14 +250,15 @@ class AggregationTest {
 
     @Test
     void anUnavailableServerAffectsOnlyItsGroup() throws Exception {
-        register(trusted());
+        register(caBundleField());
         awaitAvailable();
         extension.close();
 
-        HttpResponse<String> rejected = server.send("GET", WEATHER + "/winds", "", LocalServer.ADMIN);
+        HttpResponse<String> rejected = server.send("GET", WEATHER + "/winds", "", LocalServer.ADMIN_TOKEN);
         assertThat(rejected.statusCode()).isEqualTo(503);
         assertThat(rejected.body()).contains("the extension API server of v1.weather.example.com is not available");
-        assertThat(server.send("GET", "/apis/apps/v1", "", LocalServer.ADMIN).statusCode())
+        assertThat(server.send("GET", "/apis/apps/v1", "", LocalServer.ADMIN_TOKEN)
+                        .statusCode())
                 .isEqualTo(200);
     }
 
@@ -265,9 +270,9 @@ class AggregationTest {
                                         List.of(server.keyring().authority()))
                                 .getBytes(StandardCharsets.UTF_8))));
 
-        JsonNode condition = available(await(
+        JsonNode condition = availableCondition(await(
                 API_SERVICES + NAME,
-                found -> available(found).path("status").asString("").equals("False")));
+                found -> availableCondition(found).path("status").asString("").equals("False")));
 
         assertThat(condition.path("reason").asString()).isEqualTo("FailedDiscoveryCheck");
         assertThat(condition.path("message").asString())
@@ -275,10 +280,10 @@ class AggregationTest {
                         "failing or missing response from https://weather.sky.svc:%d/apis/weather.example.com/v1: tls:"
                                         .formatted(extension.port())
                                 + " failed to verify certificate: x509: certificate signed by unknown authority");
-        admin("DELETE", SERVICES + "/weather", "");
+        sendAsAdmin("DELETE", SERVICES + "/weather", "");
         await(
                 API_SERVICES + NAME,
-                found -> available(found)
+                found -> availableCondition(found)
                         .path("message")
                         .asString("")
                         .equals("service/weather in \"sky\" is not present"));
@@ -286,10 +291,10 @@ class AggregationTest {
 
     @Test
     void followsNoRedirect() throws Exception {
-        register(trusted());
+        register(caBundleField());
         awaitAvailable();
 
-        HttpResponse<String> rejected = server.send("GET", WEATHER + "/away", "", LocalServer.ADMIN);
+        HttpResponse<String> rejected = server.send("GET", WEATHER + "/away", "", LocalServer.ADMIN_TOKEN);
 
         assertThat(rejected.statusCode()).isEqualTo(503);
         assertThat(rejected.body()).contains("attempted to redirect this request, which is not permitted");

@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
 /** What the log says of requests. */
 class AuditTest {
 
-    private static final String MAPS = "/api/v1/namespaces/default/configmaps";
+    private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
 
     private static final String POLICY = """
             apiVersion: audit.k8s.io/v1
@@ -54,7 +54,7 @@ class AuditTest {
 
     @Test
     void logsTheUserAndTheAction() throws Exception {
-        HttpResponse<String> created = server.send(server.request(MAPS + "?note=a%0Ab", LocalServer.ADMIN)
+        HttpResponse<String> created = server.send(server.request(CONFIG_MAPS + "?note=a%0Ab", LocalServer.ADMIN_TOKEN)
                 .header("Audit-ID", "its-name")
                 .header("X-Forwarded-For", "192.0.2.7, nonsense")
                 .header("User-Agent", "kubectl/v1")
@@ -64,13 +64,13 @@ class AuditTest {
                 .build());
         assertThat(created.headers().firstValue("Audit-Id")).hasValue("its-name");
 
-        List<JsonNode> events = events("its-name", 2);
+        List<JsonNode> events = awaitEvents("its-name", 2);
         assertThat(events)
                 .extracting(each -> text(each, "stage"))
                 .containsExactly("RequestReceived", "ResponseComplete");
         JsonNode event = events.getLast();
         assertThat(text(event, "level")).isEqualTo("RequestResponse");
-        assertThat(text(event, "requestURI")).isEqualTo(MAPS + "?note=a%0Ab");
+        assertThat(text(event, "requestURI")).isEqualTo(CONFIG_MAPS + "?note=a%0Ab");
         assertThat(text(event, "verb")).isEqualTo("create");
         assertThat(event.path("user"))
                 .isEqualTo(Json.parse(
@@ -98,9 +98,9 @@ class AuditTest {
                 {"metadata": {"name": "web"}, "unknown": 1, "spec": {"ports": [{"port": 80}]}}""";
 
         for (String id : List.of(
-                send("POST", services, service, LocalServer.ADMIN),
-                send("PUT", services + "/web", service, LocalServer.ADMIN))) {
-            assertThat(events(id, 2).getLast().path("requestObject")).isEqualTo(Json.parse("""
+                send("POST", services, service, LocalServer.ADMIN_TOKEN),
+                send("PUT", services + "/web", service, LocalServer.ADMIN_TOKEN))) {
+            assertThat(awaitEvents(id, 2).getLast().path("requestObject")).isEqualTo(Json.parse("""
                     {"kind": "Service", "apiVersion": "v1", "metadata": {"name": "web"}, "status": {"loadBalancer": {}},
                      "spec": {"ports": [{"protocol": "TCP", "port": 80, "targetPort": 80}], "type": "ClusterIP",
                               "sessionAffinity": "None", "internalTrafficPolicy": "Cluster"}}"""));
@@ -110,32 +110,32 @@ class AuditTest {
     @Test
     void linksAnIssuedTokenToTheRequestsThatUseIt() throws Exception {
         String accounts = "/api/v1/namespaces/default/serviceaccounts";
-        send("POST", accounts, "{\"metadata\":{\"name\":\"robot\"}}", LocalServer.ADMIN);
-        HttpResponse<String> issued = server.send("POST", accounts + "/robot/token", "{}", LocalServer.ADMIN);
+        send("POST", accounts, "{\"metadata\":{\"name\":\"robot\"}}", LocalServer.ADMIN_TOKEN);
+        HttpResponse<String> issued = server.send("POST", accounts + "/robot/token", "{}", LocalServer.ADMIN_TOKEN);
         String token = Json.parse(issued.body()).at("/status/token").asString();
 
-        JsonNode issue =
-                events(issued.headers().firstValue("Audit-Id").orElseThrow(), 2).getLast();
-        JsonNode use = events(send("GET", MAPS, "", token), 2).getLast();
+        JsonNode issue = awaitEvents(issued.headers().firstValue("Audit-Id").orElseThrow(), 2)
+                .getLast();
+        JsonNode use = awaitEvents(send("GET", CONFIG_MAPS, "", token), 2).getLast();
 
         assertThat(text(issue.path("annotations"), "authentication.kubernetes.io/issued-credential-id"))
                 .startsWith("JTI=")
                 .isEqualTo(use.at("/user/extra/authentication.kubernetes.io~1credential-id/0")
                         .asString());
-        assertThat(log()).doesNotContain(token);
+        assertThat(readLog()).doesNotContain(token);
     }
 
     @Test
     void reportsWhyARequestWasRejected() throws Exception {
-        String forbidden = send("GET", MAPS, "", LocalServer.ALICE);
-        String unknown = send("GET", MAPS, "", "nobody's");
+        String forbidden = send("GET", CONFIG_MAPS, "", LocalServer.ALICE_TOKEN);
+        String unknown = send("GET", CONFIG_MAPS, "", "nobody's");
 
-        JsonNode rejected = events(forbidden, 2).getLast();
+        JsonNode rejected = awaitEvents(forbidden, 2).getLast();
         assertThat(rejected.path("responseStatus").path("code").asInt()).isEqualTo(403);
         assertThat(text(rejected.path("responseStatus"), "reason")).isEqualTo("Forbidden");
         assertThat(text(rejected.path("annotations"), "authorization.k8s.io/decision"))
                 .isEqualTo("forbid");
-        JsonNode unauthorized = events(unknown, 1).getLast();
+        JsonNode unauthorized = awaitEvents(unknown, 1).getLast();
         assertThat(text(unauthorized, "stage")).isEqualTo("ResponseStarted");
         assertThat(unauthorized.path("responseStatus").path("code").asInt()).isEqualTo(401);
         assertThat(text(unauthorized.path("responseStatus"), "message"))
@@ -143,58 +143,61 @@ class AuditTest {
     }
 
     @Test
-    void neverShowsSecrets() throws Exception {
+    void neverLogsSecretBodies() throws Exception {
         String secret = send(
                 "POST",
                 "/api/v1/namespaces/default/secrets",
                 "{\"metadata\":{\"name\":\"hidden\"},\"stringData\":{\"password\":\"xyzzy\"}}",
-                LocalServer.ADMIN);
+                LocalServer.ADMIN_TOKEN);
         String review = send(
                 "POST",
                 "/apis/authentication.k8s.io/v1/tokenreviews",
-                "{\"spec\":{\"token\":\"" + LocalServer.ALICE + "\"}}",
-                LocalServer.ADMIN);
+                "{\"spec\":{\"token\":\"" + LocalServer.ALICE_TOKEN + "\"}}",
+                LocalServer.ADMIN_TOKEN);
 
-        JsonNode event = events(secret, 2).getLast();
+        JsonNode event = awaitEvents(secret, 2).getLast();
         assertThat(text(event, "level")).isEqualTo("Metadata");
         assertThat(text(event.path("objectRef"), "name")).isEqualTo("hidden");
-        events(review, 2);
-        assertThat(log()).doesNotContain("xyzzy", "eHl6enk=", LocalServer.ALICE, LocalServer.ADMIN);
+        awaitEvents(review, 2);
+        assertThat(readLog()).doesNotContain("xyzzy", "eHl6enk=", LocalServer.ALICE_TOKEN, LocalServer.ADMIN_TOKEN);
     }
 
     @Test
     void logsTheStartAndEndOfAWatch() throws Exception {
         HttpResponse<InputStream> watch = server.client()
-                .send(server.request(MAPS + "?watch=true", LocalServer.ADMIN).build(), BodyHandlers.ofInputStream());
+                .send(
+                        server.request(CONFIG_MAPS + "?watch=true", LocalServer.ADMIN_TOKEN)
+                                .build(),
+                        BodyHandlers.ofInputStream());
         String id = watch.headers().firstValue("Audit-Id").orElseThrow();
-        assertThat(events(id, 2))
+        assertThat(awaitEvents(id, 2))
                 .extracting(each -> text(each, "stage"))
                 .containsExactly("RequestReceived", "ResponseStarted");
 
         watch.body().close();
-        assertThat(text(events(id, 3).getLast(), "stage")).isEqualTo("ResponseComplete");
+        assertThat(text(awaitEvents(id, 3).getLast(), "stage")).isEqualTo("ResponseComplete");
     }
 
     @Test
     void logsTheImpersonatedUser() throws Exception {
-        HttpResponse<String> response = server.send(server.request(MAPS, LocalServer.ADMIN)
+        HttpResponse<String> response = server.send(server.request(CONFIG_MAPS, LocalServer.ADMIN_TOKEN)
                 .header("Impersonate-User", "jane")
                 .build());
 
-        JsonNode event = events(response.headers().firstValue("Audit-Id").orElseThrow(), 2)
+        JsonNode event = awaitEvents(response.headers().firstValue("Audit-Id").orElseThrow(), 2)
                 .getLast();
         assertThat(text(event.path("user"), "username")).isEqualTo("admin");
         assertThat(text(event.path("impersonatedUser"), "username")).isEqualTo("jane");
     }
 
     @Test
-    void losesNothingWhenTheServerStops() throws Exception {
+    void flushesAllEventsOnShutdown() throws Exception {
         Path path = directory.resolve("last.log");
         AuditOptions.Log log = new AuditOptions.Log(path, 0, 0, 0, false);
         LocalServer other =
                 LocalServer.start(options -> options.withAudit(new AuditOptions(AuditPolicy.parse(POLICY), log, null)));
         for (int i = 0; i < 50; i++) {
-            other.send("GET", MAPS, "", LocalServer.ADMIN);
+            other.send("GET", CONFIG_MAPS, "", LocalServer.ADMIN_TOKEN);
         }
         other.close();
 
@@ -210,11 +213,12 @@ class AuditTest {
     }
 
     /** The events of a request, once there are so many. */
-    private static List<JsonNode> events(String id, int number) {
+    private static List<JsonNode> awaitEvents(String id, int number) {
         List<JsonNode> found = Await.atMost(Duration.ofSeconds(10))
                 .alias(number + " audit events")
                 .until(
-                        () -> log().lines()
+                        () -> readLog()
+                                .lines()
                                 .filter(line -> line.contains("\"auditID\":\"" + id + "\""))
                                 .map(Json::parse)
                                 .toList(),
@@ -223,7 +227,7 @@ class AuditTest {
         return found;
     }
 
-    private static String log() throws IOException {
+    private static String readLog() throws IOException {
         return Files.readString(directory.resolve("audit.log"));
     }
 

@@ -51,20 +51,20 @@ class AuthorizationTest {
             """;
 
     private final List<JsonNode> requests = new CopyOnWriteArrayList<>();
-    private TlsServer office;
-    private TlsServer unavailable;
+    private TlsServer webhook;
+    private TlsServer unavailableWebhook;
     private LocalServer server;
 
     @BeforeAll
     void start() throws IOException {
-        office = new TlsServer(this::review);
-        unavailable = new TlsServer(exchange -> {
+        webhook = new TlsServer(this::review);
+        unavailableWebhook = new TlsServer(exchange -> {
             exchange.sendResponseHeaders(503, -1);
             exchange.close();
         });
         Authorization authorization = Authorization.follow(
                 () -> CONFIGURATION,
-                file -> file.equals(Path.of("/office")) ? office.target() : unavailable.target(),
+                file -> file.equals(Path.of("/office")) ? webhook.target() : unavailableWebhook.target(),
                 Clock.systemUTC());
         server = LocalServer.start(options -> options.withAuthorization(authorization));
     }
@@ -72,8 +72,8 @@ class AuthorizationTest {
     @AfterAll
     void stop() {
         server.close();
-        office.close();
-        unavailable.close();
+        webhook.close();
+        unavailableWebhook.close();
     }
 
     /** Alice may list ConfigMaps of the team blue; what is named hidden nobody may see. */
@@ -139,7 +139,8 @@ class AuthorizationTest {
     @Test
     void administratorsBypassWebhooks() throws Exception {
         int before = requests.size();
-        assertThat(server.send("GET", "/api/v1/secrets", "", LocalServer.ADMIN).statusCode())
+        assertThat(server.send("GET", "/api/v1/secrets", "", LocalServer.ADMIN_TOKEN)
+                        .statusCode())
                 .isEqualTo(200);
         assertThat(requests).hasSize(before);
     }
@@ -150,7 +151,7 @@ class AuthorizationTest {
                         "POST",
                         "/apis/authorization.k8s.io/v1/selfsubjectrulesreviews",
                         "{\"spec\":{\"namespace\":\"kube-public\"}}",
-                        LocalServer.ALICE)
+                        LocalServer.ALICE_TOKEN)
                 .body();
         assertThat(rules)
                 .contains("\"incomplete\":true")
@@ -159,7 +160,7 @@ class AuthorizationTest {
 
     /** Code and body. */
     private String get(String path) throws Exception {
-        var response = server.send("GET", path, "", LocalServer.ALICE);
+        var response = server.send("GET", path, "", LocalServer.ALICE_TOKEN);
         return response.statusCode() + " " + response.body();
     }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** Large answers are compressed for those who accept it. */
 class CompressionTest {
 
-    private static final String MAPS = "/api/v1/namespaces/default/configmaps";
+    private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
 
     private LocalServer server;
 
@@ -33,25 +33,25 @@ class CompressionTest {
 
     @Test
     void gzipsALargeObjectIfAccepted() throws Exception {
-        HttpResponse<byte[]> plain = get(MAPS + "/large", "identity");
-        HttpResponse<byte[]> small = get(MAPS + "/large", "gzip");
+        HttpResponse<byte[]> plain = get(CONFIG_MAPS + "/large", "identity");
+        HttpResponse<byte[]> small = get(CONFIG_MAPS + "/large", "gzip");
 
         assertThat(small.headers().firstValue("content-encoding")).hasValue("gzip");
         assertThat(small.headers().allValues("vary")).contains("accept-encoding");
         assertThat(small.body().length).isLessThan(10_000);
-        assertThat(unzipped(small.body())).isEqualTo(plain.body());
+        assertThat(gunzip(small.body())).isEqualTo(plain.body());
     }
 
     @Test
     void gzipsALargeListIfAccepted() throws Exception {
-        assertThat(unzipped(get(MAPS, "deflate, gzip").body()))
-                .isEqualTo(get(MAPS, "identity").body());
+        assertThat(gunzip(get(CONFIG_MAPS, "deflate, gzip").body()))
+                .isEqualTo(get(CONFIG_MAPS, "identity").body());
     }
 
     @Test
     void skipsGzipIfSmallOrNotAccepted() throws Exception {
-        assertThat(encoding(MAPS + "/small", "gzip")).isEmpty();
-        assertThat(encoding(MAPS + "/large", "br")).isEmpty();
+        assertThat(encoding(CONFIG_MAPS + "/small", "gzip")).isEmpty();
+        assertThat(encoding(CONFIG_MAPS + "/large", "br")).isEmpty();
         assertThat(encoding("/openapi/v3/api/v1", "gzip")).isEmpty();
     }
 
@@ -62,7 +62,7 @@ class CompressionTest {
     private HttpResponse<byte[]> get(String path, String accepted) throws Exception {
         return server.client()
                 .send(
-                        server.request(path, LocalServer.ADMIN)
+                        server.request(path, LocalServer.ADMIN_TOKEN)
                                 .header("Accept-Encoding", accepted)
                                 .build(),
                         BodyHandlers.ofByteArray());
@@ -70,11 +70,12 @@ class CompressionTest {
 
     private void write(String name, String text) throws Exception {
         String body = "{\"metadata\":{\"name\":\"%s\"},\"data\":{\"text\":\"%s\"}}".formatted(name, text);
-        assertThat(server.send("POST", MAPS, body, LocalServer.ADMIN).statusCode())
+        assertThat(server.send("POST", CONFIG_MAPS, body, LocalServer.ADMIN_TOKEN)
+                        .statusCode())
                 .isEqualTo(201);
     }
 
-    private static byte[] unzipped(byte[] body) throws Exception {
+    private static byte[] gunzip(byte[] body) throws Exception {
         try (InputStream stream = new GZIPInputStream(new ByteArrayInputStream(body))) {
             return stream.readAllBytes();
         }

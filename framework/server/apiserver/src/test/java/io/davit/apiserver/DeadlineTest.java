@@ -25,11 +25,11 @@ import tools.jackson.databind.node.ObjectNode;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DeadlineTest {
 
-    private static final String MAPS = "/api/v1/namespaces/default/configmaps";
-    private static final String EXCEEDED =
+    private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
+    private static final String TIMEOUT_MESSAGE =
             "\"message\":\"Timeout: request did not complete within requested timeout - context deadline exceeded\",\"reason\":\"Timeout\"";
 
-    private final CountDownLatch end = new CountDownLatch(1);
+    private final CountDownLatch testFinished = new CountDownLatch(1);
     private TlsServer webhook;
     private LocalServer server;
 
@@ -53,20 +53,20 @@ class DeadlineTest {
                 "POST",
                 "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations",
                 Json.text(configuration),
-                LocalServer.ADMIN);
+                LocalServer.ADMIN_TOKEN);
         assertThat(created.statusCode()).as(created.body()).isEqualTo(201);
     }
 
     @AfterAll
     void stop() {
-        end.countDown();
+        testFinished.countDown();
         server.close();
         webhook.close();
     }
 
     private void respondLate(HttpExchange exchange) throws IOException {
         try (exchange) {
-            end.await(20, TimeUnit.SECONDS);
+            testFinished.await(20, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -78,24 +78,29 @@ class DeadlineTest {
     void nothingIsStoredWhenAWebhookTakesTooLong(String timeout) throws Exception {
         HttpResponse<String> late = server.send(
                 "POST",
-                MAPS + timeout,
+                CONFIG_MAPS + timeout,
                 "{\"metadata\":{\"name\":\"late\",\"labels\":{\"slow\":\"yes\"}}}",
-                LocalServer.ADMIN);
+                LocalServer.ADMIN_TOKEN);
 
         assertThat(late.statusCode()).isEqualTo(504);
-        assertThat(late.body()).contains(EXCEEDED);
-        assertThat(server.send("GET", MAPS + "/late", "", LocalServer.ADMIN).statusCode())
+        assertThat(late.body()).contains(TIMEOUT_MESSAGE);
+        assertThat(server.send("GET", CONFIG_MAPS + "/late", "", LocalServer.ADMIN_TOKEN)
+                        .statusCode())
                 .isEqualTo(404);
     }
 
     @Test
     void rejectsAnInvalidTimeout() throws Exception {
-        HttpResponse<String> rejected = server.send("GET", MAPS + "?timeout=soon", "", LocalServer.ADMIN);
+        HttpResponse<String> rejected = server.send("GET", CONFIG_MAPS + "?timeout=soon", "", LocalServer.ADMIN_TOKEN);
 
         assertThat(rejected.statusCode()).isEqualTo(400);
         assertThat(rejected.body())
                 .contains("invalid timeout specified in the request URL - time: invalid duration \\\"soon\\\"");
-        assertThat(server.send("GET", MAPS + "?watch=1&timeoutSeconds=1&timeout=soon", "", LocalServer.ADMIN)
+        assertThat(server.send(
+                                "GET",
+                                CONFIG_MAPS + "?watch=1&timeoutSeconds=1&timeout=soon",
+                                "",
+                                LocalServer.ADMIN_TOKEN)
                         .statusCode())
                 .as("a watch lasts as long as its client wants")
                 .isEqualTo(200);
@@ -105,8 +110,8 @@ class DeadlineTest {
     void timesOutOnAStalledBody() throws Exception {
         try (SSLSocket socket = (SSLSocket) server.tls().getSocketFactory().createSocket("127.0.0.1", server.port())) {
             socket.setSoTimeout(20_000);
-            String head = "POST " + MAPS + " HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer " + LocalServer.ADMIN
-                    + "\r\nContent-Type: application/json\r\nContent-Length: 100\r\n\r\n{";
+            String head = "POST " + CONFIG_MAPS + " HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer "
+                    + LocalServer.ADMIN_TOKEN + "\r\nContent-Type: application/json\r\nContent-Length: 100\r\n\r\n{";
             socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
 
             byte[] response = socket.getInputStream().readNBytes(12);

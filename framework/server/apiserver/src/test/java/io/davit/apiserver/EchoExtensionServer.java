@@ -20,21 +20,21 @@ final class EchoExtensionServer implements AutoCloseable {
     private static final String EMPTY_DISCOVERY =
             "{\"kind\": \"APIResourceList\", \"groupVersion\": \"weather.example.com/v1\", \"resources\": []}";
 
-    private final SSLServerSocket listening;
+    private final SSLServerSocket serverSocket;
     private volatile String upgraded = "";
 
     /** @param ofClients signs the certificates of those who may come */
     EchoExtensionServer(X509Certificate ofClients) throws IOException {
         Keyring keyring = Keyring.inMemory(HostNames.of(List.of("localhost")), Clock.systemUTC());
-        listening = (SSLServerSocket) ClientTls.trusting(List.of(ofClients), keyring.serving())
+        serverSocket = (SSLServerSocket) ClientTls.trusting(List.of(ofClients), keyring.serving())
                 .getServerSocketFactory()
                 .createServerSocket(0, 10, InetAddress.getLoopbackAddress());
-        listening.setNeedClientAuth(true);
+        serverSocket.setNeedClientAuth(true);
         Thread.ofVirtual().start(this::accept);
     }
 
     int port() {
-        return listening.getLocalPort();
+        return serverSocket.getLocalPort();
     }
 
     /** The head of the last request for another protocol. */
@@ -43,9 +43,9 @@ final class EchoExtensionServer implements AutoCloseable {
     }
 
     private void accept() {
-        while (!listening.isClosed()) {
+        while (!serverSocket.isClosed()) {
             try {
-                Socket client = listening.accept();
+                Socket client = serverSocket.accept();
                 Thread.ofVirtual().start(() -> serve(client));
             } catch (IOException e) {
                 // it is closed
@@ -55,7 +55,7 @@ final class EchoExtensionServer implements AutoCloseable {
 
     private void serve(Socket client) {
         try (client) {
-            String head = head(client.getInputStream());
+            String head = readHead(client.getInputStream());
             if (head.toLowerCase(Locale.ROOT).contains("upgrade: echo")) {
                 upgraded = head;
                 send(client, "HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: echo\r\n\r\n");
@@ -76,7 +76,7 @@ final class EchoExtensionServer implements AutoCloseable {
     }
 
     /** Everything up to an empty line. */
-    static String head(InputStream in) throws IOException {
+    static String readHead(InputStream in) throws IOException {
         StringBuilder head = new StringBuilder();
         for (int next = in.read(); next >= 0; next = in.read()) {
             head.append((char) next);
@@ -89,6 +89,6 @@ final class EchoExtensionServer implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        listening.close();
+        serverSocket.close();
     }
 }

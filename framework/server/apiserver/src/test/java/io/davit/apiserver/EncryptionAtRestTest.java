@@ -62,7 +62,7 @@ class EncryptionAtRestTest {
     }
 
     private ObjectNode send(int code, String method, String path, String body) throws Exception {
-        HttpResponse<String> response = server.send(method, path, body, LocalServer.ADMIN);
+        HttpResponse<String> response = server.send(method, path, body, LocalServer.ADMIN_TOKEN);
         assertThat(response.statusCode()).as(response.body()).isEqualTo(code);
         return Json.parseObject(response.body().getBytes(StandardCharsets.UTF_8));
     }

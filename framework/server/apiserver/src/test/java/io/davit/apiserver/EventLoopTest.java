@@ -26,11 +26,11 @@ import org.junit.jupiter.api.Test;
 @Tag("e2e")
 class EventLoopTest {
 
-    private static final String MAPS = "/api/v1/namespaces/default/configmaps";
+    private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
     private static final int OBJECTS = 4_000;
     private static final Duration MAX_BLOCKING_TIME = Duration.ofMillis(100);
 
-    private static final List<String> FORMS = List.of(
+    private static final List<String> MEDIA_TYPES = List.of(
             "application/json",
             "application/yaml",
             "application/vnd.kubernetes.protobuf",
@@ -38,7 +38,7 @@ class EventLoopTest {
             "application/json;as=PartialObjectMetadataList;v=v1;g=meta.k8s.io");
 
     /** How much each event loop has computed for us without turning to anything else. */
-    private final Map<Long, Long> since = new HashMap<>();
+    private final Map<Long, Long> cpuTimeByThread = new HashMap<>();
 
     private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
 
@@ -48,9 +48,9 @@ class EventLoopTest {
                 ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
             fill(server.store());
             List<Future<HttpResponse<Void>>> asked = new ArrayList<>();
-            for (String form : FORMS) {
-                asked.add(clients.submit(() -> list(server, MAPS, form)));
-                asked.add(clients.submit(() -> list(server, MAPS + "?labelSelector=a%3Db", form)));
+            for (String form : MEDIA_TYPES) {
+                asked.add(clients.submit(() -> list(server, CONFIG_MAPS, form)));
+                asked.add(clients.submit(() -> list(server, CONFIG_MAPS + "?labelSelector=a%3Db", form)));
             }
             asked.add(clients.submit(() -> list(server, "/openapi/v2", "application/json")));
 
@@ -81,7 +81,7 @@ class EventLoopTest {
     private static HttpResponse<Void> list(LocalServer server, String path, String form) throws Exception {
         return server.client()
                 .send(
-                        server.request(path, LocalServer.ADMIN)
+                        server.request(path, LocalServer.ADMIN_TOKEN)
                                 .header("Accept", form)
                                 .build(),
                         BodyHandlers.discarding());
@@ -99,8 +99,8 @@ class EventLoopTest {
                     .map(StackTraceElement::getClassName)
                     .anyMatch(name -> name.startsWith("io.davit") && !name.contains("BackpressuredBody"));
             if (!ours) {
-                since.put(thread.getThreadId(), used);
-            } else if (used - since.getOrDefault(thread.getThreadId(), used) > MAX_BLOCKING_TIME.toNanos()) {
+                cpuTimeByThread.put(thread.getThreadId(), used);
+            } else if (used - cpuTimeByThread.getOrDefault(thread.getThreadId(), used) > MAX_BLOCKING_TIME.toNanos()) {
                 blocked.add(thread.toString());
             }
         }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** An application's own admission steps and authorizer. */
 class ExtensionsTest {
 
-    private static final String MAPS = "/api/v1/namespaces/default/configmaps";
+    private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
     private static LocalServer server;
 
     /** Names the writer, and wants a team that a later step gives. */
@@ -115,7 +115,7 @@ class ExtensionsTest {
     void stepsSkipDeletions() throws Exception {
         create("default", "brief");
 
-        assertThat(server.send("DELETE", MAPS + "/brief", "", LocalServer.ADMIN)
+        assertThat(server.send("DELETE", CONFIG_MAPS + "/brief", "", LocalServer.ADMIN_TOKEN)
                         .headers()
                         .firstValue("Warning"))
                 .isEmpty();
@@ -123,10 +123,13 @@ class ExtensionsTest {
 
     @Test
     void aCustomAuthorizerComplementsRbac() throws Exception {
-        assertThat(server.send("GET", MAPS, "", LocalServer.ALICE).statusCode()).isEqualTo(200);
-        assertThat(server.send("GET", MAPS + "/any", "", LocalServer.ALICE).statusCode())
+        assertThat(server.send("GET", CONFIG_MAPS, "", LocalServer.ALICE_TOKEN).statusCode())
+                .isEqualTo(200);
+        assertThat(server.send("GET", CONFIG_MAPS + "/any", "", LocalServer.ALICE_TOKEN)
+                        .statusCode())
                 .isEqualTo(403);
-        assertThat(server.send("GET", MAPS + "/hidden", "", LocalServer.ADMIN).body())
+        assertThat(server.send("GET", CONFIG_MAPS + "/hidden", "", LocalServer.ADMIN_TOKEN)
+                        .body())
                 .contains("it is hidden");
     }
 
@@ -135,6 +138,6 @@ class ExtensionsTest {
                 "POST",
                 "/api/v1/namespaces/" + namespace + "/configmaps",
                 "{\"metadata\":{\"name\":\"" + name + "\"}}",
-                LocalServer.ADMIN);
+                LocalServer.ADMIN_TOKEN);
     }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** HTTP/2 is offered beside HTTP/1.1; its streams don't hold up each other. */
 class Http2Test {
 
-    private static final String MAPS = "/api/v1/namespaces/default/configmaps";
+    private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
 
     private LocalServer server;
 
@@ -47,12 +47,12 @@ class Http2Test {
     }
 
     @Test
-    void aPathIsReadAsItWasSent() throws Exception {
-        assertThat(server.send("GET", MAPS + "?labelSelector=a%3Db&limit=5", "", LocalServer.ADMIN)
+    void preservesTheRawRequestPath() throws Exception {
+        assertThat(server.send("GET", CONFIG_MAPS + "?labelSelector=a%3Db&limit=5", "", LocalServer.ADMIN_TOKEN)
                         .statusCode())
                 .isEqualTo(200);
         assertThat(server.send(server.request("/readyz", "")
-                                .header("davit-request-target", MAPS)
+                                .header("davit-request-target", CONFIG_MAPS)
                                 .build())
                         .body())
                 .isEqualTo("ok");
@@ -61,12 +61,12 @@ class Http2Test {
     @Test
     @Tag("e2e")
     void aStalledWatchDoesNotBlockItsConnection() throws Exception {
-        write("POST", MAPS, 0);
+        write("POST", CONFIG_MAPS, 0);
         try (InputStream stopped = watch();
                 BufferedReader read = new BufferedReader(new InputStreamReader(watch(), StandardCharsets.UTF_8))) {
             assertThat(read.readLine()).startsWith("{\"type\":\"ADDED\"");
             for (int i = 1; i <= 40; i++) {
-                write("PUT", MAPS + "/big", i);
+                write("PUT", CONFIG_MAPS + "/big", i);
                 assertThat(read.readLine()).contains("\"i\":\"" + i + "\"");
             }
             assertThat(stopped.read()).isEqualTo('{');
@@ -75,14 +75,17 @@ class Http2Test {
 
     private InputStream watch() throws Exception {
         return server.client()
-                .send(server.request(MAPS + "?watch=true", LocalServer.ADMIN).build(), BodyHandlers.ofInputStream())
+                .send(
+                        server.request(CONFIG_MAPS + "?watch=true", LocalServer.ADMIN_TOKEN)
+                                .build(),
+                        BodyHandlers.ofInputStream())
                 .body();
     }
 
     private void write(String method, String path, int i) throws Exception {
         String body = "{\"metadata\":{\"name\":\"big\"},\"data\":{\"i\":\"%d\",\"text\":\"%s\"}}"
                 .formatted(i, "x".repeat(1_000_000));
-        HttpResponse<String> done = server.send(server.request(path, LocalServer.ADMIN)
+        HttpResponse<String> done = server.send(server.request(path, LocalServer.ADMIN_TOKEN)
                 .method(method, HttpRequest.BodyPublishers.ofString(body))
                 .header("Content-Type", "application/json")
                 .timeout(Duration.ofSeconds(20))

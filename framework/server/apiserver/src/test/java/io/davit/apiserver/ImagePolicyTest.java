@@ -86,9 +86,10 @@ class ImagePolicyTest {
     }
 
     private HttpResponse<String> create(String name, String image) throws Exception {
-        return server.send("POST", "/api/v1/namespaces/default/pods", """
+        return server.send(
+                "POST", "/api/v1/namespaces/default/pods", """
                 {"metadata": {"name": "%s", "annotations": {"shop.image-policy.k8s.io/ticket": "7", "other": "x"}},
                  "spec": {"containers": [{"name": "c", "image": "%s"}], "initContainers": [{"name": "i", "image": "first:1"}]}}
-                """.formatted(name, image), LocalServer.ADMIN);
+                """.formatted(name, image), LocalServer.ADMIN_TOKEN);
     }
 }

@@ -19,8 +19,8 @@ import javax.net.ssl.SSLContext;
 /** A server in memory with an administrator ({@code admin-token}) and a user without rights ({@code alice-token}), and clients that trust it. */
 final class LocalServer implements AutoCloseable {
 
-    static final String ADMIN = "admin-token";
-    static final String ALICE = "alice-token";
+    static final String ADMIN_TOKEN = "admin-token";
+    static final String ALICE_TOKEN = "alice-token";
 
     private final Store store = MemoryStore.create();
     private final Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
@@ -33,8 +33,8 @@ final class LocalServer implements AutoCloseable {
         client = HttpClient.newBuilder().sslContext(tls).build();
         server = DavitServer.start(with.apply(DavitServerOptions.of(store, keyring)
                 .withTokens(List.of(
-                        new StaticToken(ADMIN, Caller.of("admin", "system:masters")),
-                        new StaticToken(ALICE, Caller.of("alice"))))));
+                        new StaticToken(ADMIN_TOKEN, Caller.of("admin", "system:masters")),
+                        new StaticToken(ALICE_TOKEN, Caller.of("alice"))))));
     }
 
     static LocalServer start() {

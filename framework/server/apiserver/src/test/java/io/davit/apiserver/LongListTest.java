@@ -62,7 +62,7 @@ class LongListTest {
     private static byte[] list(LocalServer server, String mediaType) throws Exception {
         return server.client()
                 .send(
-                        server.request("/api/v1/namespaces/default/configmaps", LocalServer.ADMIN)
+                        server.request("/api/v1/namespaces/default/configmaps", LocalServer.ADMIN_TOKEN)
                                 .header("Accept", mediaType)
                                 .build(),
                         HttpResponse.BodyHandlers.ofByteArray())
@@ -77,7 +77,7 @@ class LongListTest {
 
     private static JsonNode elements(LocalServer server, String form, String query) throws Exception {
         HttpResponse<String> response =
-                server.send(server.request("/api/v1/namespaces/default/configmaps" + query, LocalServer.ADMIN)
+                server.send(server.request("/api/v1/namespaces/default/configmaps" + query, LocalServer.ADMIN_TOKEN)
                         .header("Accept", "application/json;as=" + form + ";v=v1;g=meta.k8s.io")
                         .build());
         assertThat(response.headers().firstValue("Content-Length")).isEmpty();

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** What kube-apiserver's dashboards and alerts read. The numbers are those of the whole process, other tests' included. */
 class MetricsTest {
 
-    private static final String MAPS = "/api/v1/namespaces/default/configmaps";
+    private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
 
     private static LocalServer server;
 
@@ -36,7 +36,7 @@ class MetricsTest {
                 apiserver_request_total{code="201",component="apiserver",dry_run="",group="",resource="configmaps",\
                 scope="resource",subresource="",verb="POST",version="v1"}""";
         double before = value(posts);
-        server.send("POST", MAPS, "{\"metadata\":{\"name\":\"counted\"}}", LocalServer.ADMIN);
+        server.send("POST", CONFIG_MAPS, "{\"metadata\":{\"name\":\"counted\"}}", LocalServer.ADMIN_TOKEN);
 
         assertThat(value(posts)).isEqualTo(before + 1);
     }
@@ -51,7 +51,7 @@ class MetricsTest {
         double forbiddenBefore = value(forbidden);
         double unauthorizedBefore = value(unauthorized);
         double deniedBefore = value(denied);
-        server.send("GET", "/api/v1/namespaces/default/secrets", "", LocalServer.ALICE);
+        server.send("GET", "/api/v1/namespaces/default/secrets", "", LocalServer.ALICE_TOKEN);
         server.send("GET", "/api/v1/namespaces/default/secrets", "", "nobody's");
 
         assertThat(value(forbidden)).isEqualTo(forbiddenBefore + 1);
@@ -65,17 +65,17 @@ class MetricsTest {
                 apiserver_request_total{code="403",component="apiserver",dry_run="",group="",resource="",scope="",\
                 subresource="",verb="GET",version=""}""";
         double before = value(other);
-        server.send("GET", "/apis/made.up/v7/things/x", "", LocalServer.ALICE);
-        server.send("GET", "/api/v1/namespaces/default/pods/x/made-up", "", LocalServer.ALICE);
+        server.send("GET", "/apis/made.up/v7/things/x", "", LocalServer.ALICE_TOKEN);
+        server.send("GET", "/api/v1/namespaces/default/pods/x/made-up", "", LocalServer.ALICE_TOKEN);
 
         assertThat(value(other)).isEqualTo(before + 2);
     }
 
     @Test
-    void showsTimesAndSizesInUpstreamsBuckets() throws Exception {
+    void usesUpstreamBucketsForDurationsAndSizes() throws Exception {
         String labels = """
                 group="",resource="secrets",scope="namespace",subresource="",verb="LIST",version="v1",le=""";
-        server.send("GET", "/api/v1/namespaces/default/secrets", "", LocalServer.ADMIN);
+        server.send("GET", "/api/v1/namespaces/default/secrets", "", LocalServer.ADMIN_TOKEN);
 
         assertThat(value(
                         "apiserver_request_sli_duration_seconds_bucket{component=\"apiserver\"," + labels + "\"5.0\"}"))
@@ -95,11 +95,11 @@ class MetricsTest {
         String path = "/api/v1/limitranges?watch=true";
         WebSocket socket = server.client()
                 .newWebSocketBuilder()
-                .header("Authorization", "Bearer " + LocalServer.ADMIN)
+                .header("Authorization", "Bearer " + LocalServer.ADMIN_TOKEN)
                 .buildAsync(URI.create("wss://127.0.0.1:" + server.port() + path), new WebSocket.Listener() {})
                 .join();
         HttpResponse<InputStream> stream = server.client()
-                .send(server.request(path, LocalServer.ADMIN).build(), HttpResponse.BodyHandlers.ofInputStream());
+                .send(server.request(path, LocalServer.ADMIN_TOKEN).build(), HttpResponse.BodyHandlers.ofInputStream());
         assertThat(value(watches)).isEqualTo(2);
 
         socket.abort();
@@ -118,13 +118,14 @@ class MetricsTest {
 
     @Test
     void exportsHealthChecksAsMetrics() throws Exception {
-        assertThat(server.send("GET", "/metrics/slis", "", LocalServer.ADMIN).body())
+        assertThat(server.send("GET", "/metrics/slis", "", LocalServer.ADMIN_TOKEN)
+                        .body())
                 .contains("kubernetes_healthcheck{name=\"etcd\",type=\"readyz\"} 1.0\n");
     }
 
     @Test
     void negotiatesTheExpositionFormat() throws Exception {
-        HttpResponse<String> open = server.send(server.request("/metrics", LocalServer.ADMIN)
+        HttpResponse<String> open = server.send(server.request("/metrics", LocalServer.ADMIN_TOKEN)
                 .header("Accept", "application/openmetrics-text;version=1.0.0,text/plain;version=0.0.4;q=0.5")
                 .build());
 
@@ -143,6 +144,6 @@ class MetricsTest {
     }
 
     private static HttpResponse<String> metrics() throws Exception {
-        return server.send("GET", "/metrics", "", LocalServer.ADMIN);
+        return server.send("GET", "/metrics", "", LocalServer.ADMIN_TOKEN);
     }
 }

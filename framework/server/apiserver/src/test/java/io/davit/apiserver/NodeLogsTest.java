@@ -37,7 +37,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** How the API server asks a node for the log of a pod. The node is a plain HTTPS server. */
 class NodeLogsTest {
 
-    private static final Credential NODE = Keyring.inMemory(HostNames.of(List.of("localhost")), Clock.systemUTC())
+    private static final Credential NODE_CERTIFICATE = Keyring.inMemory(
+                    HostNames.of(List.of("localhost")), Clock.systemUTC())
             .serving();
 
     private static LocalServer server;
@@ -47,22 +48,23 @@ class NodeLogsTest {
     static void start() throws IOException, InterruptedException {
         server = LocalServer.start();
         node = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        node.setHttpsConfigurator(new HttpsConfigurator(ClientTls.trusting(List.of(NODE.certificate()), NODE)) {
-            @Override
-            public void configure(HttpsParameters parameters) {
-                parameters.setSSLParameters(getSSLContext().getDefaultSSLParameters());
-            }
-        });
+        node.setHttpsConfigurator(
+                new HttpsConfigurator(ClientTls.trusting(List.of(NODE_CERTIFICATE.certificate()), NODE_CERTIFICATE)) {
+                    @Override
+                    public void configure(HttpsParameters parameters) {
+                        parameters.setSSLParameters(getSSLContext().getDefaultSSLParameters());
+                    }
+                });
         node.createContext("/containerLogs/default/there/c", NodeLogsTest::respond);
         node.start();
         int port = node.getAddress().getPort();
-        node("known", port, PinnedCertificate.fingerprint(NODE.certificate()));
-        node("changed", port, "00");
-        node("silent", FreePort.next(), "");
-        pod("there", "known");
-        pod("missing", "known");
-        pod("elsewhere", "changed");
-        pod("unreachable", "silent");
+        createNode("known", port, PinnedCertificate.fingerprint(NODE_CERTIFICATE.certificate()));
+        createNode("changed", port, "00");
+        createNode("silent", FreePort.next(), "");
+        createPod("there", "known");
+        createPod("missing", "known");
+        createPod("elsewhere", "changed");
+        createPod("unreachable", "silent");
     }
 
     @AfterAll
@@ -79,7 +81,7 @@ class NodeLogsTest {
         exchange.close();
     }
 
-    private static void node(String name, int port, String fingerprint) throws IOException, InterruptedException {
+    private static void createNode(String name, int port, String fingerprint) throws IOException, InterruptedException {
         post("/api/v1/nodes", """
                 {"metadata": {"name": "%1$s", "annotations": {"davit.io/kubelet-certificate": "%3$s"}},
                  "status": {"addresses": [{"type": "Hostname", "address": "%1$s"},
@@ -88,28 +90,29 @@ class NodeLogsTest {
                 """.formatted(name, port, fingerprint));
     }
 
-    private static void pod(String name, String node) throws IOException, InterruptedException {
+    private static void createPod(String name, String node) throws IOException, InterruptedException {
         post("/api/v1/namespaces/default/pods", """
                 {"metadata": {"name": "%s"}, "spec": {"nodeName": "%s", "containers": [{"name": "c", "image": "i"}]}}
                 """.formatted(name, node));
     }
 
     private static void post(String path, String body) throws IOException, InterruptedException {
-        HttpResponse<String> created = server.send("POST", path, body, LocalServer.ADMIN);
+        HttpResponse<String> created = server.send("POST", path, body, LocalServer.ADMIN_TOKEN);
         assertThat(created.statusCode()).as(created.body()).isEqualTo(201);
     }
 
-    private static HttpResponse<String> log(String pod, String query) throws IOException, InterruptedException {
-        return server.send("GET", "/api/v1/namespaces/default/pods/" + pod + "/log" + query, "", LocalServer.ADMIN);
+    private static HttpResponse<String> getLog(String pod, String query) throws IOException, InterruptedException {
+        return server.send(
+                "GET", "/api/v1/namespaces/default/pods/" + pod + "/log" + query, "", LocalServer.ADMIN_TOKEN);
     }
 
     @Test
     void proxiesLogsFromTheNode() throws IOException, InterruptedException {
-        HttpResponse<String> log = log("there", "?tailLines=5&timestamps=true&pretty=true");
+        HttpResponse<String> log = getLog("there", "?tailLines=5&timestamps=true&pretty=true");
 
         assertThat(log.statusCode()).isEqualTo(200);
         assertThat(log.body()).isEqualTo("asked for /containerLogs/default/there/c?tailLines=5&timestamps=true\n");
-        assertThat(log("missing", "").statusCode()).isEqualTo(404);
+        assertThat(getLog("missing", "").statusCode()).isEqualTo(404);
     }
 
     @ParameterizedTest
@@ -119,7 +122,7 @@ class NodeLogsTest {
         CompletableFuture<Integer> closed = new CompletableFuture<>();
         WebSocket socket = server.client()
                 .newWebSocketBuilder()
-                .header("Authorization", "Bearer " + LocalServer.ADMIN)
+                .header("Authorization", "Bearer " + LocalServer.ADMIN_TOKEN)
                 .subprotocols(protocol)
                 .buildAsync(
                         URI.create("wss://127.0.0.1:" + server.port() + "/api/v1/namespaces/default/pods/there/log"),
@@ -156,12 +159,12 @@ class NodeLogsTest {
 
     @Test
     void rejectsAnUntrustedKubelet() throws IOException, InterruptedException {
-        assertThat(log("elsewhere", "").body()).contains("does not match the pinned fingerprint");
+        assertThat(getLog("elsewhere", "").body()).contains("does not match the pinned fingerprint");
     }
 
     @Test
     void reportsWhyANodeIsUnreachable() throws IOException, InterruptedException {
-        HttpResponse<String> log = log("unreachable", "");
+        HttpResponse<String> log = getLog("unreachable", "");
 
         assertThat(log.statusCode()).isEqualTo(500);
         assertThat(log.body())
@@ -170,9 +173,12 @@ class NodeLogsTest {
     }
 
     @Test
-    void streamsNeedAnUpgrade() throws IOException, InterruptedException {
+    void streamingRequiresAConnectionUpgrade() throws IOException, InterruptedException {
         HttpResponse<String> exec = server.send(
-                "POST", "/api/v1/namespaces/default/pods/there/exec?command=ls&stdout=true", "", LocalServer.ADMIN);
+                "POST",
+                "/api/v1/namespaces/default/pods/there/exec?command=ls&stdout=true",
+                "",
+                LocalServer.ADMIN_TOKEN);
 
         assertThat(exec.statusCode()).isEqualTo(400);
         assertThat(exec.body()).contains("Upgrade request required");

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 /** What becomes of many requests at a time, in priority levels that have one seat each. */
 class PriorityAndFairnessTest {
 
-    private static final String MAPS = "/api/v1/namespaces/default/configmaps";
-    private static final String FLOWS = "/apis/flowcontrol.apiserver.k8s.io/v1/";
+    private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
+    private static final String FLOW_CONTROL_API = "/apis/flowcontrol.apiserver.k8s.io/v1/";
 
     private static LocalServer server;
 
@@ -37,10 +37,10 @@ class PriorityAndFairnessTest {
                 "{'metadata':{'name':'all'},'roleRef':{'apiGroup':'rbac.authorization.k8s.io','kind':'ClusterRole',"
                         + "'name':'cluster-admin'},'subjects':[{'apiGroup':'rbac.authorization.k8s.io','kind':'Group',"
                         + "'name':'system:authenticated'}]}");
-        level("refusing", "{'type':'Reject'}");
-        level("queuing", "{'type':'Queue','queuing':{'queues':64,'handSize':4,'queueLengthLimit':3}}");
-        schema("refusing", "alone");
-        schema("queuing", "greedy", "polite");
+        createPriorityLevel("refusing", "{'type':'Reject'}");
+        createPriorityLevel("queuing", "{'type':'Queue','queuing':{'queues':64,'handSize':4,'queueLengthLimit':3}}");
+        createFlowSchema("refusing", "alone");
+        createFlowSchema("queuing", "greedy", "polite");
     }
 
     @AfterAll
@@ -50,8 +50,8 @@ class PriorityAndFairnessTest {
 
     @Test
     void reportsTheFlowSchemaAndPriorityLevel() throws Exception {
-        HttpResponse<String> admin = server.send("GET", MAPS, "", LocalServer.ADMIN);
-        HttpResponse<String> alone = get("alone", MAPS).join();
+        HttpResponse<String> admin = server.send("GET", CONFIG_MAPS, "", LocalServer.ADMIN_TOKEN);
+        HttpResponse<String> alone = get("alone", CONFIG_MAPS).join();
 
         assertThat(admin.headers().firstValue("X-Kubernetes-PF-FlowSchema-UID")).hasValue(uid("flowschemas/exempt"));
         assertThat(alone.headers().firstValue("X-Kubernetes-PF-FlowSchema-UID")).hasValue(uid("flowschemas/refusing"));
@@ -61,32 +61,33 @@ class PriorityAndFairnessTest {
 
     @Test
     void rejectsRequestsWhenNoSeatIsFree() throws Exception {
-        try (SSLSocket ignored = keepSeat("alone")) {
+        try (SSLSocket ignored = occupySeat("alone")) {
             awaitExecuting("refusing", 1);
-            HttpResponse<String> second = get("alone", MAPS).join();
+            HttpResponse<String> second = get("alone", CONFIG_MAPS).join();
 
             assertThat(second.statusCode()).isEqualTo(429);
             assertThat(second.headers().firstValue("Retry-After")).hasValue("1");
             assertThat(Json.parse(second.body()).path("reason").asString()).isEqualTo("TooManyRequests");
-            assertThat(server.send("GET", MAPS, "", LocalServer.ADMIN).statusCode())
+            assertThat(server.send("GET", CONFIG_MAPS, "", LocalServer.ADMIN_TOKEN)
+                            .statusCode())
                     .isEqualTo(200);
         }
         awaitExecuting("refusing", 0);
-        assertThat(get("alone", MAPS).join().statusCode()).isEqualTo(200);
+        assertThat(get("alone", CONFIG_MAPS).join().statusCode()).isEqualTo(200);
     }
 
     @Test
     void aGreedyClientDelaysOnlyItself() throws Exception {
         List<String> served = new CopyOnWriteArrayList<>();
         List<CompletableFuture<?>> all = new ArrayList<>();
-        try (SSLSocket ignored = keepSeat("greedy")) {
+        try (SSLSocket ignored = occupySeat("greedy")) {
             awaitExecuting("queuing", 1);
             for (int i = 0; i < 12; i++) {
-                all.add(get("greedy", MAPS).thenAccept(response -> served.add("greedy")));
+                all.add(get("greedy", CONFIG_MAPS).thenAccept(response -> served.add("greedy")));
             }
             await(FlowMetrics.WAITING, "queuing", 12);
-            assertThat(get("greedy", MAPS).join().statusCode()).isEqualTo(429);
-            all.add(get("polite", MAPS).thenAccept(response -> served.add("polite")));
+            assertThat(get("greedy", CONFIG_MAPS).join().statusCode()).isEqualTo(429);
+            all.add(get("polite", CONFIG_MAPS).thenAccept(response -> served.add("polite")));
             await(FlowMetrics.WAITING, "queuing", 13);
         }
         all.forEach(CompletableFuture::join);
@@ -98,18 +99,18 @@ class PriorityAndFairnessTest {
     @Test
     void aWatchReleasesItsSeatAfterInitialization() throws Exception {
         HttpResponse<InputStream> watch =
-                server.client().send(request("alone", MAPS + "?watch=true"), BodyHandlers.ofInputStream());
+                server.client().send(request("alone", CONFIG_MAPS + "?watch=true"), BodyHandlers.ofInputStream());
         awaitExecuting("refusing", 0);
 
-        assertThat(get("alone", MAPS).join().statusCode()).isEqualTo(200);
+        assertThat(get("alone", CONFIG_MAPS).join().statusCode()).isEqualTo(200);
         watch.body().close();
     }
 
     /** A request that lasts until its connection is closed: the end of its body never comes. */
-    private static SSLSocket keepSeat(String user) throws Exception {
+    private static SSLSocket occupySeat(String user) throws Exception {
         SSLSocket socket = (SSLSocket) server.tls().getSocketFactory().createSocket("127.0.0.1", server.port());
-        String request = "POST " + MAPS + " HTTP/1.1\r\nHost: davit\r\nAuthorization: Bearer " + LocalServer.ADMIN
-                + "\r\nImpersonate-User: " + user + "\r\nContent-Length: 100\r\n\r\n{";
+        String request = "POST " + CONFIG_MAPS + " HTTP/1.1\r\nHost: davit\r\nAuthorization: Bearer "
+                + LocalServer.ADMIN_TOKEN + "\r\nImpersonate-User: " + user + "\r\nContent-Length: 100\r\n\r\n{";
         socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
         return socket;
     }
@@ -119,7 +120,7 @@ class PriorityAndFairnessTest {
     }
 
     private static HttpRequest request(String user, String path) {
-        return server.request(path, LocalServer.ADMIN)
+        return server.request(path, LocalServer.ADMIN_TOKEN)
                 .header("Impersonate-User", user)
                 .build();
     }
@@ -130,28 +131,30 @@ class PriorityAndFairnessTest {
 
     private static void await(Gauge gauge, String level, int number) {
         Await.atMost(Duration.ofSeconds(10))
-                .untilAsserted(() -> assertThat(gauge.with(level, level).sum()).isEqualTo(number));
+                .untilAsserted(
+                        () -> assertThat(gauge.withLabels(level, level).sum()).isEqualTo(number));
     }
 
     private static String uid(String object) throws Exception {
-        String body = server.send("GET", FLOWS + object, "", LocalServer.ADMIN).body();
+        String body = server.send("GET", FLOW_CONTROL_API + object, "", LocalServer.ADMIN_TOKEN)
+                .body();
         return Json.parse(body).path("metadata").path("uid").asString();
     }
 
-    private static void level(String name, String response) throws Exception {
+    private static void createPriorityLevel(String name, String response) throws Exception {
         create(
-                FLOWS + "prioritylevelconfigurations",
+                FLOW_CONTROL_API + "prioritylevelconfigurations",
                 "{'metadata':{'name':'" + name + "'},'spec':{'type':'Limited','limited':{'nominalConcurrencyShares':1,"
                         + "'borrowingLimitPercent':0,'limitResponse':" + response + "}}}");
     }
 
-    private static void schema(String name, String... users) throws Exception {
+    private static void createFlowSchema(String name, String... users) throws Exception {
         List<String> subjects = new ArrayList<>();
         for (String user : users) {
             subjects.add("{'kind':'User','user':{'name':'" + user + "'}}");
         }
         create(
-                FLOWS + "flowschemas",
+                FLOW_CONTROL_API + "flowschemas",
                 "{'metadata':{'name':'" + name
                         + "'},'spec':{'matchingPrecedence':10,'priorityLevelConfiguration':{'name':'"
                         + name + "'},'distinguisherMethod':{'type':'ByUser'},'rules':[{'subjects':" + subjects
@@ -160,7 +163,7 @@ class PriorityAndFairnessTest {
     }
 
     private static void create(String path, String json) throws Exception {
-        assertThat(server.send("POST", path, json.replace('\'', '"'), LocalServer.ADMIN)
+        assertThat(server.send("POST", path, json.replace('\'', '"'), LocalServer.ADMIN_TOKEN)
                         .statusCode())
                 .isEqualTo(201);
     }

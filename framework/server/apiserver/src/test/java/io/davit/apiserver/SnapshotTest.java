@@ -18,16 +18,16 @@ class SnapshotTest {
                             {"metadata":{"name":"alice"},"roleRef":{"apiGroup":"rbac.authorization.k8s.io","kind":"ClusterRole",\
                             "name":"all-paths"},"subjects":[{"apiGroup":"rbac.authorization.k8s.io","kind":"User","name":"alice"}]}""")).isEqualTo(201);
 
-            assertThat(server.send("GET", PATH, "", LocalServer.ADMIN).statusCode())
+            assertThat(server.send("GET", PATH, "", LocalServer.ADMIN_TOKEN).statusCode())
                     .isEqualTo(200);
-            assertThat(server.send("GET", PATH, "", LocalServer.ALICE).body())
+            assertThat(server.send("GET", PATH, "", LocalServer.ALICE_TOKEN).body())
                     .contains("only members of system:masters can");
             assertThat(server.send("GET", PATH, "", "").statusCode()).isEqualTo(403);
         }
     }
 
     private static int create(LocalServer server, String resource, String body) throws Exception {
-        return server.send("POST", "/apis/rbac.authorization.k8s.io/v1/" + resource, body, LocalServer.ADMIN)
+        return server.send("POST", "/apis/rbac.authorization.k8s.io/v1/" + resource, body, LocalServer.ADMIN_TOKEN)
                 .statusCode();
     }
 }

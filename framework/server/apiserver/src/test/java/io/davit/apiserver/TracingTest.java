@@ -23,28 +23,28 @@ import tools.jackson.databind.node.ObjectNode;
 /** A server that tells a collector only of what its clients want to be told of. */
 class TracingTest {
 
-    private static final String TRACE = "4bf92f3577b34da6a3ce929d0e0e4736";
-    private static final String OTHER = "aaaabbbbccccdddd1111222233334444";
+    private static final String TRACE_ID = "4bf92f3577b34da6a3ce929d0e0e4736";
+    private static final String OTHER_TRACE_ID = "aaaabbbbccccdddd1111222233334444";
 
     private final List<byte[]> collected = new CopyOnWriteArrayList<>();
     private final List<String> propagated = new CopyOnWriteArrayList<>();
 
     @Test
     void continuesAndPropagatesClientTraces() throws Exception {
-        DisposableServer collector = collector();
+        DisposableServer collector = startCollector();
         try (TlsServer webhook = new TlsServer(this::admit)) {
             try (LocalServer server = LocalServer.start(
                     options -> options.withTracing(new TracingSettings("127.0.0.1:" + collector.port(), 0)))) {
                 register(server, webhook);
                 HttpResponse<String> created = server.send(server.request(
-                                "/api/v1/namespaces/default/configmaps", LocalServer.ADMIN)
-                        .header("traceparent", "00-" + TRACE + "-00f067aa0ba902b7-01")
+                                "/api/v1/namespaces/default/configmaps", LocalServer.ADMIN_TOKEN)
+                        .header("traceparent", "00-" + TRACE_ID + "-00f067aa0ba902b7-01")
                         .header("Content-Type", "application/json")
                         .POST(java.net.http.HttpRequest.BodyPublishers.ofString("{\"metadata\":{\"name\":\"traced\"}}"))
                         .build());
                 assertThat(created.statusCode()).as(created.body()).isEqualTo(201);
-                server.send(server.request("/version", LocalServer.ALICE)
-                        .header("traceparent", "00-" + OTHER + "-00f067aa0ba902b7-01")
+                server.send(server.request("/version", LocalServer.ALICE_TOKEN)
+                        .header("traceparent", "00-" + OTHER_TRACE_ID + "-00f067aa0ba902b7-01")
                         .build());
             }
             String told = collected.stream()
@@ -53,13 +53,13 @@ class TracingTest {
             assertThat(told)
                     .contains("POST /api/v1/namespaces/{:namespace}/configmaps")
                     .contains("POST " + webhook.url())
-                    .contains(raw(TRACE))
+                    .contains(raw(TRACE_ID))
                     .as("only administrators may have each of their requests told of")
-                    .doesNotContain(raw(OTHER));
+                    .doesNotContain(raw(OTHER_TRACE_ID));
             assertThat(propagated)
                     .singleElement()
                     .asString()
-                    .startsWith("00-" + TRACE)
+                    .startsWith("00-" + TRACE_ID)
                     .endsWith("-01");
         } finally {
             collector.disposeNow();
@@ -71,7 +71,7 @@ class TracingTest {
     }
 
     /** It speaks gRPC as far as it must. */
-    private DisposableServer collector() {
+    private DisposableServer startCollector() {
         return HttpServer.create()
                 .host("127.0.0.1")
                 .port(0)
@@ -120,7 +120,7 @@ class TracingTest {
                 "POST",
                 "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations",
                 Json.text(configuration),
-                LocalServer.ADMIN);
+                LocalServer.ADMIN_TOKEN);
         assertThat(created.statusCode()).as(created.body()).isEqualTo(201);
     }
 }

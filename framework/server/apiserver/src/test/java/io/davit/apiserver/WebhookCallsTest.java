@@ -31,16 +31,16 @@ class WebhookCallsTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final int CALLS = 20;
 
-    private final Keyring ofClients = Keyring.inMemory(HostNames.of(List.of("localhost")), Clock.systemUTC());
-    private final List<Integer> ports = new CopyOnWriteArrayList<>();
+    private final Keyring clientKeyring = Keyring.inMemory(HostNames.of(List.of("localhost")), Clock.systemUTC());
+    private final List<Integer> clientPorts = new CopyOnWriteArrayList<>();
     private final List<String> requests = new CopyOnWriteArrayList<>();
-    private final List<String> presented = new CopyOnWriteArrayList<>();
+    private final List<String> authorizationHeaders = new CopyOnWriteArrayList<>();
 
     @Test
     void presentsCredentialsAndReusesTheConnection() throws IOException {
         WebhookUsers users = new WebhookUsers(
-                Map.of("*", new WebhookUsers.User(ofClients.client("davit", List.of()), "Bearer secret")));
-        try (TlsServer webhook = new TlsServer("127.0.0.1", List.of(ofClients.authority()), this::answer);
+                Map.of("*", new WebhookUsers.User(clientKeyring.client("davit", List.of()), "Bearer secret")));
+        try (TlsServer webhook = new TlsServer("127.0.0.1", List.of(clientKeyring.authority()), this::handleReview);
                 HttpWebhooks webhooks = new HttpWebhooks(Map.of("ValidatingAdmissionWebhook", users))) {
             WebhookEndpoint endpoint = endpoint(webhook);
 
@@ -50,8 +50,8 @@ class WebhookCallsTest {
                         .hasToString("{\"a\":\"question\"}");
             }
 
-            assertThat(presented).containsOnly("Bearer secret");
-            assertThat(ports.stream().distinct()).hasSize(1);
+            assertThat(authorizationHeaders).containsOnly("Bearer secret");
+            assertThat(clientPorts.stream().distinct()).hasSize(1);
             assertThatExceptionOfType(WebhookCallException.class)
                     .as("other calls are nobody's")
                     .isThrownBy(() -> webhooks.client(new Catalog(), "").call(endpoint, Json.object(), TIMEOUT));
@@ -61,10 +61,10 @@ class WebhookCallsTest {
     @Test
     void reconnectsWhenAPooledConnectionIsClosed() throws IOException {
         HttpHandler onlyOnce = exchange -> {
-            if (ports.contains(exchange.getRemoteAddress().getPort())) {
+            if (clientPorts.contains(exchange.getRemoteAddress().getPort())) {
                 exchange.close();
             } else {
-                answer(exchange);
+                handleReview(exchange);
             }
         };
         try (TlsServer webhook = new TlsServer("127.0.0.1", List.of(), onlyOnce);
@@ -97,7 +97,7 @@ class WebhookCallsTest {
 
     /** The expected requests are those of kube-apiserver 1.34, which also follows the redirect to plain HTTP. */
     @Test
-    void cleanPathsFollowRedirectsAndRetry() throws IOException {
+    void normalizesPathsFollowsRedirectsAndRetries() throws IOException {
         try (TlsServer webhook = new TlsServer("127.0.0.1", List.of(), this::respondByPath);
                 HttpWebhooks webhooks = new HttpWebhooks(Map.of())) {
             Function<String, List<String>> call = path -> {
@@ -170,11 +170,11 @@ class WebhookCallsTest {
         return new WebhookEndpoint(webhook.url(), null, Base64.getEncoder().encodeToString(trusted));
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void handleReview(HttpExchange exchange) throws IOException {
         try (exchange) {
             byte[] request = exchange.getRequestBody().readAllBytes();
-            ports.add(exchange.getRemoteAddress().getPort());
-            presented.add(exchange.getRequestHeaders().getFirst("Authorization"));
+            clientPorts.add(exchange.getRemoteAddress().getPort());
+            authorizationHeaders.add(exchange.getRequestHeaders().getFirst("Authorization"));
             exchange.sendResponseHeaders(200, request.length);
             exchange.getResponseBody().write(request);
         }

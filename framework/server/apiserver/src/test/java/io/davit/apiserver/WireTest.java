@@ -79,7 +79,7 @@ class WireTest {
                         new Listener(events))
                 .get(10, TimeUnit.SECONDS);
         String body = "{\"metadata\":{\"name\":\"w\"}}";
-        assertThat(server.send("POST", "/api/v1/namespaces/default/configmaps", body, LocalServer.ADMIN)
+        assertThat(server.send("POST", "/api/v1/namespaces/default/configmaps", body, LocalServer.ADMIN_TOKEN)
                         .statusCode())
                 .isEqualTo(201);
         assertThat(events.poll(10, TimeUnit.SECONDS))

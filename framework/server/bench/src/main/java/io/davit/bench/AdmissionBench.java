@@ -24,7 +24,7 @@ public final class AdmissionBench {
     private static final int ROUNDS = 45;
 
     /** One client alone would take minutes to warm up the server. */
-    private static final int FIRST_CLIENTS = 16;
+    private static final int WARMUP_CLIENTS = 16;
 
     private AdmissionBench() {}
 
@@ -35,7 +35,7 @@ public final class AdmissionBench {
     public static String run(BenchOptions options, PrintStream progress) throws IOException {
         try (WorkDirectory directory = new WorkDirectory()) {
             Path caFile = directory.path().resolve("webhook.crt");
-            List<String> command = new ArrayList<>(options.rawServer());
+            List<String> command = new ArrayList<>(options.rawServerCommand());
             command.add(caFile.toString());
             try (SecuredServer server = SecuredServer.start(options, directory.path(), "server", 1, List.of());
                     ServerProcess webhook =
@@ -43,13 +43,13 @@ public final class AdmissionBench {
                     LoadTarget direct = new LoadTarget(webhook.address(), "", null, 1, new ProcessUsage(List.of()))) {
                 register(server, webhook, caFile);
                 progress.println("  warming up");
-                server.creates(options.slice().multipliedBy(4), REVIEWED, FIRST_CLIENTS);
+                server.measureCreates(options.measurementTime().multipliedBy(4), REVIEWED, WARMUP_CLIENTS);
                 progress.println("  measuring");
                 List<Round> rounds = new ArrayList<>();
                 for (int i = 0; i < 2 * ROUNDS; i++) {
                     rounds.add(runRound(server, direct));
                 }
-                return table(rounds.subList(ROUNDS, rounds.size()));
+                return formatTable(rounds.subList(ROUNDS, rounds.size()));
             }
         }
     }
@@ -71,13 +71,13 @@ public final class AdmissionBench {
         String object = new String(Payload.configMap("one"), StandardCharsets.UTF_8);
         byte[] review = ("{\"uid\":\"1\"," + object.substring(1)).getBytes(StandardCharsets.UTF_8);
         return new Round(
-                server.creates(ROUND_DURATION, REVIEWED, 1).percentile(0.5),
-                server.creates(ROUND_DURATION, "default", 1).percentile(0.5),
+                server.measureCreates(ROUND_DURATION, REVIEWED, 1).percentile(0.5),
+                server.measureCreates(ROUND_DURATION, "default", 1).percentile(0.5),
                 ClosedLoopLoad.run(webhook.usage(), 1, ROUND_DURATION, client -> webhook.create("/echo/review", review))
                         .percentile(0.5));
     }
 
-    private static String table(List<Round> rounds) {
+    private static String formatTable(List<Round> rounds) {
         return String.format(
                 Locale.ROOT,
                 "create through a webhook, 1 client: %.2f ms; without it %.2f, a round trip %.2f: %.2f ms more%n",

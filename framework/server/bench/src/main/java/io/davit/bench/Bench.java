@@ -37,9 +37,9 @@ public final class Bench {
     private final BenchOptions options;
     private final PrintStream progress;
     private final Path directory;
-    private final Figures davit = new Figures();
-    private final Figures baseline = new Figures();
-    private @Nullable Figures peer;
+    private final BenchResults davitResults = new BenchResults();
+    private final BenchResults baselineResults = new BenchResults();
+    private @Nullable BenchResults peerResults;
     private String peerProblem = "";
 
     private Bench(BenchOptions options, PrintStream progress, Path directory) {
@@ -73,14 +73,14 @@ public final class Bench {
     }
 
     private String run(boolean cold) {
-        String machine = machine();
+        String machine = describeMachine();
         BenchOptions.Peer other = options.peer();
         boolean custom = other != null && !hasConfigMaps(other);
         try (ServerProcess raw = startRaw();
                 LoadTarget rawTarget = new LoadTarget(
                         raw.address(), "raw", read(directory.resolve("raw.crt")), CONNECTIONS, raw.usage())) {
-            firstResponse(rawTarget, "/bytes/2", raw, baseline, Figure.READY_NEW);
-            copy(baseline, Figure.READY_NEW, Figure.READY);
+            measureFirstResponse(rawTarget, "/bytes/2", raw, baselineResults, Measurement.READY_NEW);
+            copy(baselineResults, Measurement.READY_NEW, Measurement.READY);
             warmUpClient(raw, rawTarget);
             if (cold) {
                 measureCold(custom);
@@ -90,7 +90,7 @@ public final class Bench {
         }
         String kinds =
                 custom ? "the peer has no ConfigMaps: both servers got custom resources, and ran no controllers\n" : "";
-        return machine + kinds + ResultTable.of(davit, baseline, peer) + peerProblem;
+        return machine + kinds + ResultTable.of(davitResults, baselineResults, peerResults) + peerProblem;
     }
 
     /** Warms up the client, so that its JIT compilation does not penalize only the first server. */
@@ -100,12 +100,12 @@ public final class Bench {
         ClosedLoopLoad.run(
                 raw.usage(),
                 CLIENTS,
-                options.slice().multipliedBy(3),
+                options.measurementTime().multipliedBy(3),
                 client -> client % 2 == 0 ? target.get("/bytes/" + object.length) : target.create("/echo", object));
     }
 
     private static boolean hasConfigMaps(BenchOptions.Peer peer) {
-        try (LoadTarget target = new LoadTarget(peer.address(), peer.login(), 1, new ProcessUsage(List.of()))) {
+        try (LoadTarget target = new LoadTarget(peer.address(), peer.credentials(), 1, new ProcessUsage(List.of()))) {
             return target.serves("/api/v1/namespaces/default/configmaps?limit=1");
         } catch (BenchException e) {
             throw e;
@@ -115,7 +115,7 @@ public final class Bench {
     }
 
     /** Describes the machine and its background load. */
-    private static String machine() {
+    private static String describeMachine() {
         OperatingSystemMXBean system = ManagementFactory.getOperatingSystemMXBean();
         int processors = system.getAvailableProcessors();
         double busy = system.getSystemLoadAverage();
@@ -135,13 +135,13 @@ public final class Bench {
         String token = createToken();
         try (ServerProcess server = startMeasured(custom);
                 LoadTarget target = target(server, token)) {
-            firstResponse(target, "/api/v1/namespaces", server, davit, Figure.READY_NEW);
+            measureFirstResponse(target, "/api/v1/namespaces", server, davitResults, Measurement.READY_NEW);
             settle();
-            Turns turns = new Turns(options.peer() == null ? 1 : 2);
+            TurnScheduler turns = new TurnScheduler(options.peer() == null ? 1 : 2);
             Suite suite = new Suite(target, samples, options, options.objects(), turns, progress, () -> 0);
-            Figures measured = runWithPeer(suite, samples, turns, Suite::runCold);
-            for (Figure figure : Figure.values()) {
-                measured.get(figure).ifPresent(value -> davit.put(figure, value));
+            BenchResults measured = runWithPeer(suite, samples, turns, Suite::runCold);
+            for (Measurement figure : Measurement.values()) {
+                measured.get(figure).ifPresent(value -> davitResults.put(figure, value));
             }
         }
     }
@@ -151,62 +151,63 @@ public final class Bench {
         progress.println("Davit");
         String token = createToken();
         measureRestarts(token);
-        measureDefinitions(token);
+        measureCrds(token);
         try (ServerProcess server = startMeasured(custom);
                 LoadTarget target = target(server, token)) {
-            firstResponse(target, "/api/v1/namespaces", server, davit, Figure.READY_NEW);
+            measureFirstResponse(target, "/api/v1/namespaces", server, davitResults, Measurement.READY_NEW);
             settle();
-            davit.put(Figure.MEMORY_IDLE, server.usage().residentBytes() / 1e6);
-            baseline.put(Figure.MEMORY_IDLE, raw.usage().residentBytes() / 1e6);
-            Turns turns = new Turns(options.peer() == null ? 1 : 2);
+            davitResults.put(Measurement.MEMORY_IDLE, server.usage().residentBytes() / 1e6);
+            baselineResults.put(Measurement.MEMORY_IDLE, raw.usage().residentBytes() / 1e6);
+            TurnScheduler turns = new TurnScheduler(options.peer() == null ? 1 : 2);
             Suite suite = new Suite(
-                    target, samples, options, options.objects(), turns, progress, () -> Heap.live(server.pid()));
-            Figures measured = runWithPeer(suite, samples, turns, Suite::run);
-            for (Figure figure : Figure.values()) {
-                measured.get(figure).ifPresent(value -> davit.put(figure, value));
-                suite.beforeFill().get(figure).ifPresent(value -> baseline.put(figure, value));
+                    target, samples, options, options.objects(), turns, progress, () -> Heap.liveBytes(server.pid()));
+            BenchResults measured = runWithPeer(suite, samples, turns, Suite::run);
+            for (Measurement figure : Measurement.values()) {
+                measured.get(figure).ifPresent(value -> davitResults.put(figure, value));
+                suite.smallStoreResults().get(figure).ifPresent(value -> baselineResults.put(figure, value));
             }
-            davit.put(
-                    Figure.LONGEST_STOP,
+            davitResults.put(
+                    Measurement.LONGEST_STOP,
                     GcPauses.maxPauseMillis(read(directory.resolve("gc.log")).lines()));
-            double bytesPerObject = davit.get(Figure.LIST_SIZE).orElseThrow() * 1e6 / suite.objects();
-            baseline.put(Figure.MEMORY_OBJECT, bytesPerObject);
+            double bytesPerObject = davitResults.get(Measurement.LIST_SIZE).orElseThrow() * 1e6 / suite.objects();
+            baselineResults.put(Measurement.MEMORY_OBJECT, bytesPerObject);
         }
         progress.println("  restarting with all objects");
         try (ServerProcess server = startMeasured(custom);
                 LoadTarget target = target(server, token)) {
             target.read(samples.collection()).block(LONG_TIMEOUT);
             settle();
-            davit.put(Figure.MEMORY_RESTARTED, server.usage().residentBytes() / 1e6);
+            davitResults.put(Measurement.MEMORY_RESTARTED, server.usage().residentBytes() / 1e6);
         }
-        measureBaseline(raw, rawTarget, (int) baseline.get(Figure.MEMORY_OBJECT).orElseThrow());
+        measureBaseline(raw, rawTarget, (int)
+                baselineResults.get(Measurement.MEMORY_OBJECT).orElseThrow());
     }
 
-    private Figures runWithPeer(Suite suite, SampleObjects samples, Turns turns, Consumer<Suite> load) {
+    private BenchResults runWithPeer(Suite suite, SampleObjects samples, TurnScheduler turns, Consumer<Suite> load) {
         BenchOptions.Peer other = options.peer();
         if (other == null) {
             load.accept(suite);
-            return suite.figures();
+            return suite.results();
         }
         progress.println("  alternating with the peer at " + other.address());
         PeerRun run = new PeerRun(other, samples, options, turns, progress, load);
         try (run) {
             load.accept(suite);
-            peer = run.figures();
+            peerResults = run.awaitResults();
         }
         peerProblem = run.problems();
-        return suite.figures();
+        return suite.results();
     }
 
-    private void measureDefinitions(String token) {
-        progress.println("  " + options.definitions() + " large CRDs");
+    private void measureCrds(String token) {
+        progress.println("  " + options.crds() + " large CRDs");
         try (ServerProcess server = startDavit(directory.resolve("definitions"));
                 LoadTarget target = target(server, token)) {
-            new LargeCrds().create(target, options.definitions());
+            new LargeCrds().create(target, options.crds());
             settle();
             settle(); // the garbage collector first waits for the process to be idle
-            davit.put(Figure.MEMORY_DEFINITIONS, server.usage().residentBytes() / 1e6);
-            davit.put(Figure.DEFINITIONS, options.definitions());
+            davitResults.put(Measurement.MEMORY_DEFINITIONS, server.usage().residentBytes() / 1e6);
+            davitResults.put(Measurement.DEFINITIONS, options.crds());
         }
     }
 
@@ -217,89 +218,100 @@ public final class Bench {
         for (int start = -1; start < options.starts(); start++) {
             try (ServerProcess server = startDavit(directory.resolve("restarted"));
                     LoadTarget target = target(server, token)) {
-                Figures once = new Figures();
-                firstResponse(target, "/api/v1/namespaces", server, once, Figure.READY);
+                BenchResults once = new BenchResults();
+                measureFirstResponse(target, "/api/v1/namespaces", server, once, Measurement.READY);
                 if (start >= 0) {
-                    seconds[start] = once.get(Figure.READY).orElseThrow();
+                    seconds[start] = once.get(Measurement.READY).orElseThrow();
                 }
             }
         }
         Arrays.sort(seconds);
-        davit.put(Figure.READY, seconds[seconds.length / 2]);
+        davitResults.put(Measurement.READY, seconds[seconds.length / 2]);
     }
 
     private void measureBaseline(ServerProcess raw, LoadTarget target, int objectBytes) {
         progress.println("beside it");
         progress.println("  raw server");
         String object = "/bytes/" + objectBytes;
-        ClosedLoopLoad.run(raw.usage(), CLIENTS, options.slice(), client -> target.get(object));
-        LoadResult get = ClosedLoopLoad.run(raw.usage(), CLIENTS, options.slice(), client -> target.get(object));
-        baseline.put(Figure.GET_RATE, get.perSecond());
-        baseline.put(Figure.GET_CPU, get.perCpuSecond());
-        baseline.put(Figure.GET_P50, get.percentile(0.5));
-        baseline.put(Figure.GET_P99, get.percentile(0.99));
+        ClosedLoopLoad.run(raw.usage(), CLIENTS, options.measurementTime(), client -> target.get(object));
+        LoadResult get =
+                ClosedLoopLoad.run(raw.usage(), CLIENTS, options.measurementTime(), client -> target.get(object));
+        baselineResults.put(Measurement.GET_RATE, get.perSecond());
+        baselineResults.put(Measurement.GET_CPU, get.perCpuSecond());
+        baselineResults.put(Measurement.GET_P50, get.percentile(0.5));
+        baselineResults.put(Measurement.GET_P99, get.percentile(0.99));
         byte[] sent = Payload.configMap("object-0000000");
-        baseline.put(
-                Figure.CREATE_CPU,
-                ClosedLoopLoad.run(raw.usage(), CLIENTS, options.slice(), client -> target.create("/echo", sent))
+        baselineResults.put(
+                Measurement.CREATE_CPU,
+                ClosedLoopLoad.run(
+                                raw.usage(), CLIENTS, options.measurementTime(), client -> target.create("/echo", sent))
                         .perCpuSecond());
         String page = "/bytes/" + 500L * objectBytes;
-        LoadResult pages = ClosedLoopLoad.run(raw.usage(), LISTERS, options.slice(), client -> target.get(page));
-        baseline.put(Figure.LIST_PAGES, pages.perSecond());
-        baseline.put(Figure.LIST_PAGES_CPU, pages.perCpuSecond());
-        String fullListPath = "/bytes/" + (long) (davit.get(Figure.LIST_SIZE).orElseThrow() * 1e6);
-        baseline.put(
-                Figure.LIST_ALL,
-                ClosedLoopLoad.run(raw.usage(), 1, options.slice(), client -> target.read(fullListPath))
+        LoadResult pages =
+                ClosedLoopLoad.run(raw.usage(), LISTERS, options.measurementTime(), client -> target.get(page));
+        baselineResults.put(Measurement.LIST_PAGES, pages.perSecond());
+        baselineResults.put(Measurement.LIST_PAGES_CPU, pages.perCpuSecond());
+        String fullListPath =
+                "/bytes/" + (long) (davitResults.get(Measurement.LIST_SIZE).orElseThrow() * 1e6);
+        baselineResults.put(
+                Measurement.LIST_ALL,
+                ClosedLoopLoad.run(raw.usage(), 1, options.measurementTime(), client -> target.read(fullListPath))
                         .percentile(0));
         byte[] line = (new String(sent, StandardCharsets.UTF_8) + "\n").getBytes(StandardCharsets.UTF_8);
-        baseline.put(
-                Figure.WATCH_EMPTY_CPU,
-                fanout(target, FEW_WATCHERS, options.slice().dividedBy(2), line).cpuMicrosPerDelivery());
-        FanoutFigures.put(baseline, fanout(target, options.watchers(), options.slice(), line));
-        baseline.put(Figure.MEMORY_LOADED, raw.usage().residentBytes() / 1e6);
+        baselineResults.put(
+                Measurement.WATCH_EMPTY_CPU,
+                measureFanout(target, FEW_WATCHERS, options.measurementTime().dividedBy(2), line)
+                        .cpuMicrosPerDelivery());
+        FanoutResults.put(baselineResults, measureFanout(target, options.watchers(), options.measurementTime(), line));
+        baselineResults.put(Measurement.MEMORY_LOADED, raw.usage().residentBytes() / 1e6);
         progress.println("  fsync baseline");
         byte[] entry = new byte[objectBytes];
-        baseline.put(
-                Figure.CREATE_1,
-                FsyncBaseline.run(directory, entry, 1, options.slice()).perSecond());
-        baseline.put(
-                Figure.CREATE_16,
-                FsyncBaseline.run(directory, entry, CLIENTS, options.slice()).perSecond());
-        baseline.put(
-                Figure.FILL,
-                FsyncBaseline.run(directory, entry, CONNECTIONS, options.slice())
+        baselineResults.put(
+                Measurement.CREATE_1,
+                FsyncBaseline.run(directory, entry, 1, options.measurementTime())
                         .perSecond());
-        useAsBaseline(Figure.GET_HTTP2_RATE, Figure.GET_RATE);
-        useAsBaseline(Figure.GET_HTTP2_CPU, Figure.GET_CPU);
-        useAsBaseline(Figure.GET_FULL_RATE, Figure.GET_RATE);
-        useAsBaseline(Figure.GET_FULL_CPU, Figure.GET_CPU);
-        useAsBaseline(Figure.CREATE_FULL_16, Figure.CREATE_16);
-        useAsBaseline(Figure.CREATE_FULL_1, Figure.CREATE_1);
-        useAsBaseline(Figure.CREATE_FULL_CPU, Figure.CREATE_CPU);
-        useAsBaseline(Figure.WATCH_FULL_CPU, Figure.WATCH_EMPTY_CPU);
-        useAsBaseline(Figure.APPLY_16, Figure.UPDATE_16);
-        useAsBaseline(Figure.APPLY_CPU, Figure.UPDATE_CPU);
-        baseline.get(Figure.CREATE_16).ifPresent(value -> baseline.put(Figure.UPDATE_16, value));
-        baseline.get(Figure.CREATE_CPU).ifPresent(value -> baseline.put(Figure.UPDATE_CPU, value));
-        useAsBaseline(Figure.CREATE_RULED, Figure.CREATE_UNRULED);
-        useAsBaseline(Figure.LIST_TABLE, Figure.LIST_ALL);
-        useAsBaseline(Figure.LIST_PROTOBUF, Figure.LIST_ALL);
-        useAsBaseline(Figure.MEMORY_RESTARTED, Figure.MEMORY_LOADED);
-        useAsBaseline(Figure.MEMORY_DEFINITIONS, Figure.MEMORY_IDLE);
+        baselineResults.put(
+                Measurement.CREATE_16,
+                FsyncBaseline.run(directory, entry, CLIENTS, options.measurementTime())
+                        .perSecond());
+        baselineResults.put(
+                Measurement.FILL,
+                FsyncBaseline.run(directory, entry, CONNECTIONS, options.measurementTime())
+                        .perSecond());
+        useAsBaseline(Measurement.GET_HTTP2_RATE, Measurement.GET_RATE);
+        useAsBaseline(Measurement.GET_HTTP2_CPU, Measurement.GET_CPU);
+        useAsBaseline(Measurement.GET_FULL_RATE, Measurement.GET_RATE);
+        useAsBaseline(Measurement.GET_FULL_CPU, Measurement.GET_CPU);
+        useAsBaseline(Measurement.CREATE_FULL_16, Measurement.CREATE_16);
+        useAsBaseline(Measurement.CREATE_FULL_1, Measurement.CREATE_1);
+        useAsBaseline(Measurement.CREATE_FULL_CPU, Measurement.CREATE_CPU);
+        useAsBaseline(Measurement.WATCH_FULL_CPU, Measurement.WATCH_EMPTY_CPU);
+        useAsBaseline(Measurement.APPLY_16, Measurement.UPDATE_16);
+        useAsBaseline(Measurement.APPLY_CPU, Measurement.UPDATE_CPU);
+        baselineResults
+                .get(Measurement.CREATE_16)
+                .ifPresent(value -> baselineResults.put(Measurement.UPDATE_16, value));
+        baselineResults
+                .get(Measurement.CREATE_CPU)
+                .ifPresent(value -> baselineResults.put(Measurement.UPDATE_CPU, value));
+        useAsBaseline(Measurement.CREATE_RULED, Measurement.CREATE_UNRULED);
+        useAsBaseline(Measurement.LIST_TABLE, Measurement.LIST_ALL);
+        useAsBaseline(Measurement.LIST_PROTOBUF, Measurement.LIST_ALL);
+        useAsBaseline(Measurement.MEMORY_RESTARTED, Measurement.MEMORY_LOADED);
+        useAsBaseline(Measurement.MEMORY_DEFINITIONS, Measurement.MEMORY_IDLE);
     }
 
     /** Uses another of Davit's figures as the baseline. */
-    private void useAsBaseline(Figure figure, Figure other) {
-        davit.get(other).ifPresent(value -> baseline.put(figure, value));
+    private void useAsBaseline(Measurement figure, Measurement other) {
+        davitResults.get(other).ifPresent(value -> baselineResults.put(figure, value));
     }
 
-    private static Fanout.Result fanout(LoadTarget target, int watchers, Duration time, byte[] line) {
+    private static Fanout.Result measureFanout(LoadTarget target, int watchers, Duration time, byte[] line) {
         return Fanout.run(target, "/watch", watchers, time, event -> target.create("/events", line));
     }
 
     private ServerProcess startRaw() {
-        List<String> command = new ArrayList<>(options.rawServer());
+        List<String> command = new ArrayList<>(options.rawServerCommand());
         command.add(directory.resolve("raw.crt").toString());
         return ServerProcess.start(command, directory.resolve("raw.err"));
     }
@@ -311,9 +323,9 @@ public final class Bench {
      *     server
      */
     private ServerProcess startMeasured(boolean alone) {
-        List<String> command = new ArrayList<>(options.server());
+        List<String> command = new ArrayList<>(options.serverCommand());
         command.add(1, "-Xlog:gc:file=" + directory.resolve("gc.log") + "::filecount=0");
-        command.addAll(options.store());
+        command.addAll(options.storeFlags());
         if (alone) {
             command.addAll(List.of("--controllers=", "--nodes=0"));
         }
@@ -321,7 +333,7 @@ public final class Bench {
     }
 
     private ServerProcess startDavit(Path data) {
-        return startDavit(options.server(), data);
+        return startDavit(options.serverCommand(), data);
     }
 
     private ServerProcess startDavit(List<String> server, Path data) {
@@ -343,8 +355,8 @@ public final class Bench {
                 server.address(), token, caData(directory.resolve("kubeconfig")), CONNECTIONS, server.usage());
     }
 
-    private static void firstResponse(
-            LoadTarget target, String path, ServerProcess server, Figures figures, Figure figure) {
+    private static void measureFirstResponse(
+            LoadTarget target, String path, ServerProcess server, BenchResults figures, Measurement figure) {
         target.get(path).block(LoadTarget.TIMEOUT);
         figures.put(figure, (System.nanoTime() - server.startedAt()) / 1e9);
     }
@@ -362,7 +374,7 @@ public final class Bench {
                 .orElseThrow(() -> new BenchException(kubeconfig + " contains no CA certificate"));
     }
 
-    private static void copy(Figures figures, Figure from, Figure to) {
+    private static void copy(BenchResults figures, Measurement from, Measurement to) {
         figures.get(from).ifPresent(value -> figures.put(to, value));
     }
 
@@ -372,7 +384,7 @@ public final class Bench {
      */
     private void settle() {
         try {
-            Thread.sleep(options.slice().multipliedBy(2));
+            Thread.sleep(options.measurementTime().multipliedBy(2));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new BenchException("interrupted", e);

@@ -19,7 +19,7 @@ final class CelRuleLoad {
     private static final int RULES = 10;
     private static final int ROUNDS = 5;
     private static final List<String> KINDS = List.of("Plain", "Ruled");
-    private static final String FILL = "0123456789abcdef".repeat(60);
+    private static final String PADDING = "0123456789abcdef".repeat(60);
 
     private final LoadTarget target;
     private final String namespace;
@@ -33,9 +33,9 @@ final class CelRuleLoad {
     }
 
     /** Measures both rates and adds them to the figures. */
-    void run(Figures figures, int clients, Duration slice) {
-        define("Plain", 0);
-        define("Ruled", RULES);
+    void run(BenchResults figures, int clients, Duration slice) {
+        createCrd("Plain", 0);
+        createCrd("Ruled", RULES);
         Duration roundDuration = slice.dividedBy(ROUNDS);
         create("Plain", clients, slice.dividedBy(2));
         create("Ruled", clients, slice.dividedBy(2));
@@ -45,16 +45,16 @@ final class CelRuleLoad {
             plain.add(create("Plain", clients, roundDuration));
             ruled.add(create("Ruled", clients, roundDuration));
         }
-        figures.put(Figure.CREATE_UNRULED, median(plain));
-        figures.put(Figure.CREATE_RULED, median(ruled));
+        figures.put(Measurement.CREATE_UNRULED, median(plain));
+        figures.put(Measurement.CREATE_RULED, median(ruled));
     }
 
     /** Returns the collection paths. */
-    Stream<String> collections() {
+    Stream<String> collectionPaths() {
         return KINDS.stream().map(this::objects);
     }
 
-    Stream<String> definitions() {
+    Stream<String> crdPaths() {
         return KINDS.stream().map(kind -> BenchCrds.path(group, kind));
     }
 
@@ -70,10 +70,10 @@ final class CelRuleLoad {
     private byte[] object(String kind) {
         return """
                 {"apiVersion":"%s/v1","kind":"%s","metadata":{"name":"object-%d"},\
-                "spec":{"replicas":3,"image":"registry.example.com/app:1.0","ports":[80,443],"tags":{"tier":"a"},"text":"%s"}}""".formatted(group, kind, created.getAndIncrement(), FILL).getBytes(StandardCharsets.UTF_8);
+                "spec":{"replicas":3,"image":"registry.example.com/app:1.0","ports":[80,443],"tags":{"tier":"a"},"text":"%s"}}""".formatted(group, kind, created.getAndIncrement(), PADDING).getBytes(StandardCharsets.UTF_8);
     }
 
-    private void define(String kind, int rules) {
+    private void createCrd(String kind, int rules) {
         String validations = IntStream.range(0, rules)
                 .mapToObj(CelRuleLoad::rule)
                 .collect(Collectors.joining(",", "\"x-kubernetes-validations\":[", "],"));

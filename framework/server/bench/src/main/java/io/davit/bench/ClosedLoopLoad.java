@@ -30,7 +30,7 @@ final class ClosedLoopLoad {
         AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
         Flux.range(0, clients)
                 .flatMap(
-                        client -> client(
+                        client -> runClient(
                                 () -> failure.get() == null && System.nanoTime() < deadline,
                                 () -> request.apply(client),
                                 latencies,
@@ -47,7 +47,7 @@ final class ClosedLoopLoad {
         return new LoadResult(nanos.length, elapsed, cpu, nanos);
     }
 
-    private static Mono<Void> client(
+    private static Mono<Void> runClient(
             BooleanSupplier shouldContinue,
             Supplier<Mono<?>> request,
             ConcurrentLinkedQueue<List<Long>> latencies,

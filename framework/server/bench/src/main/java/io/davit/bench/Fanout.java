@@ -37,15 +37,15 @@ final class Fanout {
     /**
      * The result of a run.
      *
-     * @param perEvent the latency of each event, from sending the write until the last watcher received it
+     * @param eventLatency the latency of each event, from sending the write until the last watcher received it
      * @param expected the expected number of deliveries
      * @param delivered the actual number of deliveries
      * @param connectionBytes server memory per connection
      */
-    record Result(LoadResult perEvent, long expected, long delivered, long connectionBytes) {
+    record Result(LoadResult eventLatency, long expected, long delivered, long connectionBytes) {
 
         double cpuMicrosPerDelivery() {
-            return delivered == 0 ? 0 : perEvent.cpu().toNanos() / 1e3 / delivered;
+            return delivered == 0 ? 0 : eventLatency.cpu().toNanos() / 1e3 / delivered;
         }
     }
 
@@ -95,7 +95,7 @@ final class Fanout {
         Duration elapsed = Duration.ofNanos(System.nanoTime() - start);
         Duration cpu = target.usage().cpu().minus(cpuBefore);
         return new Result(
-                new LoadResult(events, elapsed, cpu, arrivals.toTheLast()),
+                new LoadResult(events, elapsed, cpu, arrivals.lastArrivalLatencies()),
                 (long) events * watchers,
                 arrivals.delivered(),
                 memory);
@@ -143,7 +143,7 @@ final class Fanout {
         private final AtomicIntegerArray counts;
         private final AtomicLong delivered = new AtomicLong();
         private final Semaphore opened = new Semaphore(0);
-        private final CountDownLatch missing;
+        private final CountDownLatch pendingEvents;
         private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
 
         Arrivals(int events, int watchers) {
@@ -151,7 +151,7 @@ final class Fanout {
             this.sendTimes = new long[events];
             this.lastArrivals = new AtomicLongArray(events);
             this.counts = new AtomicIntegerArray(events);
-            this.missing = new CountDownLatch(events);
+            this.pendingEvents = new CountDownLatch(events);
         }
 
         void opened() {
@@ -169,7 +169,7 @@ final class Fanout {
             delivered.incrementAndGet();
             lastArrivals.accumulateAndGet(event, time, Math::max);
             if (counts.incrementAndGet(event) == watchers) {
-                missing.countDown();
+                pendingEvents.countDown();
             }
         }
 
@@ -200,14 +200,14 @@ final class Fanout {
 
         /** Waits for all events or a timeout. Missing events show up in the delivery count. */
         void awaitAll() {
-            await(missing);
+            await(pendingEvents);
         }
 
         long delivered() {
             return delivered.get();
         }
 
-        long[] toTheLast() {
+        long[] lastArrivalLatencies() {
             long[] nanos = new long[sendTimes.length];
             Arrays.setAll(nanos, event -> Math.max(0, lastArrivals.get(event) - sendTimes[event]));
             return nanos;

@@ -13,17 +13,17 @@ final class Heap {
     private Heap() {}
 
     /** Bytes in use after a full collection. */
-    static long live(long process) {
+    static long liveBytes(long process) {
         jcmd(process, "GC.run");
         return jcmd(process, "GC.heap_info")
                 .lines()
                 .filter(line -> !line.contains("Metaspace") && !line.contains("class space"))
-                .mapToLong(Heap::used)
+                .mapToLong(Heap::parseUsedBytes)
                 .sum();
     }
 
     /** Parses the size in {@code used 123K}. Returns 0 for other lines. */
-    static long used(String line) {
+    static long parseUsedBytes(String line) {
         int start = line.indexOf(USED);
         if (start < 0) {
             return 0;

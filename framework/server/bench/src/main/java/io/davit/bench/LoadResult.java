@@ -8,27 +8,28 @@ import java.util.List;
  * The result of one load run against one server.
  *
  * @param count the number of successful requests
- * @param time the elapsed time
+ * @param elapsed the elapsed time
  * @param cpu the CPU time of the server's processes
- * @param nanos the request latencies, ascending
+ * @param latencyNanos the request latencies, ascending
  */
-record LoadResult(long count, Duration time, Duration cpu, long[] nanos) {
+record LoadResult(long count, Duration elapsed, Duration cpu, long[] latencyNanos) {
 
     LoadResult {
-        nanos = nanos.clone();
-        Arrays.sort(nanos);
+        latencyNanos = latencyNanos.clone();
+        Arrays.sort(latencyNanos);
     }
 
     /** Combines consecutive runs, during which the server used the given CPU time. */
     static LoadResult sum(List<LoadResult> runs, Duration cpu) {
-        long[] nanos =
-                runs.stream().flatMapToLong(run -> Arrays.stream(run.nanos)).toArray();
-        Duration time = runs.stream().map(LoadResult::time).reduce(Duration.ZERO, Duration::plus);
+        long[] nanos = runs.stream()
+                .flatMapToLong(run -> Arrays.stream(run.latencyNanos))
+                .toArray();
+        Duration time = runs.stream().map(LoadResult::elapsed).reduce(Duration.ZERO, Duration::plus);
         return new LoadResult(nanos.length, time, cpu, nanos);
     }
 
     double perSecond() {
-        return count / seconds(time);
+        return count / seconds(elapsed);
     }
 
     /** Returns the requests per second of CPU time, or 0 if the CPU time is unknown. */
@@ -38,11 +39,11 @@ record LoadResult(long count, Duration time, Duration cpu, long[] nanos) {
 
     /** Returns a latency percentile in milliseconds. */
     double percentile(double share) {
-        if (nanos.length == 0) {
+        if (latencyNanos.length == 0) {
             return 0;
         }
-        int index = (int) Math.ceil(share * nanos.length) - 1;
-        return nanos[Math.max(0, index)] / 1e6;
+        int index = (int) Math.ceil(share * latencyNanos.length) - 1;
+        return latencyNanos[Math.max(0, index)] / 1e6;
     }
 
     private static double seconds(Duration duration) {

@@ -41,8 +41,8 @@ final class LoadTarget implements AutoCloseable {
     private final SslContext tls;
     private final ConnectionProvider connections;
     private final HttpClient client;
-    private final ConnectionProvider single = connections("bench-http2", 1);
-    private final HttpClient http2;
+    private final ConnectionProvider singleConnection = connections("bench-http2", 1);
+    private final HttpClient http2Client;
     private final ProcessUsage usage;
 
     LoadTarget(URI address, String token, @Nullable String caData, int clients, ProcessUsage usage) {
@@ -60,7 +60,7 @@ final class LoadTarget implements AutoCloseable {
         this.connections = connections("bench", clients);
         this.client = client(connections);
         SslContext multiplexed = tls(tlsOf(credentials).applicationProtocolConfig(HTTP2));
-        this.http2 = client(single)
+        this.http2Client = client(singleConnection)
                 .protocol(HttpProtocol.H2)
                 .secure(spec -> spec.sslContext(multiplexed).handshakeTimeout(TIMEOUT));
     }
@@ -98,7 +98,7 @@ final class LoadTarget implements AutoCloseable {
 
     /** Like {@link #get}, over a single HTTP/2 connection that all clients share. */
     Mono<byte[]> getOverHttp2(String path) {
-        return get(http2, path);
+        return get(http2Client, path);
     }
 
     private static Mono<byte[]> get(HttpClient by, String path) {
@@ -189,7 +189,7 @@ final class LoadTarget implements AutoCloseable {
     @Override
     public void close() {
         connections.disposeLater().block(TIMEOUT);
-        single.disposeLater().block(TIMEOUT);
+        singleConnection.disposeLater().block(TIMEOUT);
     }
 
     private static Mono<Void> expect(int code, int desired, String path) {

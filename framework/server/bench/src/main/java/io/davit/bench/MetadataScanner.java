@@ -12,19 +12,19 @@ final class MetadataScanner {
 
     /** The token for the next page of a list; empty on the last one. */
     static String continueToken(byte[] list) {
-        return value(ofList(list), "continue");
+        return value(listMetadata(list), "continue");
     }
 
-    static String versionOfList(byte[] list) {
-        return value(ofList(list), "resourceVersion");
+    static String listResourceVersion(byte[] list) {
+        return value(listMetadata(list), "resourceVersion");
     }
 
-    static String versionOfObject(byte[] object) {
+    static String objectResourceVersion(byte[] object) {
         return value(new String(object, StandardCharsets.ISO_8859_1), "resourceVersion");
     }
 
     /** kube-apiserver sorts the fields of custom resource lists, so their metadata follows the items. */
-    private static String ofList(byte[] list) {
+    private static String listMetadata(byte[] list) {
         int length = Math.min(list.length, MAX_SCAN_BYTES);
         String head = new String(list, 0, length, StandardCharsets.ISO_8859_1);
         int items = head.indexOf("\"items\":");

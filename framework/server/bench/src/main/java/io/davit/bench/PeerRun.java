@@ -15,32 +15,33 @@ final class PeerRun implements AutoCloseable {
     private final StringBuilder problems = new StringBuilder();
     private final LoadTarget target;
     private final Suite suite;
-    private final Turns turns;
+    private final TurnScheduler turns;
     private final PrintStream progress;
-    private final CompletableFuture<Void> measured;
+    private final CompletableFuture<Void> completion;
 
     /** Starts the run. */
     PeerRun(
             BenchOptions.Peer peer,
             SampleObjects samples,
             BenchOptions options,
-            Turns turns,
+            TurnScheduler turns,
             PrintStream progress,
             Consumer<Suite> load) {
         this.turns = turns;
         this.progress = progress;
-        this.target = new LoadTarget(peer.address(), peer.login(), Suite.FILLERS, new ProcessUsage(peer.processes()));
+        this.target =
+                new LoadTarget(peer.address(), peer.credentials(), Suite.FILL_CLIENTS, new ProcessUsage(peer.pids()));
         PrintStream nullOutput = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
         this.suite = new Suite(
                 target, samples, options, Math.min(options.objects(), MAX_OBJECTS), turns, nullOutput, () -> 0);
-        this.measured = CompletableFuture.runAsync(
+        this.completion = CompletableFuture.runAsync(
                 () -> measure(load), Thread.ofPlatform().name("peer")::start);
     }
 
     private void measure(Consumer<Suite> load) {
         long idle = target.usage().residentBytes();
         if (idle > 0) {
-            suite.figures().put(Figure.MEMORY_IDLE, idle / 1e6);
+            suite.results().put(Measurement.MEMORY_IDLE, idle / 1e6);
         }
         try {
             load.accept(suite);
@@ -58,9 +59,9 @@ final class PeerRun implements AutoCloseable {
     }
 
     /** Waits for the last turn and returns the results. */
-    Figures figures() {
-        measured.join();
-        return suite.figures();
+    BenchResults awaitResults() {
+        completion.join();
+        return suite.results();
     }
 
     /** Returns one line for each problem, once this run is closed. */
@@ -72,7 +73,7 @@ final class PeerRun implements AutoCloseable {
     public void close() {
         turns.cancel();
         try (target) {
-            measured.join();
+            completion.join();
             progress.println("  cleaning up the peer");
             String left = suite.removeAll();
             if (!left.isEmpty()) {

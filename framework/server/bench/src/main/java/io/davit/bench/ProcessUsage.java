@@ -7,16 +7,16 @@ import java.time.Duration;
 import java.util.List;
 
 /** CPU time and memory of a server's processes, as the operating system counts them; zero where they are unknown. */
-record ProcessUsage(List<Long> processes) {
+record ProcessUsage(List<Long> pids) {
 
-    private static final String RESIDENT = "VmRSS:";
+    private static final String RSS_PREFIX = "VmRSS:";
 
     ProcessUsage {
-        processes = List.copyOf(processes);
+        pids = List.copyOf(pids);
     }
 
     Duration cpu() {
-        return processes.stream()
+        return pids.stream()
                 .flatMap(process -> ProcessHandle.of(process).stream())
                 .flatMap(process -> process.info().totalCpuDuration().stream())
                 .reduce(Duration.ZERO, Duration::plus);
@@ -24,18 +24,18 @@ record ProcessUsage(List<Long> processes) {
 
     /** Resident bytes. */
     long residentBytes() {
-        return processes.stream().mapToLong(ProcessUsage::resident).sum();
+        return pids.stream().mapToLong(ProcessUsage::readRss).sum();
     }
 
-    private static long resident(long process) {
+    private static long readRss(long process) {
         Path status = Path.of("/proc/" + process + "/status");
         if (!Files.isReadable(status)) {
             return 0;
         }
         try {
             return Files.readAllLines(status).stream()
-                    .filter(line -> line.startsWith(RESIDENT))
-                    .mapToLong(line -> Long.parseLong(line.substring(RESIDENT.length(), line.length() - "kB".length())
+                    .filter(line -> line.startsWith(RSS_PREFIX))
+                    .mapToLong(line -> Long.parseLong(line.substring(RSS_PREFIX.length(), line.length() - "kB".length())
                                     .strip())
                             * 1024)
                     .sum();

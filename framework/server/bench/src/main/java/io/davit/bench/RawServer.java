@@ -67,9 +67,9 @@ public final class RawServer {
                 .host("127.0.0.1")
                 .port(0)
                 .secure(spec -> spec.sslContext(tls))
-                .route(routes -> routes.get("/bytes/{size}", this::bytes)
-                        .get("/watch", this::watch)
-                        .post("/events", this::event)
+                .route(routes -> routes.get("/bytes/{size}", this::serveBytes)
+                        .get("/watch", this::serveWatch)
+                        .post("/events", this::publishEvent)
                         .post("/review", ReviewServer::allow)
                         .post("/echo/review", ReviewServer::allow)
                         .post(
@@ -79,7 +79,7 @@ public final class RawServer {
                 .bindNow();
     }
 
-    private Mono<Void> bytes(HttpServerRequest request, HttpServerResponse response) {
+    private Mono<Void> serveBytes(HttpServerRequest request, HttpServerResponse response) {
         long length = Long.parseLong(String.valueOf(request.param("size")));
         response.header(HttpHeaderNames.CONTENT_TYPE, "application/json")
                 .header(HttpHeaderNames.CONTENT_LENGTH, String.valueOf(length));
@@ -101,7 +101,7 @@ public final class RawServer {
         });
     }
 
-    private Mono<Void> watch(HttpServerRequest request, HttpServerResponse response) {
+    private Mono<Void> serveWatch(HttpServerRequest request, HttpServerResponse response) {
         return response.header(HttpHeaderNames.TRANSFER_ENCODING, HttpHeaderValues.CHUNKED)
                 .send(
                         Flux.concat(Mono.just(new byte[] {' '}), events.asFlux().onBackpressureBuffer(10_000))
@@ -110,7 +110,7 @@ public final class RawServer {
                 .then();
     }
 
-    private Mono<Void> event(HttpServerRequest request, HttpServerResponse response) {
+    private Mono<Void> publishEvent(HttpServerRequest request, HttpServerResponse response) {
         return request.receive()
                 .aggregate()
                 .asByteArray()

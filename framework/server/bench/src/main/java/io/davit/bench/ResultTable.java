@@ -9,32 +9,41 @@ final class ResultTable {
 
     private ResultTable() {}
 
-    static String of(Figures davit, Figures baseline, @Nullable Figures peer) {
+    static String of(BenchResults davit, BenchResults baseline, @Nullable BenchResults peer) {
         StringBuilder text = new StringBuilder();
-        line(text, "", "Davit", "", "beside it", "", "ratio", peer == null ? "" : "peer", peer == null ? "" : "ratio");
-        for (Figure figure : Figure.values()) {
+        appendLine(
+                text,
+                "",
+                "Davit",
+                "",
+                "beside it",
+                "",
+                "ratio",
+                peer == null ? "" : "peer",
+                peer == null ? "" : "ratio");
+        for (Measurement figure : Measurement.values()) {
             OptionalDouble ours = davit.get(figure);
             OptionalDouble theirs = peer == null ? OptionalDouble.empty() : peer.get(figure);
             if (ours.isEmpty() && theirs.isEmpty()) {
                 continue;
             }
             OptionalDouble other = baseline.get(figure);
-            line(
+            appendLine(
                     text,
                     figure.title(),
-                    number(ours),
+                    formatNumber(ours),
                     figure.unit(),
-                    number(other),
+                    formatNumber(other),
                     other.isPresent() ? figure.baseline() : "",
-                    ratio(ours, other),
-                    number(theirs),
-                    ratio(ours, theirs));
+                    formatRatio(ours, other),
+                    formatNumber(theirs),
+                    formatRatio(ours, theirs));
         }
         return text.toString();
     }
 
     /** Formats a number with three significant digits. */
-    static String number(OptionalDouble value) {
+    static String formatNumber(OptionalDouble value) {
         if (value.isEmpty()) {
             return "";
         }
@@ -43,12 +52,12 @@ final class ResultTable {
         return String.format(Locale.ROOT, format, number);
     }
 
-    private static String ratio(OptionalDouble ours, OptionalDouble other) {
+    private static String formatRatio(OptionalDouble ours, OptionalDouble other) {
         boolean comparable = ours.isPresent() && other.isPresent() && other.getAsDouble() != 0;
         return comparable ? String.format(Locale.ROOT, "%.2f×", ours.getAsDouble() / other.getAsDouble()) : "";
     }
 
-    private static void line(StringBuilder text, Object... columns) {
+    private static void appendLine(StringBuilder text, Object... columns) {
         text.append(String.format(Locale.ROOT, "%-38s %10s %-7s %10s %-16s %7s %10s %7s", columns)
                         .stripTrailing())
                 .append('\n');

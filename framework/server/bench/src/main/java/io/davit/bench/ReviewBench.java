@@ -21,7 +21,7 @@ public final class ReviewBench {
     private static final int CLIENTS = 16;
     private static final int WARMUP_ROUNDS = 4;
     private static final int ROUNDS = 5;
-    private static final double HALF = 0.5;
+    private static final double P50 = 0.5;
     private static final double P99 = 0.99;
 
     private ReviewBench() {}
@@ -67,7 +67,7 @@ public final class ReviewBench {
                 "ratio",
                 "median, ms",
                 "99 %, ms"));
-        rounds.forEach((title, measured) -> table.append(line(title, measured, rawRate)));
+        rounds.forEach((title, measured) -> table.append(formatLine(title, measured, rawRate)));
         return table.toString();
     }
 
@@ -79,7 +79,7 @@ public final class ReviewBench {
         return new LoadTarget(address, "", null, CLIENTS, new ProcessUsage(List.of()));
     }
 
-    private static String line(String title, List<LoadResult> rounds, double rawRate) {
+    private static String formatLine(String title, List<LoadResult> rounds, double rawRate) {
         double rate = median(rounds, LoadResult::perSecond);
         return String.format(
                 Locale.ROOT,
@@ -87,7 +87,7 @@ public final class ReviewBench {
                 title,
                 rate,
                 rate / rawRate,
-                median(rounds, each -> each.percentile(HALF)),
+                median(rounds, each -> each.percentile(P50)),
                 median(rounds, each -> each.percentile(P99)));
     }
 

@@ -15,9 +15,9 @@ import reactor.core.publisher.Mono;
 final class SecuredServer implements AutoCloseable {
 
     private static final int CONNECTIONS = 16;
-    private static final String MAPS = "/configmaps";
+    private static final String CONFIG_MAPS = "/configmaps";
     private static final String NAMESPACE = "/api/v1/namespaces/";
-    private static final String PERMISSIONS = "/apis/rbac.authorization.k8s.io/v1/namespaces/default";
+    private static final String RBAC_API = "/apis/rbac.authorization.k8s.io/v1/namespaces/default";
 
     private final ServerProcess process;
     private final LoadTarget administrator;
@@ -45,7 +45,7 @@ final class SecuredServer implements AutoCloseable {
         } catch (IOException e) {
             throw new BenchException("cannot write " + tokens + ": " + e.getMessage(), e);
         }
-        List<String> command = new ArrayList<>(options.server());
+        List<String> command = new ArrayList<>(options.serverCommand());
         command.addAll(List.of("--in-memory", "--port", "0", "--token-auth-file", tokens.toString()));
         command.addAll(
                 List.of("--kubeconfig", directory.resolve(name + ".kubeconfig").toString()));
@@ -53,16 +53,16 @@ final class SecuredServer implements AutoCloseable {
         SecuredServer server = new SecuredServer(ServerProcess.start(command, directory.resolve(name + ".err")));
         server.bind(bindings);
         server.administrator
-                .create(NAMESPACE + "default" + MAPS, Payload.configMap("one"))
+                .create(NAMESPACE + "default" + CONFIG_MAPS, Payload.configMap("one"))
                 .block(LoadTarget.TIMEOUT);
         return server;
     }
 
     private void bind(int bindings) {
-        send(PERMISSIONS + "/roles", """
+        send(RBAC_API + "/roles", """
                 {"metadata":{"name":"reader"},"rules":[{"apiGroups":[""],"resources":["configmaps"],"verbs":["get"]}]}""").block(LoadTarget.TIMEOUT);
         Flux.range(0, bindings)
-                .flatMap(number -> send(PERMISSIONS + "/rolebindings", binding(number)), CONNECTIONS)
+                .flatMap(number -> send(RBAC_API + "/rolebindings", binding(number)), CONNECTIONS)
                 .blockLast(LoadTarget.TIMEOUT.multipliedBy(5));
     }
 
@@ -78,27 +78,27 @@ final class SecuredServer implements AutoCloseable {
     }
 
     /** Measures concurrent GETs as the reader. */
-    LoadResult reads(BenchOptions options) {
+    LoadResult measureReads(BenchOptions options) {
         return ClosedLoopLoad.run(
                 process.usage(),
                 CONNECTIONS,
                 roundDuration(options),
-                client -> reader.get(NAMESPACE + "default" + MAPS + "/one"));
+                client -> reader.get(NAMESPACE + "default" + CONFIG_MAPS + "/one"));
     }
 
     /** Measures creates as the administrator. */
-    LoadResult creates(Duration time, String namespace, int clients) {
+    LoadResult measureCreates(Duration time, String namespace, int clients) {
         return ClosedLoopLoad.run(
                 process.usage(),
                 clients,
                 time,
                 client -> Mono.defer(() -> administrator.create(
-                        NAMESPACE + namespace + MAPS, Payload.configMap("made-" + created.getAndIncrement()))));
+                        NAMESPACE + namespace + CONFIG_MAPS, Payload.configMap("made-" + created.getAndIncrement()))));
     }
 
     /** Returns the duration of each round. */
     static Duration roundDuration(BenchOptions options) {
-        return options.slice().dividedBy(10);
+        return options.measurementTime().dividedBy(10);
     }
 
     @Override

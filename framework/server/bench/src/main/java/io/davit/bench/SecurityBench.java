@@ -26,8 +26,8 @@ public final class SecurityBench {
     private static final int WARMUP_ROUNDS = 20;
 
     private static final int CLIENTS = 16;
-    private static final int FEW = 10;
-    private static final int MANY = 10_000;
+    private static final int FEW_BINDINGS = 10;
+    private static final int MANY_BINDINGS = 10_000;
 
     private final BenchOptions options;
     private final PrintStream progress;
@@ -48,18 +48,31 @@ public final class SecurityBench {
     }
 
     private String run() throws IOException {
-        try (SecuredServer plain = start("plain", FEW)) {
-            try (SecuredServer bound = start("bound", MANY)) {
-                compare("consistent GET, 10,000 role bindings", "10", () -> reads(bound), () -> reads(plain));
+        try (SecuredServer plain = start("plain", FEW_BINDINGS)) {
+            try (SecuredServer bound = start("bound", MANY_BINDINGS)) {
+                compare(
+                        "consistent GET, 10,000 role bindings",
+                        "10",
+                        () -> measureReads(bound),
+                        () -> measureReads(plain));
             }
-            try (SecuredServer encrypted = start("encrypted", FEW, "--encryption-provider-config", encryption())) {
-                compare("create, encrypted at rest", "plain", () -> creates(encrypted), () -> creates(plain));
+            try (SecuredServer encrypted =
+                    start("encrypted", FEW_BINDINGS, "--encryption-provider-config", writeEncryptionConfig())) {
+                compare(
+                        "create, encrypted at rest",
+                        "plain",
+                        () -> measureCreates(encrypted),
+                        () -> measureCreates(plain));
             }
             String log = directory.resolve("audit.log").toString();
-            try (SecuredServer audited =
-                    start("audited", FEW, "--audit-policy-file", policy(), "--audit-log-path", log)) {
-                compare("create, audited at Metadata level", "off", () -> creates(audited), () -> creates(plain));
-                compare("consistent GET, audited", "off", () -> reads(audited), () -> reads(plain));
+            try (SecuredServer audited = start(
+                    "audited", FEW_BINDINGS, "--audit-policy-file", writeAuditPolicy(), "--audit-log-path", log)) {
+                compare(
+                        "create, audited at Metadata level",
+                        "off",
+                        () -> measureCreates(audited),
+                        () -> measureCreates(plain));
+                compare("consistent GET, audited", "off", () -> measureReads(audited), () -> measureReads(plain));
             }
         }
         return table.toString();
@@ -70,12 +83,12 @@ public final class SecurityBench {
         return SecuredServer.start(options, directory, name, bindings, List.of(arguments));
     }
 
-    private double reads(SecuredServer server) {
-        return server.reads(options).perCpuSecond();
+    private double measureReads(SecuredServer server) {
+        return server.measureReads(options).perCpuSecond();
     }
 
-    private double creates(SecuredServer server) {
-        return server.creates(SecuredServer.roundDuration(options), "default", CLIENTS)
+    private double measureCreates(SecuredServer server) {
+        return server.measureCreates(SecuredServer.roundDuration(options), "default", CLIENTS)
                 .perCpuSecond();
     }
 
@@ -112,7 +125,7 @@ public final class SecurityBench {
         return sorted[sorted.length / 2];
     }
 
-    private String encryption() throws IOException {
+    private String writeEncryptionConfig() throws IOException {
         return write("encryption.yaml", """
                 apiVersion: apiserver.config.k8s.io/v1
                 kind: EncryptionConfiguration
@@ -124,7 +137,7 @@ public final class SecurityBench {
                 """.formatted(Base64.getEncoder().encodeToString(new byte[32])));
     }
 
-    private String policy() throws IOException {
+    private String writeAuditPolicy() throws IOException {
         return write("audit.yaml", "apiVersion: audit.k8s.io/v1\nkind: Policy\nrules: [{level: Metadata}]\n");
     }
 

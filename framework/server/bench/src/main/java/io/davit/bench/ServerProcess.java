@@ -17,7 +17,7 @@ import java.util.concurrent.TimeoutException;
 /** A server in a separate process, which prints {@code ready at <address>} once it is ready. */
 public final class ServerProcess implements AutoCloseable {
 
-    private static final String READY = "ready at ";
+    private static final String READY_PREFIX = "ready at ";
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final Process process;
@@ -72,7 +72,7 @@ public final class ServerProcess implements AutoCloseable {
 
     /** Triggers a full GC and returns the live heap in bytes. */
     public long liveHeap() {
-        return Heap.live(pid());
+        return Heap.liveBytes(pid());
     }
 
     ProcessUsage usage() {
@@ -105,10 +105,10 @@ public final class ServerProcess implements AutoCloseable {
         try (BufferedReader lines =
                 new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                int ready = line.indexOf(READY);
+                int ready = line.indexOf(READY_PREFIX);
                 if (ready >= 0) {
-                    address.complete(
-                            URI.create(line.substring(ready + READY.length()).strip()));
+                    address.complete(URI.create(
+                            line.substring(ready + READY_PREFIX.length()).strip()));
                 }
             }
             address.completeExceptionally(new BenchException("it ended"));

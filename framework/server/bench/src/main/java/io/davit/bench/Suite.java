@@ -20,7 +20,7 @@ final class Suite {
 
     private static final int SEED_OBJECTS = 1000;
     private static final int CLIENTS = 16;
-    static final int FILLERS = 64;
+    static final int FILL_CLIENTS = 64;
     private static final int MIN_FILL = 2000;
     private static final int LISTERS = 4;
     private static final int PAGE_SIZE = 500;
@@ -31,23 +31,23 @@ final class Suite {
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
     private static final String TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io";
     private static final String PROTOBUF = "application/vnd.kubernetes.protobuf";
-    private static final Duration BYSTANDER_INTERVAL = Duration.ofMillis(5);
+    private static final Duration STALL_PROBE_INTERVAL = Duration.ofMillis(5);
 
     private final LoadTarget target;
     private final BenchOptions options;
     private final int objects;
-    private final Turns turns;
+    private final TurnScheduler turns;
     private final PrintStream progress;
     private final LongSupplier liveHeap;
     private final SampleObjects samples;
     private final String collection;
     private final String watchPath;
-    private final String[] versions = new String[CLIENTS];
+    private final String[] resourceVersions = new String[CLIENTS];
     private final AtomicInteger created = new AtomicInteger();
-    private final AtomicInteger editions = new AtomicInteger();
+    private final AtomicInteger payloadCounter = new AtomicInteger();
     private final AtomicInteger events = new AtomicInteger();
-    private final Figures figures = new Figures();
-    private final Figures beforeFill = new Figures();
+    private final BenchResults results = new BenchResults();
+    private final BenchResults smallStoreResults = new BenchResults();
     private final CelRuleLoad celLoad;
 
     /**
@@ -59,7 +59,7 @@ final class Suite {
             SampleObjects samples,
             BenchOptions options,
             int objects,
-            Turns turns,
+            TurnScheduler turns,
             PrintStream progress,
             LongSupplier liveHeap) {
         this.liveHeap = liveHeap;
@@ -82,43 +82,43 @@ final class Suite {
         });
         measureReads();
         measureWrites();
-        watch(Figure.WATCH_EMPTY_CPU);
-        measureChanges();
+        watch(Measurement.WATCH_EMPTY_CPU);
+        measureUpdates();
         measureGrowth();
         measureLists();
-        measureRules();
+        measureCelRules();
         measureWatches();
-        putIfMeasured(Figure.MEMORY_LOADED, target.usage().residentBytes() / 1e6);
+        putIfMeasured(Measurement.MEMORY_LOADED, target.usage().residentBytes() / 1e6);
     }
 
     /** Measures a server's first load. It takes one turn, or the JIT compiler would catch up during the peer's. */
     void runCold() {
         logProgress("create, 1 client and then 16");
-        Duration time = options.slice().multipliedBy(4).dividedBy(5);
+        Duration time = options.measurementTime().multipliedBy(4).dividedBy(5);
         turns.run(() -> {
             samples.prepare(target);
-            figures.put(
-                    Figure.CREATE_COLD_1,
+            results.put(
+                    Measurement.CREATE_COLD_1,
                     ClosedLoopLoad.run(target.usage(), 1, time, client -> createNext())
                             .perSecond());
-            figures.put(
-                    Figure.CREATE_COLD_16,
+            results.put(
+                    Measurement.CREATE_COLD_16,
                     ClosedLoopLoad.run(target.usage(), CLIENTS, time, client -> createNext())
                             .perSecond());
         });
     }
 
     /** Returns the figures measured so far. */
-    Figures figures() {
-        return figures;
+    BenchResults results() {
+        return results;
     }
 
     /**
      * Returns the GET and create figures from before the server was filled; empty if it already had half of its objects
      * then.
      */
-    Figures beforeFill() {
-        return beforeFill;
+    BenchResults smallStoreResults() {
+        return smallStoreResults;
     }
 
     /** Returns the number of objects in the full list. */
@@ -135,13 +135,13 @@ final class Suite {
     String removeAll() {
         Instant end = Instant.now().plus(LONG_TIMEOUT);
         List<String> left = new ArrayList<>();
-        for (String each : Stream.concat(Stream.of(collection, watchPath), celLoad.collections())
+        for (String each : Stream.concat(Stream.of(collection, watchPath), celLoad.collectionPaths())
                 .toList()) {
             if (!isDeleted(each, end)) {
                 left.add(each);
             }
         }
-        for (String object : Stream.concat(celLoad.definitions(), samples.preparedPaths().stream())
+        for (String object : Stream.concat(celLoad.crdPaths(), samples.preparedPaths().stream())
                 .toList()) {
             if (!isDeleted(object, Instant.now().plus(LoadTarget.TIMEOUT))) {
                 left.add(object);
@@ -167,67 +167,69 @@ final class Suite {
 
     private void measureReads() {
         logProgress("consistent GET");
-        turns.load(target.usage(), CLIENTS, options.slice(), client -> getOneOf(SEED_OBJECTS));
-        LoadResult get = turns.load(target.usage(), CLIENTS, options.slice(), client -> getOneOf(SEED_OBJECTS));
-        figures.put(Figure.GET_RATE, get.perSecond());
-        putIfMeasured(Figure.GET_CPU, get.perCpuSecond());
-        figures.put(Figure.GET_P50, get.percentile(0.5));
-        figures.put(Figure.GET_P99, get.percentile(0.99));
+        turns.load(target.usage(), CLIENTS, options.measurementTime(), client -> getRandomObject(SEED_OBJECTS));
+        LoadResult get =
+                turns.load(target.usage(), CLIENTS, options.measurementTime(), client -> getRandomObject(SEED_OBJECTS));
+        results.put(Measurement.GET_RATE, get.perSecond());
+        putIfMeasured(Measurement.GET_CPU, get.perCpuSecond());
+        results.put(Measurement.GET_P50, get.percentile(0.5));
+        results.put(Measurement.GET_P99, get.percentile(0.99));
         logProgress("consistent GET over HTTP/2");
-        turns.load(target.usage(), CLIENTS, options.slice().dividedBy(2), client -> getOverHttp2());
-        LoadResult http2 = turns.load(target.usage(), CLIENTS, options.slice(), client -> getOverHttp2());
-        figures.put(Figure.GET_HTTP2_RATE, http2.perSecond());
-        putIfMeasured(Figure.GET_HTTP2_CPU, http2.perCpuSecond());
+        turns.load(target.usage(), CLIENTS, options.measurementTime().dividedBy(2), client -> getOverHttp2());
+        LoadResult http2 = turns.load(target.usage(), CLIENTS, options.measurementTime(), client -> getOverHttp2());
+        results.put(Measurement.GET_HTTP2_RATE, http2.perSecond());
+        putIfMeasured(Measurement.GET_HTTP2_CPU, http2.perCpuSecond());
     }
 
     private void measureWrites() {
         logProgress("create, 16 clients");
-        turns.load(target.usage(), CLIENTS, options.slice().dividedBy(2), client -> createNext());
-        LoadResult many = turns.load(target.usage(), CLIENTS, options.slice(), client -> createNext());
-        figures.put(Figure.CREATE_16, many.perSecond());
-        putIfMeasured(Figure.CREATE_CPU, many.perCpuSecond());
+        turns.load(target.usage(), CLIENTS, options.measurementTime().dividedBy(2), client -> createNext());
+        LoadResult many = turns.load(target.usage(), CLIENTS, options.measurementTime(), client -> createNext());
+        results.put(Measurement.CREATE_16, many.perSecond());
+        putIfMeasured(Measurement.CREATE_CPU, many.perCpuSecond());
         logProgress("create, 1 client");
-        figures.put(
-                Figure.CREATE_1,
-                turns.load(target.usage(), 1, options.slice(), client -> createNext())
+        results.put(
+                Measurement.CREATE_1,
+                turns.load(target.usage(), 1, options.measurementTime(), client -> createNext())
                         .perSecond());
     }
 
     /** Measures both kinds of update, with each client repeatedly changing its own object. */
-    private void measureChanges() {
+    private void measureUpdates() {
         for (int client = 0; client < CLIENTS; client++) {
             target.create(collection, samples.object("updated-" + client)).block(LoadTarget.TIMEOUT);
             byte[] stored = target.get(collection + "/updated-" + client).block(LoadTarget.TIMEOUT);
-            versions[client] = stored == null ? "" : MetadataScanner.versionOfObject(stored);
+            resourceVersions[client] = stored == null ? "" : MetadataScanner.objectResourceVersion(stored);
         }
         logProgress("update, 16 clients");
-        turns.load(target.usage(), CLIENTS, options.slice().dividedBy(2), this::updateOwn);
-        LoadResult updates = turns.load(target.usage(), CLIENTS, options.slice(), this::updateOwn);
-        figures.put(Figure.UPDATE_16, updates.perSecond());
-        putIfMeasured(Figure.UPDATE_CPU, updates.perCpuSecond());
+        turns.load(target.usage(), CLIENTS, options.measurementTime().dividedBy(2), this::updateClientObject);
+        LoadResult updates = turns.load(target.usage(), CLIENTS, options.measurementTime(), this::updateClientObject);
+        results.put(Measurement.UPDATE_16, updates.perSecond());
+        putIfMeasured(Measurement.UPDATE_CPU, updates.perCpuSecond());
         logProgress("server-side apply, 16 clients");
-        turns.load(target.usage(), CLIENTS, options.slice().dividedBy(2), this::applyOwn);
-        LoadResult applies = turns.load(target.usage(), CLIENTS, options.slice(), this::applyOwn);
-        figures.put(Figure.APPLY_16, applies.perSecond());
-        putIfMeasured(Figure.APPLY_CPU, applies.perCpuSecond());
+        turns.load(target.usage(), CLIENTS, options.measurementTime().dividedBy(2), this::applyClientObject);
+        LoadResult applies = turns.load(target.usage(), CLIENTS, options.measurementTime(), this::applyClientObject);
+        results.put(Measurement.APPLY_16, applies.perSecond());
+        putIfMeasured(Measurement.APPLY_CPU, applies.perCpuSecond());
     }
 
-    private Mono<Void> updateOwn(int client) {
+    private Mono<Void> updateClientObject(int client) {
         return Mono.defer(() -> {
             String name = "updated-" + client;
             return target.update(
-                            collection + "/" + name, samples.object(name, editions.getAndIncrement(), versions[client]))
-                    .doOnNext(stored -> versions[client] = MetadataScanner.versionOfObject(stored))
+                            collection + "/" + name,
+                            samples.object(name, payloadCounter.getAndIncrement(), resourceVersions[client]))
+                    .doOnNext(stored -> resourceVersions[client] = MetadataScanner.objectResourceVersion(stored))
                     .then();
         });
     }
 
-    private Mono<Void> applyOwn(int client) {
+    private Mono<Void> applyClientObject(int client) {
         return Mono.defer(() -> {
             String name = "applied-" + client;
             return target.apply(
                     collection + "/" + name + "?fieldManager=bench",
-                    samples.object(name, editions.getAndIncrement(), ""));
+                    samples.object(name, payloadCounter.getAndIncrement(), ""));
         });
     }
 
@@ -235,8 +237,8 @@ final class Suite {
         // one turn, because the condition differs between servers
         turns.run(() -> {
             if (objects > 2 * created.get()) {
-                Turns alone = new Turns(1);
-                putCosts(beforeFill, created.get(), getAmongAll(alone), createForASlice(alone));
+                TurnScheduler alone = new TurnScheduler(1);
+                putCosts(smallStoreResults, created.get(), measureRandomGets(alone), measureCreates(alone));
             }
         });
         // a fast server already has most objects, and a short fill would mostly measure warm-up
@@ -246,84 +248,85 @@ final class Suite {
             long heapBefore = liveHeap.getAsLong();
             long filling = System.nanoTime();
             fill(missing);
-            figures.put(Figure.FILL, missing * 1e9 / (System.nanoTime() - filling));
-            putIfMeasured(Figure.MEMORY_OBJECT, (double) (liveHeap.getAsLong() - heapBefore) / missing);
+            results.put(Measurement.FILL, missing * 1e9 / (System.nanoTime() - filling));
+            putIfMeasured(Measurement.MEMORY_OBJECT, (double) (liveHeap.getAsLong() - heapBefore) / missing);
         });
         int all = created.get();
-        LoadResult get = getAmongAll(turns);
-        figures.put(Figure.GET_FULL_RATE, get.perSecond());
-        putIfMeasured(Figure.GET_FULL_CPU, get.perCpuSecond());
-        LoadResult create = createForASlice(turns);
-        putCosts(figures, all, get, create);
-        figures.put(Figure.CREATE_FULL_16, create.perSecond());
-        putIfMeasured(Figure.CREATE_FULL_CPU, create.perCpuSecond());
-        figures.put(
-                Figure.CREATE_FULL_1,
-                turns.load(target.usage(), 1, options.slice(), client -> createNext())
+        LoadResult get = measureRandomGets(turns);
+        results.put(Measurement.GET_FULL_RATE, get.perSecond());
+        putIfMeasured(Measurement.GET_FULL_CPU, get.perCpuSecond());
+        LoadResult create = measureCreates(turns);
+        putCosts(results, all, get, create);
+        results.put(Measurement.CREATE_FULL_16, create.perSecond());
+        putIfMeasured(Measurement.CREATE_FULL_CPU, create.perCpuSecond());
+        results.put(
+                Measurement.CREATE_FULL_1,
+                turns.load(target.usage(), 1, options.measurementTime(), client -> createNext())
                         .perSecond());
-        watch(Figure.WATCH_FULL_CPU);
+        watch(Measurement.WATCH_FULL_CPU);
     }
 
-    private LoadResult getAmongAll(Turns turns) {
+    private LoadResult measureRandomGets(TurnScheduler turns) {
         int all = created.get();
         logProgress("consistent GET and create among " + all + " objects");
-        turns.load(target.usage(), CLIENTS, options.slice(), client -> getOneOf(all));
-        return turns.load(target.usage(), CLIENTS, options.slice(), client -> getOneOf(all));
+        turns.load(target.usage(), CLIENTS, options.measurementTime(), client -> getRandomObject(all));
+        return turns.load(target.usage(), CLIENTS, options.measurementTime(), client -> getRandomObject(all));
     }
 
-    private LoadResult createForASlice(Turns turns) {
-        return turns.load(target.usage(), CLIENTS, options.slice(), client -> createNext());
+    private LoadResult measureCreates(TurnScheduler turns) {
+        return turns.load(target.usage(), CLIENTS, options.measurementTime(), client -> createNext());
     }
 
-    private static void putCosts(Figures into, int stored, LoadResult get, LoadResult create) {
-        into.put(Figure.GET_COST, 1e6 / get.perCpuSecond());
-        into.put(Figure.CREATE_COST, 1e6 / create.perCpuSecond());
-        into.put(Figure.COST_OBJECTS, stored);
+    private static void putCosts(BenchResults into, int stored, LoadResult get, LoadResult create) {
+        into.put(Measurement.GET_COST, 1e6 / get.perCpuSecond());
+        into.put(Measurement.CREATE_COST, 1e6 / create.perCpuSecond());
+        into.put(Measurement.COST_OBJECTS, stored);
     }
 
     private void measureLists() {
         logProgress("LIST 500 per page");
         String[] next = new String[LISTERS];
         Arrays.fill(next, "");
-        LoadResult pages = turns.load(target.usage(), LISTERS, options.slice(), client -> nextPage(next, client));
-        figures.put(Figure.LIST_PAGES, pages.perSecond());
-        putIfMeasured(Figure.LIST_PAGES_CPU, pages.perCpuSecond());
+        LoadResult pages =
+                turns.load(target.usage(), LISTERS, options.measurementTime(), client -> nextPage(next, client));
+        results.put(Measurement.LIST_PAGES, pages.perSecond());
+        putIfMeasured(Measurement.LIST_PAGES_CPU, pages.perCpuSecond());
         turns.run(this::measureFullLists);
     }
 
     private void measureFullLists() {
         logProgress("LIST of " + created.get() + " objects");
         AtomicLong bytes = new AtomicLong();
-        figures.put(Figure.LIST_ALL, quickest(target.read(collection).doOnNext(bytes::set)));
-        figures.put(Figure.LIST_SIZE, bytes.get() / 1e6);
-        listAs(TABLE, Figure.LIST_TABLE, Figure.LIST_TABLE_STALL);
+        results.put(Measurement.LIST_ALL, bestMillis(target.read(collection).doOnNext(bytes::set)));
+        results.put(Measurement.LIST_SIZE, bytes.get() / 1e6);
+        listAs(TABLE, Measurement.LIST_TABLE, Measurement.LIST_TABLE_STALL);
         if (!samples.custom()) {
-            listAs(PROTOBUF, Figure.LIST_PROTOBUF, Figure.LIST_PROTOBUF_STALL);
+            listAs(PROTOBUF, Measurement.LIST_PROTOBUF, Measurement.LIST_PROTOBUF_STALL);
         }
     }
 
     /** Measures full lists in another encoding, while another client gets single objects. */
-    private void listAs(String mediaType, Figure time, Figure maxWait) {
+    private void listAs(String mediaType, Measurement time, Measurement maxWait) {
         logProgress("LIST as " + mediaType);
         AtomicLong maxLatency = new AtomicLong();
         Disposable bystander = Mono.defer(() -> {
                     long sentAt = System.nanoTime();
-                    return getOneOf(SEED_OBJECTS)
+                    return getRandomObject(SEED_OBJECTS)
                             .doFinally(end -> maxLatency.accumulateAndGet(System.nanoTime() - sentAt, Math::max));
                 })
-                .then(Mono.delay(BYSTANDER_INTERVAL))
+                .then(Mono.delay(STALL_PROBE_INTERVAL))
                 .repeat()
                 .subscribe();
         try {
-            figures.put(time, quickest(target.read(collection, mediaType)));
+            results.put(time, bestMillis(target.read(collection, mediaType)));
         } finally {
             bystander.dispose();
         }
-        figures.put(maxWait, maxLatency.get() / 1e6);
+        results.put(maxWait, maxLatency.get() / 1e6);
     }
 
     /** Returns the best time of a few attempts, in milliseconds. */
-    private static double quickest(Mono<Long> list) {
+    private static double bestMillis(Mono<Long> list) {
         long best = Long.MAX_VALUE;
         for (int i = 0; i < FULL_LISTS; i++) {
             long start = System.nanoTime();
@@ -333,28 +336,28 @@ final class Suite {
         return best / 1e6;
     }
 
-    private void measureRules() {
+    private void measureCelRules() {
         logProgress("create with CEL rules");
-        turns.run(() -> celLoad.run(figures, CLIENTS, options.slice()));
+        turns.run(() -> celLoad.run(results, CLIENTS, options.measurementTime()));
     }
 
     private void measureWatches() {
         logProgress("watch, " + options.watchers() + " connections");
-        FanoutFigures.put(figures, watch(options.watchers(), options.slice()));
+        FanoutResults.put(results, watch(options.watchers(), options.measurementTime()));
     }
 
     /** Measures only the CPU cost of a small fan-out on a changing object. */
-    private void watch(Figure cpuPerDelivery) {
-        watch(FEW_WATCHERS, options.slice().dividedBy(4));
+    private void watch(Measurement cpuPerDelivery) {
+        watch(FEW_WATCHERS, options.measurementTime().dividedBy(4));
         putIfMeasured(
                 cpuPerDelivery,
-                watch(FEW_WATCHERS, options.slice().dividedBy(2)).cpuMicrosPerDelivery());
+                watch(FEW_WATCHERS, options.measurementTime().dividedBy(2)).cpuMicrosPerDelivery());
     }
 
     /** Watches from the current resourceVersion, like a client after a list. */
     private Fanout.Result watch(int watchers, Duration time) {
         byte[] list = target.get(watchPath + "?limit=1").block(LoadTarget.TIMEOUT);
-        String version = list == null ? "" : MetadataScanner.versionOfList(list);
+        String version = list == null ? "" : MetadataScanner.listResourceVersion(list);
         return turns.runInTurn(() -> Fanout.run(
                 target,
                 watchPath + "?watch=true&resourceVersion=" + version,
@@ -366,11 +369,11 @@ final class Suite {
 
     private void fill(int count) {
         Flux.range(0, count)
-                .flatMap(i -> createNext(), FILLERS)
+                .flatMap(i -> createNext(), FILL_CLIENTS)
                 .blockLast(LONG_TIMEOUT.plusMillis(count * SLOWEST_CREATE_MILLIS));
     }
 
-    private Mono<byte[]> getOneOf(int objects) {
+    private Mono<byte[]> getRandomObject(int objects) {
         return target.get(collection + "/" + name(ThreadLocalRandom.current().nextInt(objects)));
     }
 
@@ -390,9 +393,9 @@ final class Suite {
                 .then();
     }
 
-    private void putIfMeasured(Figure figure, double value) {
+    private void putIfMeasured(Measurement figure, double value) {
         if (value > 0) {
-            figures.put(figure, value);
+            results.put(figure, value);
         }
     }
 

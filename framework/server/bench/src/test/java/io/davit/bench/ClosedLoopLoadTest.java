@@ -24,7 +24,7 @@ class ClosedLoopLoadTest {
     private static LoadTarget target;
 
     @BeforeAll
-    static void startsARawServer() {
+    static void startServer() {
         Keyring keyring = Keyring.inMemory(HostNames.of(List.of("127.0.0.1")), Clock.systemUTC());
         server = new RawServer().start(keyring.serving());
         String authority = new Credential(keyring.serving().key(), List.of(keyring.authority())).certificatePem();
@@ -37,7 +37,7 @@ class ClosedLoopLoadTest {
     }
 
     @AfterAll
-    static void stopsIt() {
+    static void stopServer() {
         target.close();
         server.disposeNow();
     }
@@ -47,8 +47,8 @@ class ClosedLoopLoadTest {
         LoadResult loadResult = ClosedLoopLoad.run(target.usage(), 4, DURATION, client -> target.get("/bytes/100"));
 
         assertThat(loadResult.count()).isPositive();
-        assertThat(loadResult.nanos()).hasSize((int) loadResult.count());
-        assertThat(loadResult.time()).isBetween(DURATION, DURATION.plusSeconds(30));
+        assertThat(loadResult.latencyNanos()).hasSize((int) loadResult.count());
+        assertThat(loadResult.elapsed()).isBetween(DURATION, DURATION.plusSeconds(30));
         assertThat(loadResult.percentile(0.5)).isPositive().isLessThanOrEqualTo(loadResult.percentile(0.99));
     }
 
@@ -67,6 +67,6 @@ class ClosedLoopLoadTest {
 
         assertThat(result.expected()).isEqualTo(30);
         assertThat(result.delivered()).isEqualTo(30);
-        assertThat(result.perEvent().percentile(0.5)).isPositive();
+        assertThat(result.eventLatency().percentile(0.5)).isPositive();
     }
 }

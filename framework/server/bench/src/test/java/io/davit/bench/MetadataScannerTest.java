@@ -9,13 +9,15 @@ class MetadataScannerTest {
 
     private static final String ITEMS =
             "\"items\":[{\"data\":\"" + "x".repeat(5000) + "\",\"metadata\":{\"resourceVersion\":\"3\"}}]";
-    private static final String OF_LIST = "\"metadata\":{\"continue\":\"abc-_1\",\"resourceVersion\":\"7\"}";
+    private static final String LIST_METADATA = "\"metadata\":{\"continue\":\"abc-_1\",\"resourceVersion\":\"7\"}";
 
     @Test
     void findsListMetadataBeforeAndAfterItems() {
-        for (String list : new String[] {"{" + OF_LIST + "," + ITEMS + "}", "{" + ITEMS + "," + OF_LIST + "}"}) {
+        for (String list :
+                new String[] {"{" + LIST_METADATA + "," + ITEMS + "}", "{" + ITEMS + "," + LIST_METADATA + "}"}) {
             assertThat(MetadataScanner.continueToken(list.getBytes(UTF_8))).isEqualTo("abc-_1");
-            assertThat(MetadataScanner.versionOfList(list.getBytes(UTF_8))).isEqualTo("7");
+            assertThat(MetadataScanner.listResourceVersion(list.getBytes(UTF_8)))
+                    .isEqualTo("7");
         }
     }
 

@@ -9,14 +9,14 @@ import org.junit.jupiter.api.Test;
 class ResultTableTest {
 
     @Test
-    void printsARatioBesideEachFigure() {
-        Figures davit = new Figures();
-        davit.put(Figure.GET_RATE, 5000);
-        davit.put(Figure.WATCH_LOST, 0);
-        Figures raw = new Figures();
-        raw.put(Figure.GET_RATE, 10_000);
-        Figures peer = new Figures();
-        peer.put(Figure.GET_RATE, 1000);
+    void printsARatioForEachMeasurement() {
+        BenchResults davit = new BenchResults();
+        davit.put(Measurement.GET_RATE, 5000);
+        davit.put(Measurement.WATCH_LOST, 0);
+        BenchResults raw = new BenchResults();
+        raw.put(Measurement.GET_RATE, 10_000);
+        BenchResults peer = new BenchResults();
+        peer.put(Measurement.GET_RATE, 1000);
 
         String table = ResultTable.of(davit, raw, peer);
 
@@ -29,14 +29,14 @@ class ResultTableTest {
 
     @Test
     void printsSignificantDigits() {
-        assertThat(ResultTable.number(OptionalDouble.of(12345.6))).isEqualTo("12,346");
-        assertThat(ResultTable.number(OptionalDouble.of(12.34))).isEqualTo("12.3");
-        assertThat(ResultTable.number(OptionalDouble.of(0.123))).isEqualTo("0.12");
-        assertThat(ResultTable.number(OptionalDouble.empty())).isEmpty();
+        assertThat(ResultTable.formatNumber(OptionalDouble.of(12345.6))).isEqualTo("12,346");
+        assertThat(ResultTable.formatNumber(OptionalDouble.of(12.34))).isEqualTo("12.3");
+        assertThat(ResultTable.formatNumber(OptionalDouble.of(0.123))).isEqualTo("0.12");
+        assertThat(ResultTable.formatNumber(OptionalDouble.empty())).isEmpty();
     }
 
     @Test
-    void percentilesCountFromBelow() {
+    void computesLatencyPercentiles() {
         LoadResult loadResult = new LoadResult(
                 4, Duration.ofSeconds(2), Duration.ofSeconds(1), new long[] {4_000_000, 1_000_000, 3_000_000, 2_000_000
                 });
@@ -49,10 +49,12 @@ class ResultTableTest {
 
     @Test
     void readsUsedHeapOfEveryCollector() {
-        assertThat(Heap.used(" garbage-first heap   total reserved 6092800K, committed 391168K, used 4466K [0x0]"))
+        assertThat(Heap.parseUsedBytes(
+                        " garbage-first heap   total reserved 6092800K, committed 391168K, used 4466K [0x0]"))
                 .isEqualTo(4466L << 10);
-        assertThat(Heap.used(" Tenured  total 174784K, used 2M [0x0, 0x1)")).isEqualTo(2L << 20);
-        assertThat(Heap.used("  region size 4096K, 1 young (4096K)")).isZero();
+        assertThat(Heap.parseUsedBytes(" Tenured  total 174784K, used 2M [0x0, 0x1)"))
+                .isEqualTo(2L << 20);
+        assertThat(Heap.parseUsedBytes("  region size 4096K, 1 young (4096K)")).isZero();
     }
 
     @Test

@@ -24,7 +24,7 @@ class BuiltInKindsTest {
     private final BuiltInKinds kinds = BuiltInKinds.load();
 
     @Test
-    void knowsNamesScopeAndVerbsOfAResource() {
+    void declaresResourceNamesScopeAndVerbs() {
         ResourceDefinition pods = definition(PODS);
         assertThat(pods.kind()).isEqualTo(new GroupVersionKind("", "v1", "Pod"));
         assertThat(pods.listKind()).isEqualTo("PodList");
@@ -37,13 +37,13 @@ class BuiltInKindsTest {
     }
 
     @Test
-    void knowsSubresourcesWithTheirForeignKinds() {
+    void declaresSubresourcesWithTheirKinds() {
         Subresource eviction = Objects.requireNonNull(definition(PODS).subresource("eviction"));
         assertThat(eviction.kind()).isEqualTo(new GroupVersionKind("policy", "v1", "Eviction"));
-        assertThat(eviction.foreignKind()).isTrue();
+        assertThat(eviction.hasOwnGroupVersion()).isTrue();
         Subresource status = Objects.requireNonNull(definition(PODS).subresource("status"));
         assertThat(status.kind()).isEqualTo(definition(PODS).kind());
-        assertThat(status.foreignKind()).isFalse();
+        assertThat(status.hasOwnGroupVersion()).isFalse();
     }
 
     @Test
@@ -105,7 +105,7 @@ class BuiltInKindsTest {
     }
 
     @Test
-    void optionsAreKnownInEveryGroup() {
+    void optionsKindsAreRegisteredInEveryGroup() {
         Schema options = BuiltInSchemas.of(new GroupVersionKind("apps", "v1", "DeleteOptions"));
         assertThat(options.properties()).containsKey("gracePeriodSeconds");
     }

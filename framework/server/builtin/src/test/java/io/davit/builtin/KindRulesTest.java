@@ -21,19 +21,21 @@ class KindRulesTest {
     private static final BuiltInKinds KINDS = BuiltInKinds.load();
 
     @Test
-    void namespaceHoldsItsContentUntilFinalized() {
+    void namespaceKeepsTheKubernetesFinalizerUntilFinalized() {
         Strategy namespaces = strategy("", "v1", "namespaces");
-        ObjectNode created = created(namespaces, "{'metadata':{'name':'a'}}");
+        ObjectNode created = prepareForCreate(namespaces, "{'metadata':{'name':'a'}}");
         assertThat(created)
                 .isEqualTo(
                         object(
                                 "{'metadata':{'name':'a','labels':{'kubernetes.io/metadata.name':'a'}},'status':{'phase':'Active'},'spec':{'finalizers':['kubernetes']}}"));
-        assertThat(DeletionRules.of(namespaces).finishesByUpdate(created)).isFalse();
+        assertThat(DeletionRules.of(namespaces).shouldDeleteDuringUpdate(created))
+                .isFalse();
 
         Strategy finalize = Objects.requireNonNull(namespaces.subresource("finalize"));
         ObjectNode emptied = object("{'metadata':{'name':'a'},'spec':{'finalizers':[]}}");
         finalize.prepareForUpdate(emptied, created);
-        assertThat(DeletionRules.of(namespaces).finishesByUpdate(emptied)).isTrue();
+        assertThat(DeletionRules.of(namespaces).shouldDeleteDuringUpdate(emptied))
+                .isTrue();
         assertThat(emptied.get("status")).isEqualTo(created.get("status"));
     }
 
@@ -48,7 +50,7 @@ class KindRulesTest {
     }
 
     @Test
-    void autoscalerPassesThroughTheOldVersionUnchanged() {
+    void hpaRoundTripsThroughAutoscalingV1() {
         ObjectNode stored = object("""
                 {'apiVersion':'autoscaling/v2','kind':'HorizontalPodAutoscaler','metadata':{'name':'a','annotations':{'mine':'kept'}},
                  'spec':{'maxReplicas':3,'metrics':[
@@ -70,7 +72,7 @@ class KindRulesTest {
     }
 
     @Test
-    void eventsHaveOtherNamesInTheirNewerGroup() {
+    void convertsEventFieldNamesBetweenApiGroups() {
         ObjectNode stored = object(
                 "{'apiVersion':'v1','kind':'Event','involvedObject':{'name':'a'},'message':'m','count':2,'reportingComponent':''}");
         Converter converter = kind("events.k8s.io", "v1", "events").converter();
@@ -101,7 +103,7 @@ class KindRulesTest {
     }
 
     @Test
-    void onlyNewEventsMustBeComplete() {
+    void onlyEventsV1ValidatesStrictly() {
         ObjectNode loose = object("{'metadata':{'name':'a','namespace':'n'},'involvedObject':{'namespace':'n'}}");
         assertThat(createErrors(strategy("", "v1", "events"), loose)).isEmpty();
         assertThat(createErrors(strategy("events.k8s.io", "v1", "events"), loose))
@@ -113,7 +115,7 @@ class KindRulesTest {
         Strategy ranges = strategy("", "v1", "limitranges");
         ObjectNode range =
                 object("{'spec':{'limits':[{'type':'Container','max':{'cpu':'1'},'min':{'memory':'1Mi'}}]}}");
-        ranges.defaults(range);
+        ranges.setDefaults(range);
         assertThat(range.path("spec").path("limits").path(0).path("default")).isEqualTo(object("{'cpu':'1'}"));
         assertThat(range.path("spec").path("limits").path(0).path("defaultRequest"))
                 .isEqualTo(object("{'cpu':'1','memory':'1Mi'}"));
@@ -150,7 +152,7 @@ class KindRulesTest {
     }
 
     @Test
-    void disruptionBudgetAllowsOnlyOneLimit() {
+    void pdbRejectsBothMinAvailableAndMaxUnavailable() {
         assertThat(createErrors(
                         strategy("policy", "v1", "poddisruptionbudgets"),
                         object("{'spec':{'minAvailable':1,'maxUnavailable':'200%'}}")))
@@ -161,7 +163,7 @@ class KindRulesTest {
     }
 
     @Test
-    void highestPrioritiesAreKeptForTheSystem() {
+    void highestPrioritiesAreReservedForSystemClasses() {
         assertThat(createErrors(
                         strategy("scheduling.k8s.io", "v1", "priorityclasses"),
                         object("{'metadata':{'name':'mine'},'value':1000000001}")))
@@ -169,11 +171,11 @@ class KindRulesTest {
     }
 
     @Test
-    void webhookIsCalledByHttpsOnly() {
+    void webhookUrlMustUseHttps() {
         Strategy hooks = strategy("admissionregistration.k8s.io", "v1", "validatingwebhookconfigurations");
         ObjectNode configuration = object(
                 "{'webhooks':[{'name':'a.example.com','sideEffects':'None','admissionReviewVersions':['v1'],'clientConfig':{'url':'http://x/y?z'}}]}");
-        hooks.defaults(configuration);
+        hooks.setDefaults(configuration);
         assertThat(createErrors(hooks, configuration))
                 .containsExactly(
                         "webhooks[0].clientConfig.url: Invalid value: \"http\": 'https' is the only allowed URL scheme; desired format:"
@@ -190,7 +192,7 @@ class KindRulesTest {
     }
 
     @Test
-    void handsOfQueuesHaveBoundedEntropy() {
+    void limitsShuffleShardingEntropy() {
         Strategy levels = strategy("flowcontrol.apiserver.k8s.io", "v1", "prioritylevelconfigurations");
         assertThat(
                         createErrors(
@@ -220,7 +222,7 @@ class KindRulesTest {
         Strategy claims = strategy("resource.k8s.io", "v1", "resourceclaims");
         ObjectNode claim =
                 object("{'spec':{'devices':{'requests':[{'name':'r','exactly':{'deviceClassName':'gpu'}}]}}}");
-        claims.defaults(claim);
+        claims.setDefaults(claim);
         assertThat(claim.path("spec")
                         .path("devices")
                         .path("requests")
@@ -240,9 +242,9 @@ class KindRulesTest {
         return kind(group, version, plural).strategy();
     }
 
-    private static ObjectNode created(Strategy strategy, String json) {
+    private static ObjectNode prepareForCreate(Strategy strategy, String json) {
         ObjectNode object = object(json);
-        strategy.defaults(object);
+        strategy.setDefaults(object);
         strategy.prepareForCreate(object);
         return object;
     }
@@ -250,16 +252,16 @@ class KindRulesTest {
     private static List<String> createErrors(Strategy strategy, ObjectNode object) {
         FieldErrors errors = new FieldErrors();
         strategy.validate(object, errors);
-        return texts(errors);
+        return strings(errors);
     }
 
     private static List<String> updateErrors(Strategy strategy, ObjectNode object, ObjectNode old) {
         FieldErrors errors = new FieldErrors();
         strategy.validateUpdate(object, old, errors);
-        return texts(errors);
+        return strings(errors);
     }
 
-    private static List<String> texts(FieldErrors errors) {
+    private static List<String> strings(FieldErrors errors) {
         return errors.causes().stream().map(KindRulesTest::text).toList();
     }
 

@@ -67,7 +67,7 @@ class OpenApiTest {
     }
 
     @Test
-    void theRootNamesEveryDocumentWithItsHash() {
+    void theIndexListsEveryDocumentWithItsHash() {
         JsonNode paths = Json.parse(API.v3Root()).path("paths");
         assertThat(paths.propertyNames())
                 .contains("api", "api/v1", "apis", "apis/apps", "apis/apps/v1", "apis/autoscaling/v2", "version");
@@ -203,23 +203,23 @@ class OpenApiTest {
     @Test
     void schemasCarryDefaultsEnumsAndMergeStrategies() {
         JsonNode schemas = v3("api/v1").path("components").path("schemas");
-        assertThat(withoutTexts(schemas.path("io.k8s.api.core.v1.ServicePort")
+        assertThat(withoutDescriptions(schemas.path("io.k8s.api.core.v1.ServicePort")
                         .path("properties")
                         .path("protocol")))
                 .isEqualTo(tree("{'type':'string','default':'TCP','enum':['SCTP','TCP','UDP']}"));
-        assertThat(withoutTexts(schemas.path("io.k8s.api.core.v1.Container")
+        assertThat(withoutDescriptions(schemas.path("io.k8s.api.core.v1.Container")
                         .path("properties")
                         .path("ports")))
                 .isEqualTo(tree("{'type':'array','items':{'default':{},'allOf':[{'$ref':"
                         + "'#/components/schemas/io.k8s.api.core.v1.ContainerPort'}]},"
                         + "'x-kubernetes-list-map-keys':['containerPort','protocol'],'x-kubernetes-list-type':'map',"
                         + "'x-kubernetes-patch-merge-key':'containerPort','x-kubernetes-patch-strategy':'merge'}"));
-        assertThat(withoutTexts(schemas.path("io.k8s.api.core.v1.ServiceSpec")
+        assertThat(withoutDescriptions(schemas.path("io.k8s.api.core.v1.ServiceSpec")
                         .path("properties")
                         .path("ipFamilies")))
                 .isEqualTo(tree("{'type':'array','items':{'type':'string','default':'','enum':['','IPv4','IPv6']},"
                         + "'x-kubernetes-list-type':'atomic'}"));
-        assertThat(withoutTexts(schemas.path("io.k8s.apimachinery.pkg.util.intstr.IntOrString")))
+        assertThat(withoutDescriptions(schemas.path("io.k8s.apimachinery.pkg.util.intstr.IntOrString")))
                 .isEqualTo(tree("{'format':'int-or-string','oneOf':[{'type':'integer'},{'type':'string'}]}"));
         assertThat(schemas.path("io.k8s.api.core.v1.ConfigMap")
                         .path("properties")
@@ -230,7 +230,7 @@ class OpenApiTest {
     }
 
     @Test
-    void kindsOfEveryGroupNameTheGroupOfTheDocument() {
+    void commonKindsListTheDocumentsGroup() {
         assertThat(v3("apis/apps/v1")
                         .path("components")
                         .path("schemas")
@@ -247,9 +247,9 @@ class OpenApiTest {
                 .path("definitions")
                 .path("io.k8s.api.apps.v1.DeploymentSpec")
                 .path("properties");
-        assertThat(withoutTexts(spec.path("template")))
+        assertThat(withoutDescriptions(spec.path("template")))
                 .isEqualTo(tree("{'$ref':'#/definitions/io.k8s.api.core.v1.PodTemplateSpec'}"));
-        assertThat(withoutTexts(spec.path("strategy")))
+        assertThat(withoutDescriptions(spec.path("strategy")))
                 .isEqualTo(
                         tree(
                                 "{'$ref':'#/definitions/io.k8s.api.apps.v1.DeploymentStrategy','x-kubernetes-patch-strategy':'retainKeys'}"));
@@ -308,7 +308,7 @@ class OpenApiTest {
         OpenApi before = OpenApi.of(served);
         OpenApiDocument apps = before.v3("apis/apps/v1");
         served.set(served.size() - 1, things("{'type':'object','description':'Changed.'}"));
-        OpenApi after = before.with(served);
+        OpenApi after = before.withResources(served);
         assertThat(after.v3("apis/apps/v1")).isSameAs(apps);
         assertThat(after.v3Hash("apis/stable.example.com/v1"))
                 .isNotNull()
@@ -317,7 +317,7 @@ class OpenApiTest {
     }
 
     @Test
-    void hashesDoNotDependOnTheProcess() {
+    void hashesAreDeterministic() {
         assertThat(OpenApi.of(BuiltInKinds.load().resources()).v3Hash("api/v1")).isEqualTo(API.v3Hash("api/v1"));
     }
 
@@ -383,7 +383,7 @@ class OpenApiTest {
         return names;
     }
 
-    private static JsonNode withoutTexts(JsonNode schema) {
+    private static JsonNode withoutDescriptions(JsonNode schema) {
         ObjectNode bare = (ObjectNode) schema.deepCopy();
         bare.remove("description");
         return bare;

@@ -49,11 +49,11 @@ class WriteCasesTest {
         ObjectNode object = (ObjectNode) group.path("object").deepCopy();
         ObjectNode old = null;
         if (!verb.equals("create")) {
-            kind.defaults(object);
+            kind.setDefaults(object);
             kind.prepareForCreate(object);
             old = set(object, write.path("stored")).deepCopy();
         }
-        strategy.defaults(set(object, write.path("set")));
+        strategy.setDefaults(set(object, write.path("set")));
         FieldErrors errors = new FieldErrors();
         if (old == null) {
             strategy.prepareForCreate(object);
@@ -63,7 +63,7 @@ class WriteCasesTest {
             strategy.validateUpdate(object, old, errors);
         }
         List<String> warnings = new ArrayList<>();
-        strategy.warnings(object, old, warnings::add);
+        strategy.addWarnings(object, old, warnings::add);
 
         assertThat(errors.causes().stream()
                         .map(cause -> cause.field() + " " + cause.reason().replace("FieldValue", ""))

@@ -6,5 +6,5 @@ import tools.jackson.databind.node.ObjectNode;
 public interface DecodingCheck {
 
     /** Returns the reason why the body cannot be decoded; empty if it can. */
-    String unreadable(ObjectNode body);
+    String decodingError(ObjectNode body);
 }

@@ -27,12 +27,12 @@ public interface DeletionRules {
      * Returns whether an update that removes the last finalizer of a terminating object deletes it. A Namespace also
      * has {@code spec.finalizers}.
      */
-    default boolean finishesByUpdate(ObjectNode object) {
+    default boolean shouldDeleteDuringUpdate(ObjectNode object) {
         return true;
     }
 
     /** Returns whether objects of this kind can have dependents. If not, the propagation policy is ignored. */
-    default boolean hasDependents() {
+    default boolean canHaveDependents() {
         return true;
     }
 
@@ -59,7 +59,7 @@ public interface DeletionRules {
      * Returns whether a deletion sets only the deletion timestamp and whatever {@link #markDeleted} sets, without a
      * grace period or a new generation.
      */
-    default boolean marksItself() {
+    default boolean hasCustomDeletionMarking() {
         return false;
     }
 

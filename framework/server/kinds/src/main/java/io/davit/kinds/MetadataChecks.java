@@ -5,11 +5,11 @@ package io.davit.kinds;
  * an update's metadata generically and again per kind, and reports the errors of each pass.
  *
  * @param timing when the metadata of a new object is validated
- * @param changes how many times an update is checked for changes to immutable metadata
- * @param wholes how many times an update's metadata is validated as on create, in addition to the generic pass
- * @param finalizers how many times an update is checked for unknown finalizers
+ * @param immutabilityChecks how many times an update is checked for changes to immutable metadata
+ * @param fullChecks how many times an update's metadata is validated as on create, in addition to the generic pass
+ * @param finalizerChecks how many times an update is checked for unknown finalizers
  */
-public record MetadataChecks(Timing timing, int changes, int wholes, int finalizers) {
+public record MetadataChecks(Timing timing, int immutabilityChecks, int fullChecks, int finalizerChecks) {
 
     /** The checks of most kinds. */
     public static final MetadataChecks DEFAULT = new MetadataChecks(Timing.FIRST, 2, 0, 1);

@@ -21,13 +21,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ResourceDefinition {
 
-    private final Builder from;
+    private final Builder builder;
     private final GroupVersionResource resource;
     private volatile @Nullable TablePrinter table;
 
-    private ResourceDefinition(Builder from) {
-        this.from = from;
-        this.resource = from.kind.groupVersion().resource(from.plural);
+    private ResourceDefinition(Builder builder) {
+        this.builder = builder;
+        this.resource = builder.kind.groupVersion().resource(builder.plural);
     }
 
     public static Builder builder(GroupVersionKind kind, String plural) {
@@ -35,11 +35,11 @@ public final class ResourceDefinition {
     }
 
     public GroupVersionKind kind() {
-        return from.kind;
+        return builder.kind;
     }
 
     public GroupVersion groupVersion() {
-        return from.kind.groupVersion();
+        return builder.kind.groupVersion();
     }
 
     public GroupVersionResource resource() {
@@ -51,108 +51,108 @@ public final class ResourceDefinition {
     }
 
     public String plural() {
-        return from.plural;
+        return builder.plural;
     }
 
     public String singular() {
-        return from.singular;
+        return builder.singular;
     }
 
     /** Returns the kind of a list, which is usually the kind followed by {@code List}. */
     public String listKind() {
-        return from.listKind;
+        return builder.listKind;
     }
 
     public List<String> shortNames() {
-        return from.shortNames;
+        return builder.shortNames;
     }
 
     public List<String> categories() {
-        return from.categories;
+        return builder.categories;
     }
 
     public boolean namespaced() {
-        return from.namespaced;
+        return builder.namespaced;
     }
 
     /** Returns the supported verbs in alphabetical order. */
     public Set<String> verbs() {
-        return from.verbs;
+        return builder.verbs;
     }
 
     public boolean allows(String verb) {
-        return from.verbs.contains(verb);
+        return builder.verbs.contains(verb);
     }
 
     public Map<String, Subresource> subresources() {
-        return from.subresources;
+        return builder.subresources;
     }
 
     public @Nullable Subresource subresource(String name) {
-        return from.subresources.get(name);
+        return builder.subresources.get(name);
     }
 
     public List<SelectableField> selectableFields() {
-        return from.selectableFields;
+        return builder.selectableFields;
     }
 
     /** Returns the printer for Table responses. */
     public TablePrinter table() {
         TablePrinter cached = table;
         if (cached == null) {
-            cached = from.table.get();
+            cached = builder.table.get();
             table = cached;
         }
         return cached;
     }
 
     /** Returns whether PUT creates an object that does not exist. */
-    public boolean createdByPut() {
-        return from.createdByPut;
+    public boolean allowCreateOnUpdate() {
+        return builder.allowCreateOnUpdate;
     }
 
     /** Returns whether PUT requires a {@code resourceVersion}. */
-    public boolean needsVersion() {
-        return from.needsVersion;
+    public boolean requiresResourceVersion() {
+        return builder.requiresResourceVersion;
     }
 
     /** Returns whether a DELETE that removes the object returns it instead of a Status. */
     public boolean returnsDeletedObject() {
-        return from.returnsDeletedObject;
+        return builder.returnsDeletedObject;
     }
 
     /** Returns whether OpenAPI declares the object as the DELETE response. */
-    public boolean documentsDeleted() {
-        return from.documentsDeleted;
+    public boolean documentsDeletedObject() {
+        return builder.documentsDeletedObject;
     }
 
     public MetadataChecks metadataChecks() {
-        return from.metadataChecks;
+        return builder.metadataChecks;
     }
 
     /** Returns the kind from which discovery's storage version hash is computed. */
-    public GroupVersionKind hashedAs() {
-        return from.hashedAs;
+    public GroupVersionKind storageVersionHashKind() {
+        return builder.storageVersionHashKind;
     }
 
     /** Returns the schema of the object, which may be loaded lazily. */
     public Schema schema() {
-        return from.schema.get();
+        return builder.schema.get();
     }
 
     /** Returns the schema with descriptions, for OpenAPI. It may be reloaded on every call. */
     public Schema describedSchema() {
-        return from.describedSchema == null ? schema() : from.describedSchema.get();
+        return builder.describedSchema == null ? schema() : builder.describedSchema.get();
     }
 
     /** Returns whether a CustomResourceDefinition defines the resource. */
     public boolean custom() {
-        return from.custom;
+        return builder.custom;
     }
 
     /** Returns the warning for every request to this version; empty if it is not deprecated. */
     public String deprecationWarning() {
-        return from.deprecationWarning;
+        return builder.deprecationWarning;
     }
 
     @Override
@@ -174,12 +174,12 @@ public final class ResourceDefinition {
         private final Map<String, Subresource> subresources = new LinkedHashMap<>();
         private List<SelectableField> selectableFields = List.of();
         private Supplier<TablePrinter> table = TablePrinters::createdAt;
-        private boolean createdByPut;
-        private boolean needsVersion;
+        private boolean allowCreateOnUpdate;
+        private boolean requiresResourceVersion;
         private boolean returnsDeletedObject;
-        private boolean documentsDeleted;
+        private boolean documentsDeletedObject;
         private MetadataChecks metadataChecks = MetadataChecks.DEFAULT;
-        private GroupVersionKind hashedAs;
+        private GroupVersionKind storageVersionHashKind;
         private Supplier<Schema> schema = () -> Schema.builder().build();
         private @Nullable Supplier<Schema> describedSchema;
         private boolean custom;
@@ -188,7 +188,7 @@ public final class ResourceDefinition {
         private Builder(GroupVersionKind kind, String plural) {
             this.kind = kind;
             this.plural = plural;
-            this.hashedAs = kind;
+            this.storageVersionHashKind = kind;
             this.singular = kind.kind().toLowerCase(java.util.Locale.ROOT);
             this.listKind = kind.kind() + "List";
         }
@@ -238,13 +238,13 @@ public final class ResourceDefinition {
             return this;
         }
 
-        public Builder createdByPut(boolean value) {
-            createdByPut = value;
+        public Builder allowCreateOnUpdate(boolean value) {
+            allowCreateOnUpdate = value;
             return this;
         }
 
-        public Builder needsVersion(boolean value) {
-            needsVersion = value;
+        public Builder requiresResourceVersion(boolean value) {
+            requiresResourceVersion = value;
             return this;
         }
 
@@ -253,8 +253,8 @@ public final class ResourceDefinition {
             return this;
         }
 
-        public Builder documentsDeleted(boolean value) {
-            documentsDeleted = value;
+        public Builder documentsDeletedObject(boolean value) {
+            documentsDeletedObject = value;
             return this;
         }
 
@@ -263,8 +263,8 @@ public final class ResourceDefinition {
             return this;
         }
 
-        public Builder hashedAs(GroupVersionKind value) {
-            hashedAs = value;
+        public Builder storageVersionHashKind(GroupVersionKind value) {
+            storageVersionHashKind = value;
             return this;
         }
 

@@ -34,16 +34,16 @@ public record SelectableField(String label, List<String> path, String absent) {
 
     /** Returns the field's value as the string that selectors compare. */
     public String value(JsonNode object) {
-        JsonNode value = at(object, path);
+        JsonNode value = valueAt(object, path);
         if (value.isValueNode() && !value.asString("").isEmpty()) {
             return value.asString("");
         }
         return absent.startsWith(".")
-                ? at(object, List.of(absent.substring(1).split("\\."))).asString("")
+                ? valueAt(object, List.of(absent.substring(1).split("\\."))).asString("")
                 : absent;
     }
 
-    private static JsonNode at(JsonNode object, List<String> path) {
+    private static JsonNode valueAt(JsonNode object, List<String> path) {
         JsonNode at = object;
         for (String name : path) {
             at = at.path(name);

@@ -14,9 +14,9 @@ import tools.jackson.databind.node.ObjectNode;
  * <p>The generic store handles the UID, timestamps, {@code generateName}, {@code resourceVersion} checks, finalizers,
  * and metadata validation with {@link #checkName}.
  *
- * <p>Order on create: {@link #defaults}, mutating admission, {@link #defaults}, {@link #prepareForCreate}, {@link
- * #validate}, {@link #warnings}. On update: {@link #defaults}, mutating admission, {@link #defaults}, {@link
- * #prepareForUpdate}, {@link #validateUpdate}, {@link #warnings}.
+ * <p>Order on create: {@link #setDefaults}, mutating admission, {@link #setDefaults}, {@link #prepareForCreate}, {@link
+ * #validate}, {@link #addWarnings}. On update: {@link #setDefaults}, mutating admission, {@link #setDefaults}, {@link
+ * #prepareForUpdate}, {@link #validateUpdate}, {@link #addWarnings}.
  *
  * <p>For less common behavior, a strategy can also implement {@link DeletionRules}, {@link EarlyWarnings}, {@link
  * DecodingCheck}, {@link HiddenFields} or {@link CompletedByUpdate}.
@@ -30,7 +30,7 @@ public interface Strategy {
     List<String> checkName(String name, boolean prefix);
 
     /** Sets the documented default values. Must be idempotent. */
-    default void defaults(ObjectNode object) {}
+    default void setDefaults(ObjectNode object) {}
 
     /**
      * Drops the fields that clients may not set, such as the status and disabled fields, and sets the initial
@@ -52,7 +52,7 @@ public interface Strategy {
     }
 
     /** Adds {@code Warning} headers. {@code old} is null on create. */
-    default void warnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {}
+    default void addWarnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {}
 
     /**
      * Returns the strategy for a subresource such as {@code status}, {@code ephemeralcontainers} or {@code resize}, or

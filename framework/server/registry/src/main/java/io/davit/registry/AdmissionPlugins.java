@@ -58,7 +58,7 @@ final class AdmissionPlugins {
      * @param extensions the application's extensions
      * @param quotas writes quota usage
      */
-    static AdmissionChain all(
+    static AdmissionChain buildChain(
             Catalog catalog,
             StoredRbacAuthorizer roles,
             Authorizer authorizer,
@@ -96,8 +96,8 @@ final class AdmissionPlugins {
                 new PodNodeSelector(admissionLister, settings.nodeSelectors()),
                 new PodTopologyLabels(admissionLister),
                 new CertificateRequester(),
-                SignerAuthorization.toApprove(authorizer),
-                SignerAuthorization.toSign(authorizer),
+                SignerAuthorization.forApproval(authorizer),
+                SignerAuthorization.forSigning(authorizer),
                 new CertificateSubjectRestriction(),
                 new DeviceAdminAccess(admissionLister),
                 new Priority(admissionLister),

@@ -41,8 +41,7 @@ import java.util.function.BooleanSupplier;
  */
 public final class Registry implements AutoCloseable {
 
-    private static final GroupResource DEFINITIONS =
-            new GroupResource("apiextensions.k8s.io", "customresourcedefinitions");
+    private static final GroupResource CRDS = new GroupResource("apiextensions.k8s.io", "customresourcedefinitions");
 
     private final Store store;
     private final Catalog catalog = new Catalog();
@@ -65,13 +64,13 @@ public final class Registry implements AutoCloseable {
         this.clock = clock;
 
         // served resources and authorization
-        BuiltInResources.register(BuiltInKinds.load(), Map.of(DEFINITIONS, new CrdStrategy(clock)), store, catalog);
+        BuiltInResources.register(BuiltInKinds.load(), Map.of(CRDS, new CrdStrategy(clock)), store, catalog);
         this.roles = new StoredRbacAuthorizer(catalog);
         this.authorizer = extensions.authorizer().apply(new NodeAuthorizer(catalog, roles));
 
         // the write path
         Map<GroupResource, WriteHook> hooks = new HashMap<>();
-        this.admission = AdmissionPlugins.all(
+        this.admission = AdmissionPlugins.buildChain(
                 catalog, roles, authorizer, extensions, webhooks, new StoredQuotaStatusWriter(catalog, this::writer));
         this.authors = new RevisionAuthors(clock);
         this.writer = new Writer(admission, hooks, catalog, authors, clock);
@@ -88,7 +87,7 @@ public final class Registry implements AutoCloseable {
         this.typeChecks = new TypeCheckingController(catalog, writer, clock);
 
         // write hooks
-        hooks.put(DEFINITIONS, crdController.hook());
+        hooks.put(CRDS, crdController.hook());
         hooks.put(new GroupResource("", "services"), new ServiceHook(catalog, writer, deleter, store));
     }
 
@@ -112,7 +111,7 @@ public final class Registry implements AutoCloseable {
             Store store, WebhookClientFactory webhooks, Extensions extensions, Cidr serviceRange, Clock clock) {
         Registry registry = new Registry(store, webhooks, extensions, clock);
         new Bootstrap(registry.catalog, registry.writer, clock).run(serviceRange);
-        registry.roles.bound();
+        registry.roles.currentAuthorizer();
         registry.crdController.start();
         registry.typeChecks.start();
         return registry;
@@ -188,7 +187,7 @@ public final class Registry implements AutoCloseable {
      * @param selected whether this registry is the one that runs the task, among all that share the store
      */
     public AllocationRepairController freeUnused(BooleanSupplier selected) {
-        return AllocationRepairController.free(catalog, writer, deleter, store, selected);
+        return AllocationRepairController.start(catalog, writer, deleter, store, selected);
     }
 
     @Override

@@ -106,7 +106,7 @@ public final class LocalRegistry implements AutoCloseable {
     }
 
     public DeleteResult delete(ResourceTarget target) {
-        return delete(target, DeleteRequest.PLAIN);
+        return delete(target, DeleteRequest.DEFAULT);
     }
 
     public DeleteResult delete(ResourceTarget target, DeleteRequest deletion) {
@@ -116,7 +116,7 @@ public final class LocalRegistry implements AutoCloseable {
     /** The object as it is; null when there is none. */
     public @Nullable ObjectNode get(ResourceTarget target) {
         CachedObject cached = target.servedVersion().stored().cache().get(target.key());
-        return cached == null ? null : parse(target.servedVersion().bytes(cached));
+        return cached == null ? null : parse(target.servedVersion().render(cached));
     }
 
     /** All objects of the target's resource. */
@@ -128,7 +128,7 @@ public final class LocalRegistry implements AutoCloseable {
                 .list(any.servedVersion().stored().prefix())
                 .objects()
                 .stream()
-                .map(object -> parse(any.servedVersion().bytes(object)))
+                .map(object -> parse(any.servedVersion().render(object)))
                 .toList();
     }
 

@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 /** A store in memory in which somebody else may write just before one does. */
 public final class RacingStore extends ForwardingStore {
 
-    private Runnable before = () -> {};
+    private Runnable beforeWrite = () -> {};
     private boolean racing;
-    private int names;
-    private String unanswered = "";
+    private int remainingCollisions;
+    private String lostResponsePrefix = "";
 
     public RacingStore() {
         super(MemoryStore.create());
@@ -21,25 +21,25 @@ public final class RacingStore extends ForwardingStore {
 
     /** From now on this runs before each write, those that it makes itself aside. */
     public void beforeEachWrite(Runnable other) {
-        before = other;
+        beforeWrite = other;
     }
 
     /** This runs before the next write. */
     public void beforeNextWrite(Runnable other) {
-        before = () -> {
-            before = () -> {};
+        beforeWrite = () -> {
+            beforeWrite = () -> {};
             other.run();
         };
     }
 
     /** The next so many new keys are taken by somebody else with the same value. */
     public void collideOnNextCreates(int times) {
-        names = times;
+        remainingCollisions = times;
     }
 
     /** The next write below this prefix is done, but nobody is told so. */
     public void loseNextResponse(String prefix) {
-        unanswered = prefix;
+        lostResponsePrefix = prefix;
     }
 
     @Override
@@ -47,18 +47,18 @@ public final class RacingStore extends ForwardingStore {
         if (!racing) {
             racing = true;
             try {
-                before.run();
+                beforeWrite.run();
             } finally {
                 racing = false;
             }
         }
-        if (expected == 0 && names > 0) {
-            names--;
+        if (expected == 0 && remainingCollisions > 0) {
+            remainingCollisions--;
             store.compareAndSet(key, 0, value);
         }
         Outcome outcome = store.compareAndSet(key, expected, value);
-        if (!unanswered.isEmpty() && key.startsWith(unanswered)) {
-            unanswered = "";
+        if (!lostResponsePrefix.isEmpty() && key.startsWith(lostResponsePrefix)) {
+            lostResponsePrefix = "";
             throw new UnknownOutcomeException("no answer in time", new IOException("cut off"));
         }
         return outcome;

@@ -54,14 +54,14 @@ public final class DavitServerAutoConfiguration {
     /** The cluster IP of the {@code kubernetes} Service, which is the first address of the default Service CIDR. */
     private static final String SERVICE_ADDRESS = "10.0.0.1";
 
-    private static final String DATA = "davit.server.data";
+    private static final String DATA_PROPERTY = "davit.server.data";
 
     /** Locked while the application runs. */
     @Bean
-    @ConditionalOnProperty(DATA)
+    @ConditionalOnProperty(DATA_PROPERTY)
     DataDirectory davitDataDirectory(DavitServerProperties properties) {
         Path path = properties.data() == null ? Path.of("") : properties.data();
-        return StartFailure.explain(DATA, () -> DataDirectory.open(path, DATA));
+        return StartFailure.createOrFail(DATA_PROPERTY, () -> DataDirectory.open(path, DATA_PROPERTY));
     }
 
     @Bean
@@ -70,7 +70,7 @@ public final class DavitServerAutoConfiguration {
         DataDirectory directory = data.getIfAvailable();
         return directory == null
                 ? MemoryStore.create()
-                : StartFailure.explain(DATA, () -> EmbeddedStore.open(directory.store()));
+                : StartFailure.createOrFail(DATA_PROPERTY, () -> EmbeddedStore.open(directory.store()));
     }
 
     @Bean
@@ -88,7 +88,8 @@ public final class DavitServerAutoConfiguration {
         DataDirectory directory = data.getIfAvailable();
         return directory == null
                 ? Keyring.inMemory(hosts, Clock.systemUTC())
-                : StartFailure.explain(DATA, () -> Keyring.in(directory.certificates(), hosts, Clock.systemUTC()));
+                : StartFailure.createOrFail(
+                        DATA_PROPERTY, () -> Keyring.in(directory.certificates(), hosts, Clock.systemUTC()));
     }
 
     /** A fallback bean, so that an application's own authorizer takes precedence. */
@@ -125,20 +126,20 @@ public final class DavitServerAutoConfiguration {
                         properties.address(),
                         properties.port(),
                         keyring,
-                        tokens(properties.tokenAuthFile()),
+                        readTokens(properties.tokenAuthFile()),
                         time)
                 .withEventTtl(properties.eventTtl())
                 .withAuthenticators(additional)
                 .withAdmissionSteps(steps.orderedStream().toList())
                 .withAuthorizer(stored -> {
-                    rbac.decideBy(stored);
+                    rbac.setDelegate(stored);
                     return authorizer == rbac ? stored : authorizer;
                 });
         for (DavitServerCustomizer each : customizers.orderedStream().toList()) {
             options = each.customize(options);
         }
         DavitServerOptions all = options;
-        DavitServer server = StartFailure.explain(properties, () -> DavitServer.start(all));
+        DavitServer server = StartFailure.createOrFail(properties, () -> DavitServer.start(all));
         try {
             announce(server, properties.kubeconfig());
             return server;
@@ -148,10 +149,10 @@ public final class DavitServerAutoConfiguration {
         }
     }
 
-    private static List<StaticToken> tokens(@Nullable Path file) {
+    private static List<StaticToken> readTokens(@Nullable Path file) {
         return file == null
                 ? List.of()
-                : StartFailure.explain("davit.server.token-auth-file", () -> TokenFile.read(file));
+                : StartFailure.createOrFail("davit.server.token-auth-file", () -> TokenFile.read(file));
     }
 
     private static void announce(DavitServer server, @Nullable Path kubeconfig) {
@@ -160,7 +161,7 @@ public final class DavitServerAutoConfiguration {
             return;
         }
         Path file = kubeconfig.toAbsolutePath().normalize();
-        StartFailure.explain("davit.server.kubeconfig", () -> {
+        StartFailure.createOrFail("davit.server.kubeconfig", () -> {
             server.keepKubeconfig(file, server.url());
             return file;
         });

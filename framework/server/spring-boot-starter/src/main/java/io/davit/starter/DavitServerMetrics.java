@@ -26,17 +26,17 @@ final class DavitServerMetrics implements MeterBinder {
                 .description("Requests that the API server has completed")
                 .tag("outcome", outcome)
                 .register(registry));
-        Gauge.builder("davit.server.requests.active", () -> sum(Metrics.INFLIGHT_REQUESTS.cells()))
+        Gauge.builder("davit.server.requests.active", () -> sum(Metrics.INFLIGHT_REQUESTS.series()))
                 .description("Requests that the API server is currently processing")
                 .register(registry);
-        Gauge.builder("davit.server.watches", () -> sum(Metrics.LONG_RUNNING_REQUESTS.cells()))
+        Gauge.builder("davit.server.watches", () -> sum(Metrics.LONG_RUNNING_REQUESTS.series()))
                 .description("Open long-running requests, such as watches")
                 .register(registry);
     }
 
     private static double countByStatusClass(Counter requests, String digit) {
         int code = requests.labels().indexOf("code");
-        return requests.cells().entrySet().stream()
+        return requests.series().entrySet().stream()
                 .filter(cell -> cell.getKey().get(code).startsWith(digit))
                 .mapToLong(cell -> cell.getValue().sum())
                 .sum();

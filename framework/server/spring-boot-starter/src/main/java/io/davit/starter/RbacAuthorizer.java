@@ -20,27 +20,27 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RbacAuthorizer implements Authorizer {
 
-    private volatile @Nullable Authorizer stored;
+    private volatile @Nullable Authorizer delegate;
 
     RbacAuthorizer() {}
 
     /** Sets the delegate, once the server has opened its store. */
-    void decideBy(Authorizer roles) {
-        stored = roles;
+    void setDelegate(Authorizer roles) {
+        delegate = roles;
     }
 
     @Override
     public Decision decide(User user, Action action) {
-        return stored().decide(user, action);
+        return delegate().decide(user, action);
     }
 
     @Override
     public Rights rights(User user, String namespace) {
-        return stored().rights(user, namespace);
+        return delegate().rights(user, namespace);
     }
 
-    private Authorizer stored() {
-        Authorizer roles = stored;
+    private Authorizer delegate() {
+        Authorizer roles = delegate;
         if (roles == null) {
             throw new IllegalStateException(
                     "the API server has not started yet: authorization is only available while it serves requests");

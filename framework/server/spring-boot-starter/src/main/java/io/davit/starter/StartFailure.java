@@ -27,7 +27,7 @@ final class StartFailure extends RuntimeException {
     }
 
     /** Creates a component, attributing a failure to the given property. */
-    static <T> T explain(String property, Supplier<T> part) {
+    static <T> T createOrFail(String property, Supplier<T> part) {
         try {
             return part.get();
         } catch (UnusableFileException | PkiException | StoreException e) {
@@ -39,11 +39,11 @@ final class StartFailure extends RuntimeException {
     }
 
     /** Starts the server, attributing a failure to the responsible property. */
-    static <T> T explain(DavitServerProperties properties, Supplier<T> server) {
+    static <T> T createOrFail(DavitServerProperties properties, Supplier<T> server) {
         try {
             return server.get();
         } catch (RuntimeException e) {
-            if (!isOfWebServer(e)) {
+            if (!isWebServerFailure(e)) {
                 throw e;
             }
             throw new StartFailure(
@@ -54,7 +54,7 @@ final class StartFailure extends RuntimeException {
         }
     }
 
-    private static boolean isOfWebServer(Throwable failure) {
+    private static boolean isWebServerFailure(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof WebServerException) {
                 return true;

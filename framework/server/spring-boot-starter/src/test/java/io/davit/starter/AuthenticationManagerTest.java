@@ -106,7 +106,7 @@ class AuthenticationManagerTest {
                         .claim("scope", "deploy")
                         .build())
                 : Mono.error(new BadJwtException("unknown")));
-        with(jwts)
+        runnerWith(jwts)
                 .withPropertyValues("davit.server.authentication-manager.prefix=")
                 .run(context -> {
                     assertThat(whoAmI(context, "Bearer janes"))
@@ -128,7 +128,7 @@ class AuthenticationManagerTest {
             case "unavailable" -> Mono.error(new AuthenticationServiceException("the directory is unavailable"));
             default -> Mono.empty();
         };
-        with(odd).run(context -> {
+        runnerWith(odd).run(context -> {
             for (String name : List.of("unchanged", "anonymous", "nameless", "unavailable", "empty")) {
                 assertThat(whoAmI(context, basic(name + ":x"))).as(name).contains(UNAUTHORIZED);
             }
@@ -141,7 +141,7 @@ class AuthenticationManagerTest {
         Instant start = Instant.now();
         AtomicReference<Instant> now = new AtomicReference<>(start);
         InstantSource time = now::get;
-        with(unused -> Mono.just(new TestingAuthenticationToken("call-" + calls.incrementAndGet(), "", "DEV")))
+        runnerWith(unused -> Mono.just(new TestingAuthenticationToken("call-" + calls.incrementAndGet(), "", "DEV")))
                 .withBean(Clock.class, () -> time.withZone(ZoneOffset.UTC))
                 .run(context -> {
                     assertThat(whoAmI(context, "Bearer a")).contains("app:call-1");
@@ -153,7 +153,7 @@ class AuthenticationManagerTest {
     }
 
     @Test
-    void namesTheCandidatesIfTheBeanIsMissingOrOfAnotherType() {
+    void listsCandidatesIfTheBeanIsMissingOrOfAnotherType() {
         for (String name : List.of("none", "users")) {
             application
                     .withUserConfiguration(Passwords.class)
@@ -168,7 +168,7 @@ class AuthenticationManagerTest {
         }
     }
 
-    private ApplicationContextRunner with(ReactiveAuthenticationManager manager) {
+    private ApplicationContextRunner runnerWith(ReactiveAuthenticationManager manager) {
         return application
                 .withBean("manager", ReactiveAuthenticationManager.class, () -> manager)
                 .withPropertyValues(BEAN_NAME + "manager");

@@ -49,7 +49,7 @@ import org.springframework.context.annotation.Configuration;
 
 class DavitServerAutoConfigurationTest {
 
-    private static final String MAPS = "/api/v1/namespaces/default/configmaps";
+    private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
 
     @TempDir
     Path temp;
@@ -70,9 +70,10 @@ class DavitServerAutoConfigurationTest {
                     address.add(url);
                     assertThat(url.getHost()).isEqualTo("127.0.0.1");
                     assertThat(kubeconfig).content().contains("server: " + url + "\n");
-                    assertThat(send(context, null, "GET", MAPS, "").statusCode())
+                    assertThat(send(context, null, "GET", CONFIG_MAPS, "").statusCode())
                             .isEqualTo(403);
-                    assertThat(send(context, "janes-token", "GET", MAPS, "").statusCode())
+                    assertThat(send(context, "janes-token", "GET", CONFIG_MAPS, "")
+                                    .statusCode())
                             .isEqualTo(200);
 
                     assertThat(context.getBean(DavitServerHealthIndicator.class)
@@ -146,12 +147,14 @@ class DavitServerAutoConfigurationTest {
         application.withUserConfiguration(OwnParts.class).run(context -> {
             assertThat(context).hasSingleBean(Store.class);
             assertThat(context.getBean(DavitServer.class).url().getHost()).isEqualTo("localhost");
-            HttpResponse<String> created = send(context, "", "POST", MAPS, "{\"metadata\":{\"name\":\"mine\"}}");
+            HttpResponse<String> created = send(context, "", "POST", CONFIG_MAPS, "{\"metadata\":{\"name\":\"mine\"}}");
             assertThat(created.body()).contains("\"author\":\"kubernetes-admin\"");
-            assertThat(send(context, "", "DELETE", MAPS + "/mine", "").body()).contains("they stay");
-            assertThat(send(context, "", "GET", MAPS + "/mine", "").statusCode())
+            assertThat(send(context, "", "DELETE", CONFIG_MAPS + "/mine", "").body())
+                    .contains("they stay");
+            assertThat(send(context, "", "GET", CONFIG_MAPS + "/mine", "").statusCode())
                     .isEqualTo(200);
-            assertThat(send(context, "guest", "GET", MAPS, "").body()).contains("User \\\"guest\\\" cannot list");
+            assertThat(send(context, "guest", "GET", CONFIG_MAPS, "").body())
+                    .contains("User \\\"guest\\\" cannot list");
         });
     }
 
@@ -159,18 +162,18 @@ class DavitServerAutoConfigurationTest {
     void keepsObjectsInTheDataDirectory() {
         ApplicationContextRunner keeping = application.withPropertyValues("davit.server.data=" + temp.resolve("data"));
         keeping.run(context -> {
-            send(context, "", "POST", MAPS, "{\"metadata\":{\"name\":\"kept\"}}");
+            send(context, "", "POST", CONFIG_MAPS, "{\"metadata\":{\"name\":\"kept\"}}");
             keeping.run(second -> assertThat(analysis(second).getDescription())
                     .contains("is in use by another Davit")
                     .contains("choose another directory with davit.server.data"));
         });
         keeping.run(context -> assertThat(
-                        send(context, "", "GET", MAPS + "/kept", "").statusCode())
+                        send(context, "", "GET", CONFIG_MAPS + "/kept", "").statusCode())
                 .isEqualTo(200));
     }
 
     @Test
-    void namesTheFileAndThePropertyThatAreWrong() {
+    void reportsTheInvalidFileAndProperty() {
         application
                 .withPropertyValues("davit.server.token-auth-file=" + temp.resolve("none.csv"))
                 .run(context -> {
@@ -182,7 +185,7 @@ class DavitServerAutoConfigurationTest {
     }
 
     @Test
-    void namesThePortThatIsInUse() throws IOException {
+    void reportsAPortInUse() throws IOException {
         try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             application
                     .withPropertyValues("davit.server.port=" + other.getLocalPort())

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ArchiveTest {
 
     @TempDir
-    Path scratch;
+    Path tempDir;
 
     @Test
     void writesNothingOutsideOfItsDirectory() throws IOException {
@@ -24,11 +24,11 @@ class ArchiveTest {
         try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
             zip.putNextEntry(new ZipEntry("../outside"));
         }
-        Path directory = Files.createDirectory(scratch.resolve("inside"));
+        Path directory = Files.createDirectory(tempDir.resolve("inside"));
 
         assertThatThrownBy(() -> Archive.read(new ByteArrayInputStream(bytes.toByteArray()), directory))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("../outside");
-        assertThat(scratch.resolve("outside")).doesNotExist();
+        assertThat(tempDir.resolve("outside")).doesNotExist();
     }
 }

@@ -18,21 +18,21 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReplicaStore extends ForwardingStore {
 
-    private final Duration latest;
+    private final Duration maxDelay;
     private final BlockingQueue<Change> changes = new LinkedBlockingQueue<>();
     private final Subscription subscription;
     private final Watches watches;
     private final Thread publisher = Thread.ofVirtual().name("replica-store").unstarted(this::publish);
-    private volatile long visible;
+    private volatile long visibleRevision;
     private long publishedRevision;
     private boolean closed;
 
-    /** @param latest how long it may take until a write is known here */
-    public ReplicaStore(Store shared, Duration latest) {
+    /** @param maxDelay how long it may take until a write is known here */
+    public ReplicaStore(Store shared, Duration maxDelay) {
         super(shared);
-        this.latest = latest;
+        this.maxDelay = maxDelay;
         this.publishedRevision = shared.revision();
-        this.visible = publishedRevision;
+        this.visibleRevision = publishedRevision;
         this.watches = new Watches(publishedRevision, this::replay);
         this.subscription = shared.watch("", publishedRevision, changes::add);
         publisher.start();
@@ -46,7 +46,7 @@ public final class ReplicaStore extends ForwardingStore {
     @Override
     public long revision() {
         requireOpen();
-        return visible;
+        return visibleRevision;
     }
 
     @Override
@@ -125,17 +125,17 @@ public final class ReplicaStore extends ForwardingStore {
         try {
             while (true) {
                 List<Change> some = new ArrayList<>(List.of(changes.take()));
-                Thread.sleep(Duration.ofNanos(ThreadLocalRandom.current().nextLong(latest.toNanos() + 1)));
+                Thread.sleep(Duration.ofNanos(ThreadLocalRandom.current().nextLong(maxDelay.toNanos() + 1)));
                 changes.drainTo(some);
-                watches.publish(some, revision -> visible = revision);
-                reach(some.getLast().revision());
+                watches.publish(some, revision -> visibleRevision = revision);
+                markPublished(some.getLast().revision());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private synchronized void reach(long revision) {
+    private synchronized void markPublished(long revision) {
         publishedRevision = revision;
         notifyAll();
     }

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(120)
 public abstract class StoreContract {
 
-    private static final String[] AWKWARD_KEYS = {
+    private static final String[] EDGE_CASE_KEYS = {
         "/",
         "/a",
         "/a/",
@@ -62,7 +62,7 @@ public abstract class StoreContract {
     };
 
     @TempDir
-    protected Path scratch;
+    protected Path tempDir;
 
     protected Store store;
 
@@ -85,7 +85,7 @@ public abstract class StoreContract {
     // Reading and writing
 
     @Test
-    void anEmptyStoreHasARevisionAndNothingElse() {
+    void anEmptyStoreHasARevisionAndNoKeys() {
         assertThat(store.revision()).isPositive();
         assertThat(store.compactedRevision()).isZero();
         assertThat(store.get("/a")).isEmpty();
@@ -146,7 +146,7 @@ public abstract class StoreContract {
     }
 
     @Test
-    void deletingWhatDoesNotExistWritesNothing() {
+    void deletingAMissingKeyWritesNothing() {
         long before = store.revision();
         assertThat(store.compareAndSet("/a", 0, null)).isEqualTo(new Outcome.Stale(null));
         assertThat(store.compareAndSet("/a", 7, null)).isEqualTo(new Outcome.Stale(null));
@@ -162,7 +162,7 @@ public abstract class StoreContract {
     }
 
     @Test
-    void aRevisionIsNotUsedForTwoKeys() {
+    void revisionsAreUniqueAcrossKeys() {
         long first = put("/a", 0, "one");
         assertThat(store.compareAndSet("/b", first, bytes("two"))).isEqualTo(new Outcome.Stale(null));
     }
@@ -242,7 +242,7 @@ public abstract class StoreContract {
 
     @Test
     void ordersKeysByTheirUtf8Bytes() {
-        List<String> keys = new ArrayList<>(List.of(AWKWARD_KEYS));
+        List<String> keys = new ArrayList<>(List.of(EDGE_CASE_KEYS));
         Collections.shuffle(keys, new Random(3));
         keys.forEach(key -> put(key, 0, key));
         keys.sort((one, other) -> java.util.Arrays.compareUnsigned(one.getBytes(UTF_8), other.getBytes(UTF_8)));
@@ -283,7 +283,7 @@ public abstract class StoreContract {
     }
 
     @Test
-    void pagesAtARevisionShowOneStateUnderConcurrentWrites() throws Exception {
+    void paginationIsConsistentUnderConcurrentWrites() throws Exception {
         int keys = 200;
         for (int i = 0; i < keys; i++) {
             put("/x/%03d".formatted(i), 0, "" + i);
@@ -324,7 +324,7 @@ public abstract class StoreContract {
 
     @Test
     void notifiesWatchersBeforeTheWriteReturns() {
-        Recorder recorder = new Recorder();
+        RecordingWatchListener recorder = new RecordingWatchListener();
         store.watch("/x/", store.revision(), recorder);
         long created = put("/x/a", 0, "one");
         assertThat(recorder.revisions()).containsExactly(created);
@@ -351,7 +351,7 @@ public abstract class StoreContract {
     @Test
     void aRejectedWriteEmitsNoEvent() {
         put("/a", 0, "one");
-        Recorder recorder = new Recorder();
+        RecordingWatchListener recorder = new RecordingWatchListener();
         store.watch("", store.revision(), recorder);
         store.compareAndSet("/a", 0, bytes("two"));
         store.compareAndSet("/b", 0, null);
@@ -377,8 +377,8 @@ public abstract class StoreContract {
         long start = store.revision();
         long created = put("/a", 0, "one");
         long updated = put("/a", created, "two");
-        Recorder all = new Recorder();
-        Recorder some = new Recorder();
+        RecordingWatchListener all = new RecordingWatchListener();
+        RecordingWatchListener some = new RecordingWatchListener();
         store.watch("", start, all);
         store.watch("", created, some);
         all.await(2);
@@ -393,7 +393,7 @@ public abstract class StoreContract {
     @Test
     void watchesFromAFutureRevision() {
         long next = store.revision() + 1;
-        Recorder recorder = new Recorder();
+        RecordingWatchListener recorder = new RecordingWatchListener();
         store.watch("", next, recorder);
         long first = put("/a", 0, "one");
         long second = put("/b", 0, "two");
@@ -403,7 +403,7 @@ public abstract class StoreContract {
 
     @Test
     void aClosedWatchReceivesNoEvents() {
-        Recorder recorder = new Recorder();
+        RecordingWatchListener recorder = new RecordingWatchListener();
         Subscription subscription = store.watch("", store.revision(), recorder);
         long told = put("/a", 0, "one");
         subscription.close();
@@ -440,7 +440,7 @@ public abstract class StoreContract {
                 failures.add(cause);
             }
         });
-        Recorder other = new Recorder();
+        RecordingWatchListener other = new RecordingWatchListener();
         store.watch("", store.revision(), other);
         long first = put("/a", 0, "one");
         long second = put("/b", 0, "two");
@@ -491,26 +491,26 @@ public abstract class StoreContract {
         long a3 = put("/a", a2, "a3");
         long a4 = delete("/a", a3);
         store.compact(a2);
-        Recorder recorder = new Recorder();
+        RecordingWatchListener recorder = new RecordingWatchListener();
         store.watch("", a2, recorder);
         recorder.await(2);
         assertThat(recorder.revisions()).containsExactly(a3, a4);
         assertEntry(Optional.ofNullable(recorder.changes().getFirst().entry()), "/a", "a3", a, a3);
         assertEntry(Optional.ofNullable(recorder.changes().get(1).previous()), "/a", "a3", a, a3);
         assertThatExceptionOfType(CompactedException.class)
-                .isThrownBy(() -> store.watch("", a2 - 1, new Recorder()))
+                .isThrownBy(() -> store.watch("", a2 - 1, new RecordingWatchListener()))
                 .satisfies(e -> assertThat(e.compacted()).isEqualTo(a2));
     }
 
     @Test
-    void compactsTheNewestRevisionAndStillReadsTheNewest() {
+    void theLatestRevisionStaysReadableAfterCompaction() {
         put("/a", 0, "one");
         long newest = put("/b", 0, "two");
         store.compact(newest);
         assertThat(values(store.list("/", null, 0, 0))).containsExactly("one", "two");
         assertThat(store.list("/", null, 0, 0).revision()).isEqualTo(newest);
         assertThat(store.get("/a").map(StoreContract::text)).contains("one");
-        Recorder recorder = new Recorder();
+        RecordingWatchListener recorder = new RecordingWatchListener();
         store.watch("", newest, recorder);
         long next = put("/c", 0, "three");
         assertThat(recorder.revisions()).containsExactly(next);
@@ -525,7 +525,7 @@ public abstract class StoreContract {
         put("/b", 0, "b");
         store.compact(deleted);
         assertEntry(store.get("/a", again), "/a", "two", again, again);
-        Recorder recorder = new Recorder();
+        RecordingWatchListener recorder = new RecordingWatchListener();
         store.watch("/a", deleted, recorder);
         recorder.await(1);
         assertThat(recorder.revisions()).containsExactly(again);
@@ -538,7 +538,7 @@ public abstract class StoreContract {
         long created = put("/a", 0, "one");
         long deleted = delete("/a", created);
         store.compact(created);
-        Recorder recorder = new Recorder();
+        RecordingWatchListener recorder = new RecordingWatchListener();
         store.watch("", created, recorder);
         recorder.await(1);
         Change change = recorder.changes().getFirst();
@@ -561,7 +561,7 @@ public abstract class StoreContract {
     }
 
     @Test
-    void compactingAgainOrBelowDoesNothing() {
+    void compactingACompactedRevisionIsANoOp() {
         long a = put("/a", 0, "one");
         long b = put("/b", 0, "two");
         store.compact(b);
@@ -573,7 +573,7 @@ public abstract class StoreContract {
 
     @Test
     void aRunningWatchOutlivesCompaction() {
-        Recorder recorder = new Recorder();
+        RecordingWatchListener recorder = new RecordingWatchListener();
         store.watch("", store.revision(), recorder);
         long a = put("/a", 0, "one");
         store.compact(a);
@@ -652,9 +652,9 @@ public abstract class StoreContract {
         int writers = 8;
         int writes = 150;
         long start = store.revision();
-        Recorder fromTheStart = new Recorder();
+        RecordingWatchListener fromTheStart = new RecordingWatchListener();
         store.watch("", start, fromTheStart);
-        List<Recorder> latecomers = new ArrayList<>();
+        List<RecordingWatchListener> latecomers = new ArrayList<>();
         List<Long> committed = Collections.synchronizedList(new ArrayList<>());
         CountDownLatch running = new CountDownLatch(writers);
         try (ExecutorService threads = Executors.newFixedThreadPool(writers)) {
@@ -676,7 +676,7 @@ public abstract class StoreContract {
             }
             running.await();
             for (int i = 0; i < 10; i++) {
-                Recorder recorder = new Recorder();
+                RecordingWatchListener recorder = new RecordingWatchListener();
                 latecomers.add(recorder);
                 store.watch("", start, recorder);
             }
@@ -690,7 +690,7 @@ public abstract class StoreContract {
                 .doesNotHaveDuplicates()
                 .containsExactlyInAnyOrderElementsOf(committed);
         assertThat(fromTheStart.overlapped()).isFalse();
-        for (Recorder recorder : latecomers) {
+        for (RecordingWatchListener recorder : latecomers) {
             recorder.await(committed.size());
             assertThat(recorder.revisions()).isEqualTo(fromTheStart.revisions());
             assertThat(recorder.overlapped()).isFalse();
@@ -716,7 +716,7 @@ public abstract class StoreContract {
                     finished = done.get();
                     long newest = store.revision();
                     long last = seen.isEmpty() ? start : seen.getLast();
-                    Recorder recorder = new Recorder();
+                    RecordingWatchListener recorder = new RecordingWatchListener();
                     Subscription subscription = store.watch("", last, recorder);
                     recorder.await(newest > last ? 1 : 0);
                     subscription.close();
@@ -737,7 +737,7 @@ public abstract class StoreContract {
 
     @Test
     void aClosedStoreRejectsEverythingAndEndsItsWatches() {
-        Recorder recorder = new Recorder();
+        RecordingWatchListener recorder = new RecordingWatchListener();
         store.watch("", store.revision(), recorder);
         store.close();
         store.close();
@@ -748,10 +748,11 @@ public abstract class StoreContract {
         assertThatThrownBy(() -> store.get("/a", 1)).isInstanceOf(StoreException.class);
         assertThatThrownBy(() -> store.list("/", null, 0, 0)).isInstanceOf(StoreException.class);
         assertThatThrownBy(() -> store.compareAndSet("/a", 0, bytes("x"))).isInstanceOf(StoreException.class);
-        assertThatThrownBy(() -> store.watch("/", 1, new Recorder())).isInstanceOf(StoreException.class);
+        assertThatThrownBy(() -> store.watch("/", 1, new RecordingWatchListener()))
+                .isInstanceOf(StoreException.class);
         assertThatThrownBy(() -> store.compact(1)).isInstanceOf(StoreException.class);
         assertThatThrownBy(() -> store.revision()).isInstanceOf(StoreException.class);
-        assertThatThrownBy(() -> store.checkpoint(scratch.resolve("late"))).isInstanceOf(StoreException.class);
+        assertThatThrownBy(() -> store.checkpoint(tempDir.resolve("late"))).isInstanceOf(StoreException.class);
     }
 
     @Test
@@ -791,7 +792,7 @@ public abstract class StoreContract {
         long a2 = put("/a", a, "a2");
         long b2 = delete("/b", b);
         store.compact(b);
-        Path directory = scratch.resolve("copy");
+        Path directory = tempDir.resolve("copy");
         store.checkpoint(directory);
         put("/c", 0, "later");
         try (Store copy = openCheckpoint(directory)) {
@@ -799,7 +800,7 @@ public abstract class StoreContract {
             assertThat(copy.compactedRevision()).isEqualTo(b);
             assertThat(values(copy.list("/", null, 0, 0))).containsExactly("a2");
             assertThat(values(copy.list("/", null, 0, a2))).containsExactly("a2", "b1");
-            Recorder recorder = new Recorder();
+            RecordingWatchListener recorder = new RecordingWatchListener();
             copy.watch("", b, recorder);
             recorder.await(2);
             assertThat(recorder.revisions()).containsExactly(a2, b2);
@@ -814,7 +815,7 @@ public abstract class StoreContract {
         ByteArrayOutputStream sent = new ByteArrayOutputStream();
         store.checkpoint(sent);
         put("/a", a, "later");
-        Path received = Files.createDirectory(scratch.resolve("received"));
+        Path received = Files.createDirectory(tempDir.resolve("received"));
         Archive.read(new ByteArrayInputStream(sent.toByteArray()), received);
         try (Store copy = openCheckpoint(received)) {
             assertThat(values(copy.list("/", null, 0, 0))).containsExactly("a1");
@@ -823,7 +824,7 @@ public abstract class StoreContract {
 
     @Test
     void aCheckpointDoesNotOverwriteADirectory() throws Exception {
-        Path directory = Files.createDirectory(scratch.resolve("taken"));
+        Path directory = Files.createDirectory(tempDir.resolve("taken"));
         assertThatThrownBy(() -> store.checkpoint(directory))
                 .isInstanceOf(StoreException.class)
                 .hasMessageContaining(directory.toString());
@@ -842,27 +843,27 @@ public abstract class StoreContract {
         Random random = new Random(seed);
         NaiveModel model = new NaiveModel();
         long start = store.revision();
-        Recorder live = new Recorder();
+        RecordingWatchListener live = new RecordingWatchListener();
         store.watch("", start, live);
         for (int step = 0; step < 400; step++) {
-            String key = AWKWARD_KEYS[random.nextInt(AWKWARD_KEYS.length)];
-            String prefix = AWKWARD_KEYS[random.nextInt(AWKWARD_KEYS.length)];
+            String key = EDGE_CASE_KEYS[random.nextInt(EDGE_CASE_KEYS.length)];
+            String prefix = EDGE_CASE_KEYS[random.nextInt(EDGE_CASE_KEYS.length)];
             long oldest = store.compactedRevision() + 1;
             long newest = store.revision();
             long past = oldest > newest ? 0 : oldest + random.nextLong(newest - oldest + 1);
             switch (random.nextInt(12)) {
                 case 0, 1, 2, 3, 4, 5 -> writeBoth(model, key, random, step);
-                case 6 -> assertThat(describe(store.get(key))).isEqualTo(describe(model.at(Long.MAX_VALUE, key)));
+                case 6 -> assertThat(describe(store.get(key))).isEqualTo(describe(model.getAt(Long.MAX_VALUE, key)));
                 case 7 -> {
                     if (past > 0) {
-                        assertThat(describe(store.get(key, past))).isEqualTo(describe(model.at(past, key)));
+                        assertThat(describe(store.get(key, past))).isEqualTo(describe(model.getAt(past, key)));
                     }
                 }
                 case 8, 9 -> assertSamePage(model, prefix, random.nextBoolean() ? key : null, random.nextInt(4), past);
                 case 10 -> {
-                    Recorder recorder = new Recorder();
+                    RecordingWatchListener recorder = new RecordingWatchListener();
                     long from = Math.max(start, oldest - 1 + (past == 0 ? 0 : random.nextLong(newest - oldest + 2)));
-                    List<Change> expected = model.after(from, prefix);
+                    List<Change> expected = model.changesAfter(from, prefix);
                     Subscription subscription = store.watch(prefix, from, recorder);
                     recorder.await(expected.size());
                     subscription.close();
@@ -875,19 +876,19 @@ public abstract class StoreContract {
                 }
             }
         }
-        assertThat(describe(live.changes())).isEqualTo(describe(model.after(start, "")));
+        assertThat(describe(live.changes())).isEqualTo(describe(model.changesAfter(start, "")));
         assertSamePage(model, "", null, 0, 0);
     }
 
     private void writeBoth(NaiveModel model, String key, Random random, int step) {
-        Optional<Entry> current = model.at(Long.MAX_VALUE, key);
+        Optional<Entry> current = model.getAt(Long.MAX_VALUE, key);
         long actual = current.map(Entry::modRevision).orElse(0L);
         long expected = random.nextInt(5) == 0 ? random.nextLong(store.revision() + 1) : actual;
         byte[] value = random.nextInt(4) == 0 ? null : bytes("value " + step);
         Outcome outcome = store.compareAndSet(key, expected, value);
         if (expected == actual && (value != null || current.isPresent())) {
             assertThat(outcome).isInstanceOf(Outcome.Committed.class);
-            model.wrote(key, ((Outcome.Committed) outcome).revision(), value);
+            model.recordWrite(key, ((Outcome.Committed) outcome).revision(), value);
         } else {
             assertThat(outcome)
                     .isInstanceOfSatisfying(
@@ -919,14 +920,14 @@ public abstract class StoreContract {
     }
 
     private long put(String key, long expected, String value) {
-        return committed(store.compareAndSet(key, expected, bytes(value)));
+        return committedRevision(store.compareAndSet(key, expected, bytes(value)));
     }
 
     private long delete(String key, long expected) {
-        return committed(store.compareAndSet(key, expected, null));
+        return committedRevision(store.compareAndSet(key, expected, null));
     }
 
-    private static long committed(Outcome outcome) {
+    private static long committedRevision(Outcome outcome) {
         return switch (outcome) {
             case Outcome.Committed(long revision) -> revision;
             case Outcome.Stale(Entry current) -> throw new AssertionError("stale: " + current);

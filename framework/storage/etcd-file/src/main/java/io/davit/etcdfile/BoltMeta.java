@@ -11,13 +11,13 @@ import java.util.Optional;
 /**
  * A bbolt meta page. The first two pages each hold one, so that the database survives the corruption of either.
  *
- * @param root the root page of the bucket that lists all buckets
- * @param freelist the freelist page; {@link #NO_FREELIST} if there is none, which is usual for etcd
- * @param pages the number of pages
- * @param transaction the transaction ID; the meta page with the higher ID is newer
+ * @param rootPage the root page of the bucket that lists all buckets
+ * @param freelistPage the freelist page; {@link #NO_FREELIST} if there is none, which is usual for etcd
+ * @param pageCount the number of pages
+ * @param transactionId the transaction ID; the meta page with the higher ID is newer
  * @param valid whether the checksum matches
  */
-record BoltMeta(int pageSize, long root, long freelist, long pages, long transaction, boolean valid) {
+record BoltMeta(int pageSize, long rootPage, long freelistPage, long pageCount, long transactionId, boolean valid) {
 
     static final long NO_FREELIST = -1;
 
@@ -28,14 +28,14 @@ record BoltMeta(int pageSize, long root, long freelist, long pages, long transac
     /** The offset of the checksum, which comes last and covers all preceding bytes. */
     private static final int CHECKSUM_OFFSET = SIZE - Long.BYTES;
 
-    private static final int SMALLEST_PAGE = 1024;
+    private static final int MIN_PAGE_BYTES = 1024;
     private static final int MAX_PAGE_BYTES = 64 * 1024;
 
     /** Returns the valid meta page with the highest transaction ID. */
-    static BoltMeta newest(SnapshotFile file) {
+    static BoltMeta readNewest(SnapshotFile file) {
         BoltMeta newest = null;
-        for (BoltMeta meta : all(file)) {
-            if (meta.valid && (newest == null || meta.transaction > newest.transaction)) {
+        for (BoltMeta meta : readAll(file)) {
+            if (meta.valid && (newest == null || meta.transactionId > newest.transactionId)) {
                 newest = meta;
             }
         }
@@ -50,9 +50,9 @@ record BoltMeta(int pageSize, long root, long freelist, long pages, long transac
     }
 
     /** Returns the problem with one meta page, if only the other one is readable. */
-    static Optional<Finding> damage(SnapshotFile file, BoltMeta newest) {
+    static Optional<Finding> findCorruption(SnapshotFile file, BoltMeta newest) {
         for (long at : new long[] {0, newest.pageSize}) {
-            Optional<BoltMeta> meta = at(file, at);
+            Optional<BoltMeta> meta = readAt(file, at);
             if (meta.isEmpty() || !meta.get().valid) {
                 return Optional.of(
                         file.damaged(at, "this meta page has an invalid checksum; the other meta page is valid")
@@ -62,35 +62,35 @@ record BoltMeta(int pageSize, long root, long freelist, long pages, long transac
         return Optional.empty();
     }
 
-    private static List<BoltMeta> all(SnapshotFile file) {
+    private static List<BoltMeta> readAll(SnapshotFile file) {
         List<BoltMeta> all = new ArrayList<>();
-        at(file, 0).ifPresent(all::add);
-        for (int size = SMALLEST_PAGE; size <= MAX_PAGE_BYTES; size *= 2) {
+        readAt(file, 0).ifPresent(all::add);
+        for (int size = MIN_PAGE_BYTES; size <= MAX_PAGE_BYTES; size *= 2) {
             int expected = size;
-            at(file, size).filter(meta -> meta.pageSize == expected).ifPresent(all::add);
+            readAt(file, size).filter(meta -> meta.pageSize == expected).ifPresent(all::add);
         }
         return all;
     }
 
-    private static Optional<BoltMeta> at(SnapshotFile file, long page) {
+    private static Optional<BoltMeta> readAt(SnapshotFile file, long page) {
         long at = page + BoltPage.HEADER_SIZE;
-        if (file.databaseSize() < at + SIZE || (int) file.u32(at) != MAGIC || file.u32(at + 4) != VERSION) {
+        if (file.databaseSize() < at + SIZE || (int) file.readU32(at) != MAGIC || file.readU32(at + 4) != VERSION) {
             return Optional.empty();
         }
-        long pageSize = file.u32(at + 8);
-        long pages = file.s64(at + 40);
-        boolean sane = pageSize >= SMALLEST_PAGE
+        long pageSize = file.readU32(at + 8);
+        long pages = file.readS64(at + 40);
+        boolean sane = pageSize >= MIN_PAGE_BYTES
                 && pageSize <= MAX_PAGE_BYTES
                 && Long.bitCount(pageSize) == 1
                 && pages > 0
                 && pages <= Integer.MAX_VALUE;
         return Optional.of(new BoltMeta(
                 (int) pageSize,
-                file.s64(at + 16),
-                file.s64(at + 32),
+                file.readS64(at + 16),
+                file.readS64(at + 32),
                 pages,
-                file.s64(at + 48),
-                sane && file.s64(at + CHECKSUM_OFFSET) == fnv(file.bytes(at, CHECKSUM_OFFSET))));
+                file.readS64(at + 48),
+                sane && file.readS64(at + CHECKSUM_OFFSET) == fnv(file.readBytes(at, CHECKSUM_OFFSET))));
     }
 
     /** Returns the encoded form, which follows the page header. */
@@ -101,11 +101,11 @@ record BoltMeta(int pageSize, long root, long freelist, long pages, long transac
                 .putInt(VERSION)
                 .putInt(pageSize)
                 .putInt(0)
-                .putLong(root)
+                .putLong(rootPage)
                 .putLong(0)
-                .putLong(freelist)
-                .putLong(pages)
-                .putLong(transaction);
+                .putLong(freelistPage)
+                .putLong(pageCount)
+                .putLong(transactionId);
         return bytes.putLong(fnv(Arrays.copyOf(bytes.array(), CHECKSUM_OFFSET))).array();
     }
 

@@ -34,8 +34,8 @@ record BoltPage(long start, long end, int flags, int count, ByteBuffer elements)
         if (end - start < HEADER_SIZE) {
             throw file.damaged(start, "too few bytes for a page header");
         }
-        int flags = file.u16(start + 8);
-        int count = file.u16(start + 10);
+        int flags = file.readU16(start + 8);
+        int count = file.readU16(start + 10);
         if (flags != BRANCH && flags != LEAF) {
             throw file.damaged(start, "expected a branch or leaf page");
         }
@@ -45,7 +45,7 @@ record BoltPage(long start, long end, int flags, int count, ByteBuffer elements)
         if (start + HEADER_SIZE + (long) count * ELEMENT_SIZE > end) {
             throw file.damaged(start, "its " + count + " keys do not fit into this page");
         }
-        byte[] elements = file.bytes(start + HEADER_SIZE, count * ELEMENT_SIZE);
+        byte[] elements = file.readBytes(start + HEADER_SIZE, count * ELEMENT_SIZE);
         return new BoltPage(start, end, flags, count, ByteBuffer.wrap(elements).order(ByteOrder.LITTLE_ENDIAN));
     }
 
@@ -62,7 +62,7 @@ record BoltPage(long start, long end, int flags, int count, ByteBuffer elements)
         return (elements.getInt(element * ELEMENT_SIZE) & BUCKET_FLAG) != 0;
     }
 
-    long keyAt(int element) {
+    long keyOffset(int element) {
         int field = isLeaf() ? 4 : 0;
         return start + HEADER_SIZE + (long) element * ELEMENT_SIZE + readUnsigned(element * ELEMENT_SIZE + field);
     }
@@ -76,11 +76,11 @@ record BoltPage(long start, long end, int flags, int count, ByteBuffer elements)
     }
 
     /** Returns whether the element's key and value lie between the element table and the end of the page. */
-    boolean holds(int element) {
+    boolean isInBounds(int element) {
         return keySize(element) <= MAX_KEY_SIZE
                 && valueSize(element) <= MAX_VALUE_SIZE
-                && keyAt(element) >= start + HEADER_SIZE + (long) count * ELEMENT_SIZE
-                && keyAt(element) + keySize(element) + valueSize(element) <= end;
+                && keyOffset(element) >= start + HEADER_SIZE + (long) count * ELEMENT_SIZE
+                && keyOffset(element) + keySize(element) + valueSize(element) <= end;
     }
 
     private long readUnsigned(int at) {

@@ -30,7 +30,7 @@ public final class BoltWriter implements Closeable {
 
     private final FileChannel file;
     private final Map<String, Long> buckets = new TreeMap<>();
-    private long next = FREELIST_PAGE + 1;
+    private long nextPageId = FREELIST_PAGE + 1;
 
     /**
      * @param path the file to create, which must not exist
@@ -67,7 +67,7 @@ public final class BoltWriter implements Closeable {
     }
 
     /** Starts a bucket. The previous one must be closed. */
-    public Bucket bucket(String name) {
+    public Bucket startBucket(String name) {
         return new Bucket(name);
     }
 
@@ -75,8 +75,8 @@ public final class BoltWriter implements Closeable {
     private final class Level {
 
         private final int type;
-        private final List<Element> open = new ArrayList<>();
-        private @Nullable Level above;
+        private final List<Element> pendingElements = new ArrayList<>();
+        private @Nullable Level parentLevel;
         private int size = BoltPage.HEADER_SIZE;
 
         Level(int type) {
@@ -84,33 +84,34 @@ public final class BoltWriter implements Closeable {
         }
 
         void add(Element element) throws IOException {
-            if (!open.isEmpty() && size + element.size() > PAGE_SIZE) {
+            if (!pendingElements.isEmpty() && size + element.size() > PAGE_SIZE) {
                 write();
             }
-            open.add(element);
+            pendingElements.add(element);
             size += element.size();
         }
 
         /** Writes the current page, and returns the parent level. */
         private Level write() throws IOException {
-            Level parent = above == null ? new Level(BoltPage.BRANCH) : above;
-            above = parent;
-            parent.add(new Element(open.getFirst().key(), new byte[0], writePage(type, open, size), 0));
-            open.clear();
+            Level parent = parentLevel == null ? new Level(BoltPage.BRANCH) : parentLevel;
+            parentLevel = parent;
+            parent.add(new Element(
+                    pendingElements.getFirst().key(), new byte[0], writePage(type, pendingElements, size), 0));
+            pendingElements.clear();
             size = BoltPage.HEADER_SIZE;
             return parent;
         }
 
         /** Writes the remaining pages of this level and those above it, and returns the ID of the root page. */
         long finish() throws IOException {
-            return above == null ? writePage(type, open, size) : write().finish();
+            return parentLevel == null ? writePage(type, pendingElements, size) : write().finish();
         }
     }
 
     /** Writes a page. Each element header holds the relative offset of its key, and each value follows its key. */
     private long writePage(int type, List<Element> elements, int size) throws IOException {
         int pages = Math.ceilDiv(size, PAGE_SIZE);
-        ByteBuffer page = page(next, type, elements.size(), pages - 1);
+        ByteBuffer page = page(nextPageId, type, elements.size(), pages - 1);
         int data = BoltPage.HEADER_SIZE + elements.size() * BoltPage.ELEMENT_SIZE;
         for (Element element : elements) {
             int position = data - page.position();
@@ -125,8 +126,8 @@ public final class BoltWriter implements Closeable {
             data += element.key().length + element.value().length;
         }
         elements.forEach(element -> page.put(element.key()).put(element.value()));
-        long number = next;
-        next += pages;
+        long number = nextPageId;
+        nextPageId += pages;
         write(number, page);
         return number;
     }
@@ -160,7 +161,7 @@ public final class BoltWriter implements Closeable {
         long top = root.finish();
         write(FREELIST_PAGE, page(FREELIST_PAGE, BoltPage.FREELIST, 0, 0));
         for (int copy = 0; copy < 2; copy++) {
-            BoltMeta meta = new BoltMeta(PAGE_SIZE, top, FREELIST_PAGE, next, copy, true);
+            BoltMeta meta = new BoltMeta(PAGE_SIZE, top, FREELIST_PAGE, nextPageId, copy, true);
             write(copy, page(copy, BoltPage.META, 0, 0).put(meta.bytes()));
         }
         file.force(true);

@@ -13,7 +13,7 @@ final class BucketCursor {
 
     private final PageTraversal pages;
     private final SnapshotFile file;
-    private final Deque<Step> steps = new ArrayDeque<>();
+    private final Deque<Frame> stack = new ArrayDeque<>();
 
     /** The lower bound for the next key: the previous key, or the key in the parent branch. */
     private byte[] lowerBound = {};
@@ -33,21 +33,21 @@ final class BucketCursor {
         while (true) {
             element++;
             if (element < page.count()) {
-                if (!page.holds(element)) {
+                if (!page.isInBounds(element)) {
                     throw file.damaged(page.start(), "key " + element + " extends beyond its page");
                 }
-                advance(file.bytes(page.keyAt(element), keySize()));
+                advance(file.readBytes(page.keyOffset(element), keySize()));
                 if (page.isLeaf()) {
                     return true;
                 }
                 lowerBoundInclusive = true;
-                steps.push(new Step(page, element));
+                stack.push(new Frame(page, element));
                 page = pages.page(page.child(element), page.start());
                 element = -1;
-            } else if (steps.isEmpty()) {
+            } else if (stack.isEmpty()) {
                 return false;
             } else {
-                Step up = steps.pop();
+                Frame up = stack.pop();
                 page = up.page;
                 element = up.element;
             }
@@ -58,7 +58,7 @@ final class BucketCursor {
     boolean nextValue() {
         boolean found = next();
         if (found && isBucket()) {
-            throw file.damaged(valueAt(), "unexpected nested bucket");
+            throw file.damaged(valueOffset(), "unexpected nested bucket");
         }
         return found;
     }
@@ -70,11 +70,11 @@ final class BucketCursor {
             if (element < 0) {
                 return false;
             }
-            if (!page.holds(element)) {
+            if (!page.isInBounds(element)) {
                 throw file.damaged(page.start(), "key " + element + " extends beyond its page");
             }
             if (page.isLeaf()) {
-                lowerBound = file.bytes(page.keyAt(element), keySize());
+                lowerBound = file.readBytes(page.keyOffset(element), keySize());
                 return true;
             }
             page = pages.page(page.child(element), page.start());
@@ -89,8 +89,8 @@ final class BucketCursor {
         return new String(lowerBound, StandardCharsets.UTF_8);
     }
 
-    long valueAt() {
-        return page.keyAt(element) + page.keySize(element);
+    long valueOffset() {
+        return page.keyOffset(element) + page.keySize(element);
     }
 
     long valueSize() {
@@ -106,11 +106,11 @@ final class BucketCursor {
      * pages.
      */
     BucketCursor bucket() {
-        long at = valueAt();
+        long at = valueOffset();
         if (valueSize() < BoltPage.HEADER_SIZE) {
             throw file.damaged(at, "expected a bucket");
         }
-        long root = file.s64(at);
+        long root = file.readS64(at);
         return new BucketCursor(
                 pages,
                 root == 0
@@ -131,5 +131,5 @@ final class BucketCursor {
         lowerBoundInclusive = false;
     }
 
-    private record Step(BoltPage page, int element) {}
+    private record Frame(BoltPage page, int element) {}
 }

@@ -43,7 +43,7 @@ public final class EtcdDatabase implements Closeable {
 
     /** Returns the revision before which history has been compacted, or 0 if there was no compaction. */
     public long compactedRevision() {
-        return RevisionCursor.compacted(new PageTraversal(file));
+        return RevisionCursor.compactedRevision(new PageTraversal(file));
     }
 
     /** Returns all problems of the snapshot; empty if it can be restored. */
@@ -64,7 +64,7 @@ public final class EtcdDatabase implements Closeable {
      */
     public Optional<KeyValue> get(String key, long revision) {
         byte[] desired = key.getBytes(StandardCharsets.UTF_8);
-        long until = until(revision);
+        long until = resolveRevision(revision);
         KeyValue keyValue = null;
         RevisionCursor revisionCursor = new RevisionCursor(new PageTraversal(file));
         while (revisionCursor.next() && revisionCursor.revision() <= until) {
@@ -89,7 +89,7 @@ public final class EtcdDatabase implements Closeable {
 
     /** Lists the keys that match a predicate. Other keys take no memory. */
     public List<KeyValue> list(Predicate<String> desired, long revision) {
-        long until = until(revision);
+        long until = resolveRevision(revision);
         Map<String, KeyValue> live = new HashMap<>();
         RevisionCursor revisionCursor = new RevisionCursor(new PageTraversal(file));
         while (revisionCursor.next() && revisionCursor.revision() <= until) {
@@ -139,7 +139,7 @@ public final class EtcdDatabase implements Closeable {
         List<Lease> leases = new ArrayList<>();
         new PageTraversal(file).bucket("lease").ifPresent(bucket -> {
             while (bucket.nextValue()) {
-                leases.add(Lease.read(file, bucket.valueAt(), bucket.valueSize()));
+                leases.add(Lease.read(file, bucket.valueOffset(), bucket.valueSize()));
             }
         });
         return leases;
@@ -157,16 +157,16 @@ public final class EtcdDatabase implements Closeable {
 
     /** Receives the raw entries of a bucket. */
     @FunctionalInterface
-    public interface Entries {
-        void entry(byte[] key, byte[] value) throws IOException;
+    public interface EntryConsumer {
+        void accept(byte[] key, byte[] value) throws IOException;
     }
 
     /** Reads the raw entries of a bucket in key order, for rewriting a database. A missing bucket has no entries. */
-    public void each(String bucket, Entries entries) throws IOException {
+    public void forEachEntry(String bucket, EntryConsumer entries) throws IOException {
         Optional<BucketCursor> cursor = new PageTraversal(file).bucket(bucket);
         while (cursor.isPresent() && cursor.get().nextValue()) {
             BucketCursor entry = cursor.get();
-            entries.entry(entry.key(), file.bytes(entry.valueAt(), (int) entry.valueSize()));
+            entries.accept(entry.key(), file.readBytes(entry.valueOffset(), (int) entry.valueSize()));
         }
     }
 
@@ -175,7 +175,7 @@ public final class EtcdDatabase implements Closeable {
         file.close();
     }
 
-    private long until(long revision) {
+    private long resolveRevision(long revision) {
         if (revision == 0) {
             return Long.MAX_VALUE;
         }

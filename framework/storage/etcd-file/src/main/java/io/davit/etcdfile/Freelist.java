@@ -14,30 +14,30 @@ final class Freelist {
      * @param pages a traversal that has visited all buckets
      */
     static void check(PageTraversal pages) {
-        if (pages.meta().freelist() == BoltMeta.NO_FREELIST) {
+        if (pages.meta().freelistPage() == BoltMeta.NO_FREELIST) {
             return;
         }
         SnapshotFile file = pages.file();
-        long start = pages.claim(pages.meta().freelist(), 0);
-        if (file.u16(start + 8) != BoltPage.FREELIST) {
+        long start = pages.markVisited(pages.meta().freelistPage(), 0);
+        if (file.readU16(start + 8) != BoltPage.FREELIST) {
             throw file.damaged(start, "expected the freelist page");
         }
-        int small = file.u16(start + 10);
+        int small = file.readU16(start + 10);
         long first = start + BoltPage.HEADER_SIZE + (small == COUNT_OVERFLOW ? Long.BYTES : 0);
-        long count = small == COUNT_OVERFLOW ? file.s64(start + BoltPage.HEADER_SIZE) : small;
+        long count = small == COUNT_OVERFLOW ? file.readS64(start + BoltPage.HEADER_SIZE) : small;
         BitSet visited = pages.visited();
-        if (count < 0 || count > pages.meta().pages()) {
+        if (count < 0 || count > pages.meta().pageCount()) {
             throw file.damaged(start, "the freelist has more entries than there are pages");
         }
         for (int i = 0; i < count; i++) {
-            long page = file.s64(first + (long) i * Long.BYTES);
-            if (page < 2 || page >= pages.meta().pages() || visited.get((int) page)) {
+            long page = file.readS64(first + (long) i * Long.BYTES);
+            if (page < 2 || page >= pages.meta().pageCount() || visited.get((int) page)) {
                 throw file.damaged(start, "page " + page + " is in the freelist but is not free");
             }
             visited.set((int) page);
         }
         int lost = visited.nextClearBit(2);
-        if (lost < pages.meta().pages()) {
+        if (lost < pages.meta().pageCount()) {
             throw file.damaged((long) lost * pages.meta().pageSize(), "page " + lost + " is neither in use nor free");
         }
     }

@@ -15,7 +15,7 @@ final class KeyHistoryCheck {
     }
 
     static void check(SnapshotFile file, RevisionCursor revisionCursor) {
-        KeyHistoryCheck history = new KeyHistoryCheck(file, RevisionCursor.compacted(new PageTraversal(file)));
+        KeyHistoryCheck history = new KeyHistoryCheck(file, RevisionCursor.compactedRevision(new PageTraversal(file)));
         history.check(revisionCursor);
         while (history.states.nextPass()) {
             history.check(new RevisionCursor(new PageTraversal(file)));

@@ -34,7 +34,7 @@ final class KeyStates {
     private final Deque<Partition> remaining = new ArrayDeque<>();
     private Partition partition = new Partition(0, 0);
     private long[] hashes = new long[INITIAL_SLOTS];
-    private long[] created = new long[INITIAL_SLOTS];
+    private long[] createRevisions = new long[INITIAL_SLOTS];
     private long[] versions = unknown(INITIAL_SLOTS);
     private int size;
 
@@ -76,7 +76,7 @@ final class KeyStates {
     }
 
     long createRevision(int slot) {
-        return created[slot];
+        return createRevisions[slot];
     }
 
     /** Returns the key's version, or 0 if the key was deleted. */
@@ -88,15 +88,15 @@ final class KeyStates {
         if (!isKnown(slot)) {
             size++;
         }
-        this.created[slot] = created;
+        this.createRevisions[slot] = created;
         versions[slot] = version;
     }
 
-    /** Calls the action with the {@link #created} entry of each tracked key that is not deleted. */
+    /** Calls the action with the {@link #createRevisions} entry of each tracked key that is not deleted. */
     void forEachLive(LongConsumer action) {
         for (int slot = 0; slot < versions.length; slot++) {
             if (versions[slot] > 0) {
-                action.accept(created[slot]);
+                action.accept(createRevisions[slot]);
             }
         }
     }
@@ -120,10 +120,10 @@ final class KeyStates {
 
     private void rebuild(int slots) {
         long[] oldHashes = hashes;
-        long[] oldCreated = created;
+        long[] oldCreated = createRevisions;
         long[] oldVersions = versions;
         hashes = new long[slots];
-        created = new long[slots];
+        createRevisions = new long[slots];
         versions = unknown(slots);
         size = 0;
         for (int i = 0; i < oldHashes.length; i++) {

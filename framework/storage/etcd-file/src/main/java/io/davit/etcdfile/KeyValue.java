@@ -15,7 +15,7 @@ public final class KeyValue {
     private final long modRevision;
     private final long version;
     private final long lease;
-    private final long valueAt;
+    private final long valueOffset;
     private final int valueSize;
 
     private KeyValue(
@@ -25,7 +25,7 @@ public final class KeyValue {
             long modRevision,
             long version,
             long lease,
-            long valueAt,
+            long valueOffset,
             int valueSize) {
         this.file = file;
         this.key = key;
@@ -33,7 +33,7 @@ public final class KeyValue {
         this.modRevision = modRevision;
         this.version = version;
         this.lease = lease;
-        this.valueAt = valueAt;
+        this.valueOffset = valueOffset;
         this.valueSize = valueSize;
     }
 
@@ -47,17 +47,17 @@ public final class KeyValue {
         int valueSize = 0;
         ProtobufFields fields = new ProtobufFields(file, at, size);
         while (fields.next()) {
-            switch ((int) fields.number()) {
-                case 1 -> key = file.bytes(fields.valueAt(), fields.size());
+            switch ((int) fields.fieldNumber()) {
+                case 1 -> key = file.readBytes(fields.valueOffset(), fields.size());
                 case 2 -> createRevision = fields.value();
                 case 3 -> modRevision = fields.value();
                 case 4 -> version = fields.value();
                 case 5 -> {
-                    valueAt = fields.valueAt();
+                    valueAt = fields.valueOffset();
                     valueSize = fields.size();
                 }
                 case 6 -> lease = fields.value();
-                default -> throw fields.unreadable();
+                default -> throw fields.malformedError();
             }
         }
         return new KeyValue(file, key, createRevision, modRevision, version, lease, valueAt, valueSize);
@@ -94,7 +94,7 @@ public final class KeyValue {
 
     /** Reads the value. The snapshot must still be open. */
     public byte[] value() {
-        return file.bytes(valueAt, valueSize);
+        return file.readBytes(valueOffset, valueSize);
     }
 
     byte[] rawKey() {
@@ -103,7 +103,7 @@ public final class KeyValue {
 
     /** Returns the approximate offset in the file. */
     long offset() {
-        return valueAt;
+        return valueOffset;
     }
 
     @Override

@@ -14,9 +14,9 @@ public record Lease(long id, Duration timeToLive) {
         long seconds = 0;
         ProtobufFields fields = new ProtobufFields(file, at, size);
         while (fields.next()) {
-            if (fields.number() == 1) {
+            if (fields.fieldNumber() == 1) {
                 id = fields.value();
-            } else if (fields.number() == 2) {
+            } else if (fields.fieldNumber() == 2) {
                 seconds = fields.value();
             }
         }

@@ -13,7 +13,7 @@ final class PageTraversal {
 
     PageTraversal(SnapshotFile file) {
         this.file = file;
-        this.meta = BoltMeta.newest(file);
+        this.meta = BoltMeta.readNewest(file);
     }
 
     SnapshotFile file() {
@@ -42,29 +42,29 @@ final class PageTraversal {
 
     /** Returns a cursor over all top-level buckets. */
     BucketCursor buckets() {
-        return new BucketCursor(this, page(meta.root(), 0));
+        return new BucketCursor(this, page(meta.rootPage(), 0));
     }
 
     /**
      * @param from the referring page, for error messages
      */
     BoltPage page(long id, long from) {
-        long start = claim(id, from);
-        return BoltPage.read(file, start, start + (file.u32(start + 12) + 1) * meta.pageSize());
+        long start = markVisited(id, from);
+        return BoltPage.read(file, start, start + (file.readU32(start + 12) + 1) * meta.pageSize());
     }
 
     /** Marks a page and its overflow pages as visited, and returns its file offset. */
-    long claim(long id, long from) {
-        if (id < 2 || id >= meta.pages()) {
+    long markVisited(long id, long from) {
+        if (id < 2 || id >= meta.pageCount()) {
             throw file.damaged(from, "reference to invalid page " + id);
         }
         requireComplete(id);
         long start = id * meta.pageSize();
-        long overflow = file.u32(start + 12);
-        if (file.s64(start) != id) {
+        long overflow = file.readU32(start + 12);
+        if (file.readS64(start) != id) {
             throw file.damaged(start, "expected page " + id);
         }
-        if (overflow >= meta.pages() - id) {
+        if (overflow >= meta.pageCount() - id) {
             throw file.damaged(start, "page " + id + " extends beyond the end of the database");
         }
         requireComplete(id + overflow);
@@ -85,7 +85,7 @@ final class PageTraversal {
         if (last >= file.databaseSize() / meta.pageSize()) {
             throw file.invalid(
                     Kind.CUT_OFF,
-                    "is truncated: only " + file.databaseSize() + " of " + meta.pages() * meta.pageSize()
+                    "is truncated: only " + file.databaseSize() + " of " + meta.pageCount() * meta.pageSize()
                             + " bytes of the database are present");
         }
     }

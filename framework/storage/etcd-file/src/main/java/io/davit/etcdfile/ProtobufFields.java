@@ -15,94 +15,94 @@ final class ProtobufFields {
     private final SnapshotFile file;
     private final long start;
     private final long end;
-    private long at;
-    private long number;
-    private int type;
+    private long position;
+    private long fieldNumber;
+    private int wireType;
     private long value;
-    private long valueAt;
+    private long valueOffset;
 
     ProtobufFields(SnapshotFile file, long start, long size) {
         this.file = file;
         this.start = start;
         this.end = start + size;
-        this.at = start;
+        this.position = start;
     }
 
     /** Advances to the next field; returns false at the end. */
     boolean next() {
-        if (at == end) {
+        if (position == end) {
             return false;
         }
-        long tag = varint();
-        number = tag >>> 3;
-        type = (int) tag & 7;
-        long skipped = switch (type) {
+        long tag = readVarint();
+        fieldNumber = tag >>> 3;
+        wireType = (int) tag & 7;
+        long skipped = switch (wireType) {
             case VARINT -> {
-                value = varint();
+                value = readVarint();
                 yield 0;
             }
             case LENGTH_DELIMITED -> {
-                value = varint();
+                value = readVarint();
                 yield value;
             }
             case FIXED_64 -> Long.BYTES;
             case FIXED_32 -> Integer.BYTES;
-            default -> throw unreadable();
+            default -> throw malformedError();
         };
-        if (skipped < 0 || skipped > end - at) {
-            throw unreadable();
+        if (skipped < 0 || skipped > end - position) {
+            throw malformedError();
         }
-        valueAt = at;
-        at += skipped;
+        valueOffset = position;
+        position += skipped;
         return true;
     }
 
-    long number() {
-        return number;
+    long fieldNumber() {
+        return fieldNumber;
     }
 
     /** Returns the value of a numeric field. */
     long value() {
-        require(VARINT);
+        requireWireType(VARINT);
         return value;
     }
 
     /** Returns the size of a length-delimited field. */
     int size() {
-        require(LENGTH_DELIMITED);
+        requireWireType(LENGTH_DELIMITED);
         if (value > Integer.MAX_VALUE) {
-            throw unreadable();
+            throw malformedError();
         }
         return (int) value;
     }
 
-    private void require(int expected) {
-        if (type != expected) {
-            throw unreadable();
+    private void requireWireType(int expected) {
+        if (wireType != expected) {
+            throw malformedError();
         }
     }
 
     /** Returns the file offset of the field's bytes. */
-    long valueAt() {
-        return valueAt;
+    long valueOffset() {
+        return valueOffset;
     }
 
-    DamagedException unreadable() {
+    DamagedException malformedError() {
         return file.damaged(start, "expected an etcd protobuf message");
     }
 
-    private long varint() {
+    private long readVarint() {
         long result = 0;
         for (int shift = 0; shift < Long.SIZE; shift += 7) {
-            if (at >= end) {
-                throw unreadable();
+            if (position >= end) {
+                throw malformedError();
             }
-            int next = file.u8(at++);
+            int next = file.readU8(position++);
             result |= (long) (next & 0x7f) << shift;
             if (next < 0x80) {
                 return result;
             }
         }
-        throw unreadable();
+        throw malformedError();
     }
 }

@@ -10,13 +10,13 @@ final class RevisionCursor {
 
     private static final String BUCKET = "key";
 
-    private static final Set<String> COMPACTIONS = Set.of("scheduledCompactRev", "finishedCompactRev");
+    private static final Set<String> COMPACTION_KEYS = Set.of("scheduledCompactRev", "finishedCompactRev");
 
     private final SnapshotFile file;
     private final BucketCursor cursor;
 
     RevisionCursor(PageTraversal pages) {
-        this(pages.file(), pages.bucket(BUCKET).orElseThrow(() -> noBucket(pages.file())));
+        this(pages.file(), pages.bucket(BUCKET).orElseThrow(() -> missingBucketError(pages.file())));
     }
 
     RevisionCursor(SnapshotFile file, BucketCursor cursor) {
@@ -24,11 +24,11 @@ final class RevisionCursor {
         this.cursor = cursor;
     }
 
-    static boolean are(String bucket) {
+    static boolean isKeyBucket(String bucket) {
         return bucket.equals(BUCKET);
     }
 
-    static DamagedException noBucket(SnapshotFile file) {
+    static DamagedException missingBucketError(SnapshotFile file) {
         return file.invalid(Kind.NOT_A_SNAPSHOT, "is not an etcd snapshot: its database has no bucket named " + BUCKET);
     }
 
@@ -54,20 +54,20 @@ final class RevisionCursor {
         try {
             return RevisionKey.read(cursor.key());
         } catch (IllegalArgumentException e) {
-            throw file.damaged(cursor.valueAt(), "the key of this value is not a valid revision");
+            throw file.damaged(cursor.valueOffset(), "the key of this value is not a valid revision");
         }
     }
 
     /**
      * Returns the compacted revision, or 0 if there is none. A compaction that has started but not finished counts too.
      */
-    static long compacted(PageTraversal pages) {
+    static long compactedRevision(PageTraversal pages) {
         long compacted = 0;
         Optional<BucketCursor> meta = pages.bucket("meta");
         while (meta.isPresent() && meta.get().nextValue()) {
             BucketCursor entry = meta.get();
-            if (COMPACTIONS.contains(entry.keyText()) && entry.valueSize() >= Long.BYTES) {
-                byte[] revision = pages.file().bytes(entry.valueAt(), Long.BYTES);
+            if (COMPACTION_KEYS.contains(entry.keyText()) && entry.valueSize() >= Long.BYTES) {
+                byte[] revision = pages.file().readBytes(entry.valueOffset(), Long.BYTES);
                 compacted = Math.max(compacted, ByteBuffer.wrap(revision).getLong());
             }
         }
@@ -80,6 +80,6 @@ final class RevisionCursor {
     }
 
     KeyValue read() {
-        return KeyValue.read(file, cursor.valueAt(), cursor.valueSize());
+        return KeyValue.read(file, cursor.valueOffset(), cursor.valueSize());
     }
 }

@@ -34,7 +34,7 @@ final class SnapshotFile implements Closeable {
             .order(ByteOrder.LITTLE_ENDIAN)
             .limit(0);
     private long windowStart;
-    private int ahead = MIN_READ_SIZE;
+    private int readAheadBytes = MIN_READ_SIZE;
 
     private SnapshotFile(Path path, FileChannel channel, long size) {
         this.path = path;
@@ -61,32 +61,32 @@ final class SnapshotFile implements Closeable {
         return hasChecksum() ? size - CHECKSUM_SIZE : size;
     }
 
-    int u16(long at) {
-        return window.getShort(find(at, Short.BYTES)) & 0xffff;
+    int readU16(long at) {
+        return window.getShort(loadWindow(at, Short.BYTES)) & 0xffff;
     }
 
-    long u32(long at) {
-        return window.getInt(find(at, Integer.BYTES)) & 0xffffffffL;
+    long readU32(long at) {
+        return window.getInt(loadWindow(at, Integer.BYTES)) & 0xffffffffL;
     }
 
-    long s64(long at) {
-        return window.getLong(find(at, Long.BYTES));
+    long readS64(long at) {
+        return window.getLong(loadWindow(at, Long.BYTES));
     }
 
-    int u8(long at) {
-        return window.get(find(at, 1)) & 0xff;
+    int readU8(long at) {
+        return window.get(loadWindow(at, 1)) & 0xff;
     }
 
-    byte[] bytes(long at, int length) {
+    byte[] readBytes(long at, int length) {
         if (length > MAX_READ_SIZE - MIN_READ_SIZE) {
-            require(at, length);
+            requireInBounds(at, length);
             ByteBuffer bytes = ByteBuffer.allocate(length);
             read(bytes, at);
             return bytes.array();
         }
         byte[] bytes = new byte[length];
         if (length > 0) {
-            window.get(find(at, length), bytes);
+            window.get(loadWindow(at, length), bytes);
         }
         return bytes;
     }
@@ -135,16 +135,16 @@ final class SnapshotFile implements Closeable {
     }
 
     /** Returns the position of these bytes in the read buffer. */
-    private int find(long at, int length) {
+    private int loadWindow(long at, int length) {
         long offset = at - windowStart;
         if (offset >= 0 && offset + length <= window.limit()) {
             return (int) offset;
         }
-        require(at, length);
+        requireInBounds(at, length);
         long start = at - at % MIN_READ_SIZE;
         boolean isSequential = start >= windowStart && start <= windowStart + window.limit();
-        ahead = isSequential ? Math.min(MAX_READ_SIZE, ahead * 2) : MIN_READ_SIZE;
-        long end = Math.max(at + length, Math.min(start + ahead, databaseSize()));
+        readAheadBytes = isSequential ? Math.min(MAX_READ_SIZE, readAheadBytes * 2) : MIN_READ_SIZE;
+        long end = Math.max(at + length, Math.min(start + readAheadBytes, databaseSize()));
         windowStart = start;
         window.clear().limit((int) (end - start));
         try {
@@ -156,7 +156,7 @@ final class SnapshotFile implements Closeable {
         return (int) (at - start);
     }
 
-    private void require(long at, int length) {
+    private void requireInBounds(long at, int length) {
         if (at < 0 || length < 0 || at > databaseSize() - length) {
             throw truncated(databaseSize());
         }

@@ -27,7 +27,7 @@ final class SnapshotVerifier {
     }
 
     List<Finding> findings() {
-        CompletableFuture<Optional<Finding>> checksum = CompletableFuture.supplyAsync(this::checksum);
+        CompletableFuture<Optional<Finding>> checksum = CompletableFuture.supplyAsync(this::verifyChecksum);
         check(this::verifyDatabase);
         Optional<Finding> mismatch = checksum.join();
         if (findings.stream().noneMatch(finding -> INVALIDATES_CHECKSUM.contains(finding.kind()))) {
@@ -38,16 +38,16 @@ final class SnapshotVerifier {
 
     private void verifyDatabase() {
         PageTraversal pages = new PageTraversal(file);
-        BoltMeta.damage(file, pages.meta()).ifPresent(findings::add);
-        pages.requireComplete(pages.meta().pages() - 1);
+        BoltMeta.findCorruption(file, pages.meta()).ifPresent(findings::add);
+        pages.requireComplete(pages.meta().pageCount() - 1);
         BucketCursor buckets = pages.buckets();
         boolean keys = false;
         while (buckets.next()) {
             String name = buckets.keyText();
             if (!buckets.isBucket()) {
-                throw file.damaged(buckets.valueAt(), "expected a bucket");
+                throw file.damaged(buckets.valueOffset(), "expected a bucket");
             }
-            if (RevisionCursor.are(name)) {
+            if (RevisionCursor.isKeyBucket(name)) {
                 keys = true;
                 check(() -> KeyHistoryCheck.check(file, new RevisionCursor(file, buckets.bucket())));
             } else {
@@ -55,7 +55,7 @@ final class SnapshotVerifier {
             }
         }
         if (!keys) {
-            throw RevisionCursor.noBucket(file);
+            throw RevisionCursor.missingBucketError(file);
         }
         if (findings.isEmpty()) {
             Freelist.check(pages);
@@ -76,7 +76,7 @@ final class SnapshotVerifier {
         }
     }
 
-    private Optional<Finding> checksum() {
+    private Optional<Finding> verifyChecksum() {
         if (!file.hasChecksum()) {
             return Optional.of(file.invalid(
                             Kind.NO_CHECKSUM,
@@ -87,7 +87,7 @@ final class SnapshotVerifier {
         try {
             ByteBuffer expected = ByteBuffer.allocate(SnapshotFile.CHECKSUM_SIZE);
             file.read(expected, file.databaseSize());
-            return Arrays.equals(expected.array(), sum())
+            return Arrays.equals(expected.array(), computeChecksum())
                     ? Optional.empty()
                     : Optional.of(file.invalid(
                                     Kind.WRONG_CHECKSUM,
@@ -98,7 +98,7 @@ final class SnapshotVerifier {
         }
     }
 
-    private byte[] sum() {
+    private byte[] computeChecksum() {
         MessageDigest digest = sha256();
         ByteBuffer chunk = ByteBuffer.allocate(CHUNK_SIZE);
         for (long at = 0; at < file.databaseSize(); at += chunk.limit()) {

@@ -21,18 +21,18 @@ class BoltWriterTest {
         int count = 100_000;
         Path file = temp.resolve("db");
         try (BoltWriter writer = new BoltWriter(file)) {
-            try (BoltWriter.Bucket bucket = writer.bucket("numbers")) {
+            try (BoltWriter.Bucket bucket = writer.startBucket("numbers")) {
                 for (int i = 0; i < count; i++) {
                     bucket.put(number(i), new byte[i % 10_000 == 0 ? 9000 : i % 7]);
                 }
             }
-            writer.bucket("nothing").close();
+            writer.startBucket("nothing").close();
             writer.finish();
         }
         List<Integer> sizes = new ArrayList<>();
         try (EtcdDatabase database = EtcdDatabase.open(file)) {
             assertThat(database.buckets()).containsExactly("nothing", "numbers");
-            database.each("numbers", (key, value) -> {
+            database.forEachEntry("numbers", (key, value) -> {
                 assertThat(key).isEqualTo(number(sizes.size()));
                 sizes.add(value.length);
             });

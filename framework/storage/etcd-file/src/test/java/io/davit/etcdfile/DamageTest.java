@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DamageTest {
 
     private static final int PAGE_SIZE = 4096;
-    private static final int CHECKSUM = 32;
+    private static final int CHECKSUM_SIZE = 32;
 
     @TempDir
     Path temp;
@@ -46,7 +46,7 @@ class DamageTest {
     @Test
     void detectsTruncation() throws IOException {
         byte[] bytes = snapshot();
-        int whole = bytes.length - CHECKSUM;
+        int whole = bytes.length - CHECKSUM_SIZE;
         assertThat(verify(Arrays.copyOf(bytes, 50_000)))
                 .containsExactly(new Finding(
                         Kind.CUT_OFF,
@@ -107,7 +107,7 @@ class DamageTest {
             byte[] bytes = whole.clone();
             int flips = 1 + random.nextInt(3);
             for (int i = 0; i < flips; i++) {
-                bytes[damaged(bytes, random)] ^= (byte) (1 << random.nextInt(8));
+                bytes[corruptionOffset(bytes, random)] ^= (byte) (1 << random.nextInt(8));
             }
             if (round % 5 == 0) {
                 bytes = Arrays.copyOf(bytes, random.nextInt(bytes.length));
@@ -126,7 +126,7 @@ class DamageTest {
     }
 
     /** Mostly where numbers are that lead to other places. */
-    private static int damaged(byte[] bytes, Random random) {
+    private static int corruptionOffset(byte[] bytes, Random random) {
         int page = random.nextInt(bytes.length / PAGE_SIZE) * PAGE_SIZE;
         return page + random.nextInt(random.nextBoolean() ? 64 : PAGE_SIZE);
     }
@@ -157,11 +157,11 @@ class DamageTest {
     }
 
     private static byte[] snapshot() throws IOException {
-        return Recorded.ETCD_3_4.snapshot();
+        return RecordedSnapshot.ETCD_3_4.snapshot();
     }
 
     private static byte[] withoutChecksum(byte[] bytes) {
-        return Arrays.copyOf(bytes, Math.max(0, bytes.length - CHECKSUM));
+        return Arrays.copyOf(bytes, Math.max(0, bytes.length - CHECKSUM_SIZE));
     }
 
     /** The last place: pages that are no longer used come first. */

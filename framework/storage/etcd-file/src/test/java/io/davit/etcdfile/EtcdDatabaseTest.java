@@ -18,7 +18,7 @@ class EtcdDatabaseTest {
 
     @ParameterizedTest
     @EnumSource
-    void readsWhatEtcdctlRead(Recorded recorded) throws IOException {
+    void matchesRecordedEtcdctlOutput(RecordedSnapshot recorded) throws IOException {
         JsonNode response = recorded.expected();
         try (EtcdDatabase snapshot = open(recorded)) {
             assertThat(snapshot.verify()).isEmpty();
@@ -26,13 +26,13 @@ class EtcdDatabaseTest {
                     .isEqualTo(response.path("header").path("revision").longValue());
             assertThat(snapshot.compactedRevision()).isEqualTo(4);
             assertThat(snapshot.leases()).hasSize(1);
-            Answers.assertSame(snapshot.list("", 0), response.path("kvs"));
+            EtcdctlAssertions.assertSame(snapshot.list("", 0), response.path("kvs"));
         }
     }
 
     @ParameterizedTest
     @EnumSource
-    void readsPastRevisions(Recorded recorded) throws IOException {
+    void readsPastRevisions(RecordedSnapshot recorded) throws IOException {
         String deleted = "/registry/pods/default/pod-90";
         try (EtcdDatabase snapshot = open(recorded)) {
             assertThat(snapshot.get(deleted, 4).orElseThrow().value())
@@ -48,7 +48,7 @@ class EtcdDatabaseTest {
         }
     }
 
-    private EtcdDatabase open(Recorded recorded) throws IOException {
+    private EtcdDatabase open(RecordedSnapshot recorded) throws IOException {
         return EtcdDatabase.open(Files.write(temp.resolve("snapshot.db"), recorded.snapshot()));
     }
 }

@@ -18,7 +18,7 @@ class KeyStatesTest {
     void keysThatDoNotFitTakeSeveralPasses(@TempDir Path folder) throws IOException {
         Path file = folder.resolve("db");
         try (BoltWriter writer = new BoltWriter(file)) {
-            try (BoltWriter.Bucket bucket = writer.bucket("key")) {
+            try (BoltWriter.Bucket bucket = writer.startBucket("key")) {
                 for (int i = 0; i < 2 * KEYS; i++) {
                     bucket.put(new RevisionKey(i + 1, 0, false).bytes(), keyValue(i % KEYS));
                 }

@@ -19,16 +19,16 @@ import tools.jackson.databind.JsonNode;
 @NeedsEtcd
 class RealEtcdTest {
 
-    private static final int MANY = 5000;
+    private static final int MANY_KEYS = 5000;
 
     @TempDir
     Path temp;
 
     @Test
-    void readsWhatEtcdctlReads() throws IOException, InterruptedException {
+    void matchesEtcdctlOutput() throws IOException, InterruptedException {
         try (EtcdServer etcd = EtcdServer.start(temp, "--max-txn-ops=10000")) {
-            etcd.transact(puts(MANY, "first"));
-            etcd.transact(puts(MANY / 2, "second"));
+            etcd.transact(puts(MANY_KEYS, "first"));
+            etcd.transact(puts(MANY_KEYS / 2, "second"));
             etcd.run("put", "/registry/large", "x".repeat(100_000));
             etcd.run("put", "/registry/lärm", "");
             etcd.run("del", "--prefix", "/registry/pods/default/pod-1");
@@ -43,7 +43,8 @@ class RealEtcdTest {
                 assertThat(snapshot.leases())
                         .containsExactly(new Lease(Long.parseLong(lease, 16), Duration.ofMinutes(10)));
                 for (long revision = 2; revision <= snapshot.revision(); revision++) {
-                    Answers.assertSame(snapshot.list("/registry/", revision), list(etcd, "/registry/", revision));
+                    EtcdctlAssertions.assertSame(
+                            snapshot.list("/registry/", revision), list(etcd, "/registry/", revision));
                 }
                 assertThat(snapshot.get("/registry/pods/default/pod-1")
                                 .orElseThrow()
@@ -63,7 +64,7 @@ class RealEtcdTest {
                 assertThat(snapshot.verify()).isEmpty();
                 assertThat(snapshot.compactedRevision()).isEqualTo(5);
                 assertThat(snapshot.revision()).isEqualTo(9);
-                Answers.assertSame(snapshot.list("", 0), list(etcd, "", 0));
+                EtcdctlAssertions.assertSame(snapshot.list("", 0), list(etcd, "", 0));
                 assertThatThrownBy(() -> snapshot.list("", 4))
                         .hasMessage("revision 4 is not in the snapshot, which has revisions 5 to 9");
             }

@@ -20,7 +20,7 @@ final class SnapshotBench {
 
     private static final int TRANSACTIONS = 820;
     private static final int KEYS = 250;
-    private static final int VALUE = 5000;
+    private static final int VALUE_BYTES = 5000;
 
     private SnapshotBench() {}
 
@@ -34,14 +34,16 @@ final class SnapshotBench {
         for (int round = 0; round < 3; round++) {
             long bare = measure("read", () -> read(file));
             try (EtcdDatabase snapshot = EtcdDatabase.open(file)) {
-                ratio(bare, measure("verify", () -> expect(snapshot.verify().isEmpty())));
-                ratio(
+                printRatio(
+                        bare, measure("verify", () -> expect(snapshot.verify().isEmpty())));
+                printRatio(
                         bare,
                         measure(
                                 "get",
                                 () -> expect(snapshot.get(key(KEYS * TRANSACTIONS / 2))
                                         .isPresent())));
-                ratio(bare, measure("list", () -> expect(snapshot.list("", 0).size() == KEYS * TRANSACTIONS)));
+                printRatio(
+                        bare, measure("list", () -> expect(snapshot.list("", 0).size() == KEYS * TRANSACTIONS)));
             }
         }
     }
@@ -61,7 +63,7 @@ final class SnapshotBench {
         return elapsed;
     }
 
-    private static void ratio(long bare, long elapsed) {
+    private static void printRatio(long bare, long elapsed) {
         System.out.printf(Locale.ROOT, "  %.1f times as long as to read the file%n", (double) elapsed / bare);
     }
 
@@ -88,7 +90,7 @@ final class SnapshotBench {
                 List<String> puts = new ArrayList<>();
                 for (int i = 0; i < KEYS; i++) {
                     String value = Long.toString(random.nextLong(Long.MAX_VALUE), 36);
-                    puts.add("put " + key(transaction * KEYS + i) + " " + value.repeat(VALUE / value.length()));
+                    puts.add("put " + key(transaction * KEYS + i) + " " + value.repeat(VALUE_BYTES / value.length()));
                 }
                 etcd.transact(puts);
             }

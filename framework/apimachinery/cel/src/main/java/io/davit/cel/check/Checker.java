@@ -93,7 +93,7 @@ public final class Checker {
         CompileErrors compileErrors = new CompileErrors(text);
         CelAbstractSyntaxTree tree;
         if (parsed.hasError()) {
-            compileErrors.addParsed(parsed.getErrors());
+            compileErrors.addParseErrors(parsed.getErrors());
             return new Checked.Faulty(compileErrors.render());
         }
         try {
@@ -104,7 +104,7 @@ public final class Checker {
         CelValidationResult checked =
                 checker(tree.getExpr(), variables, library, patches).build().check(tree);
         if (checked.hasError()) {
-            compileErrors.addChecked(checked.getErrors(), tree.getExpr(), tree.getSource());
+            compileErrors.addTypeErrors(checked.getErrors(), tree.getExpr(), tree.getSource());
             return new Checked.Faulty(compileErrors.render());
         }
         CelAbstractSyntaxTree ast;

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class CompileErrors {
 
     /** An error. Lines start at 1 and columns at 0; both are -1 if there is no position. */
-    private record Fault(int line, int column, String message) {}
+    private record CompileError(int line, int column, String message) {}
 
     private static final int MAX_ERRORS = 100;
     private static final Set<String> OPERATORS = Set.of(
@@ -25,44 +25,47 @@ final class CompileErrors {
             "'*'", "'/'", "'%'");
     private static final int MAX_DEPTH = 240;
     private static final int MAX_LINE_LENGTH = 16384;
-    private static final Pattern SYNTAX = Pattern.compile(
+    private static final Pattern SYNTAX_ERROR = Pattern.compile(
             "^(mismatched input|extraneous input|missing |no viable alternative|token recognition error).*");
-    private static final Pattern RESERVED = Pattern.compile("no viable alternative at input '.(true|false|null)'");
-    private static final Pattern FREE = Pattern.compile("%[a-zA-Z]+[0-9]+");
-    private static final Pattern DEPTH = Pattern.compile("Expression recursion limit exceeded. limit: ([0-9]+)");
+    private static final Pattern RESERVED_WORD_ERROR =
+            Pattern.compile("no viable alternative at input '.(true|false|null)'");
+    private static final Pattern TYPE_VARIABLE = Pattern.compile("%[a-zA-Z]+[0-9]+");
+    private static final Pattern RECURSION_LIMIT_ERROR =
+            Pattern.compile("Expression recursion limit exceeded. limit: ([0-9]+)");
 
     private final String text;
-    private final List<Fault> faults = new ArrayList<>();
+    private final List<CompileError> errors = new ArrayList<>();
 
     CompileErrors(String text) {
         this.text = text;
     }
 
     boolean isEmpty() {
-        return faults.isEmpty();
+        return errors.isEmpty();
     }
 
-    void addParsed(Collection<CelIssue> issues) {
+    void addParseErrors(Collection<CelIssue> issues) {
         for (CelIssue issue : issues) {
             String message = issue.getMessage().replace("%%", "%");
-            if (DEPTH.matcher(message).matches()) {
+            if (RECURSION_LIMIT_ERROR.matcher(message).matches()) {
                 // cel-go has different messages for the two depth limits
-                String limit = DEPTH.matcher(message).replaceAll("expression recursion limit exceeded: $1");
-                faults.add(new Fault(-1, -1, isNestedTooDeeply() ? limit : "max recursion depth exceeded"));
+                String limit =
+                        RECURSION_LIMIT_ERROR.matcher(message).replaceAll("expression recursion limit exceeded: $1");
+                errors.add(new CompileError(-1, -1, isNestedTooDeeply() ? limit : "max recursion depth exceeded"));
                 continue;
             }
             if (message.startsWith("For input string")) {
-                message = "invalid " + literal(issue.getSourceLocation()) + " literal";
+                message = "invalid " + literalTypeAt(issue.getSourceLocation()) + " literal";
             }
             if (message.startsWith("token recognition error")) {
                 message = unescape(message, issue.getSourceLocation());
             }
-            message = RESERVED.matcher(message).replaceAll("mismatched input '$1' expecting IDENTIFIER");
+            message = RESERVED_WORD_ERROR.matcher(message).replaceAll("mismatched input '$1' expecting IDENTIFIER");
             if (message.startsWith("unsupported syntax '")) {
                 message = message.replace("unsupported syntax", "unsupported syntax:");
             }
             message = rewriteExpectedTokens(message);
-            if (SYNTAX.matcher(message).find()) {
+            if (SYNTAX_ERROR.matcher(message).find()) {
                 message = "Syntax error: " + message;
             } else if (message.startsWith("The argument must be")) {
                 message = "argument must be a simple name";
@@ -105,8 +108,8 @@ final class CompileErrors {
     }
 
     /** Returns the type of the number literal that starts at a location. */
-    private String literal(CelSourceLocation location) {
-        String rest = rest(location);
+    private String literalTypeAt(CelSourceLocation location) {
+        String rest = textFrom(location);
         int end = 0;
         while (end < rest.length() && (Character.isLetterOrDigit(rest.charAt(end)) || rest.charAt(end) == '.')) {
             end++;
@@ -122,7 +125,7 @@ final class CompileErrors {
     private String unescape(String message, CelSourceLocation location) {
         int quote = message.indexOf('\'');
         String escaped = message.substring(quote + 1, message.length() - 1);
-        String rest = rest(location);
+        String rest = textFrom(location);
         for (int end = 0; end <= rest.length() && end <= escaped.length(); end++) {
             String token = rest.substring(0, end);
             if (token.replace("\n", "\\n")
@@ -135,7 +138,7 @@ final class CompileErrors {
         return message;
     }
 
-    private String rest(CelSourceLocation location) {
+    private String textFrom(CelSourceLocation location) {
         String[] lines = text.split("\n", -1);
         int offset = 0;
         for (int i = 0; i < location.getLine() - 1 && i < lines.length; i++) {
@@ -145,12 +148,12 @@ final class CompileErrors {
     }
 
     /** Sets the expression to which errors refer. */
-    void expect(CelExpr root) {
-        negative = Expressions.negativeNumbers(root);
+    void setRoot(CelExpr root) {
+        negativeLiterals = Expressions.negativeNumbers(root);
     }
 
-    void addChecked(Collection<CelIssue> issues, CelExpr root, CelSource source) {
-        expect(root);
+    void addTypeErrors(Collection<CelIssue> issues, CelExpr root, CelSource source) {
+        setRoot(root);
         Set<Long> unseen = withinUnknownTypes(issues, root);
         for (CelIssue issue : issues) {
             String message = issue.getMessage();
@@ -165,7 +168,7 @@ final class CompileErrors {
                     .replace("google.protobuf.Duration", "duration")
                     .replace("*error*", "!error!");
             if (message.startsWith("found no matching")) {
-                message = FREE.matcher(message).replaceAll("dyn");
+                message = TYPE_VARIABLE.matcher(message).replaceAll("dyn");
             }
             if (message.startsWith("Message type resolution failure")) {
                 int type = message.indexOf("for type '");
@@ -174,7 +177,7 @@ final class CompileErrors {
             }
             if (message.startsWith("found no matching overload for '_&&_'")
                     || message.startsWith("found no matching overload for '_||_'")) {
-                addSides(issue, message, root, source);
+                addOperandErrors(issue, message, root, source);
             } else {
                 add(issue, message);
             }
@@ -202,13 +205,13 @@ final class CompileErrors {
     }
 
     /** Reports each operand of {@code &&} and {@code ||} separately. */
-    private void addSides(CelIssue issue, String message, CelExpr root, CelSource source) {
+    private void addOperandErrors(CelIssue issue, String message, CelExpr root, CelSource source) {
         CelExpr call = find(root, issue.getExprId());
         if (call == null) {
             add(issue.getSourceLocation(), message);
             return;
         }
-        List<String> types = types(message.substring(message.indexOf("applied to '(") + 13, message.length() - 2));
+        List<String> types = splitTypes(message.substring(message.indexOf("applied to '(") + 13, message.length() - 2));
         for (int i = 0; i < types.size() && i < call.call().args().size(); i++) {
             String type = types.get(i);
             if (!type.equals("bool") && !type.equals("dyn") && !type.equals("any") && !type.equals("!error!")) {
@@ -223,15 +226,15 @@ final class CompileErrors {
         CelSourceLocation location = offset == null
                 ? CelSourceLocation.NONE
                 : source.getOffsetLocation(offset).orElse(CelSourceLocation.NONE);
-        add(negative.contains(id) ? beforeSign(location) : location, message);
+        add(negativeLiterals.contains(id) ? beforeSign(location) : location, message);
     }
 
     /** Negative literals, whose position is that of their sign. */
-    private Set<Long> negative = Set.of();
+    private Set<Long> negativeLiterals = Set.of();
 
     private void add(CelIssue issue, String message) {
         CelSourceLocation location = issue.getSourceLocation();
-        add(negative.contains(issue.getExprId()) ? beforeSign(location) : location, message);
+        add(negativeLiterals.contains(issue.getExprId()) ? beforeSign(location) : location, message);
     }
 
     private CelSourceLocation beforeSign(CelSourceLocation location) {
@@ -242,11 +245,11 @@ final class CompileErrors {
     }
 
     private void add(CelSourceLocation location, String message) {
-        faults.add(new Fault(location.getLine(), location.getColumn(), message));
+        errors.add(new CompileError(location.getLine(), location.getColumn(), message));
     }
 
     /** Splits a comma-separated list of types, ignoring commas within parentheses. */
-    private static List<String> types(String list) {
+    private static List<String> splitTypes(String list) {
         List<String> types = new ArrayList<>();
         int depth = 0;
         int start = 0;
@@ -273,11 +276,11 @@ final class CompileErrors {
     }
 
     String render() {
-        List<Fault> sorted = new ArrayList<>(faults.subList(0, Math.min(MAX_ERRORS, faults.size())));
-        sorted.sort(Comparator.comparingInt(Fault::line).thenComparingInt(Fault::column));
+        List<CompileError> sorted = new ArrayList<>(errors.subList(0, Math.min(MAX_ERRORS, errors.size())));
+        sorted.sort(Comparator.comparingInt(CompileError::line).thenComparingInt(CompileError::column));
         String[] lines = text.split("\n", -1);
         StringBuilder all = new StringBuilder();
-        for (Fault fault : sorted) {
+        for (CompileError fault : sorted) {
             all.append(all.isEmpty() ? "" : "\n");
             all.append("ERROR: <input>:")
                     .append(fault.line())
@@ -286,16 +289,16 @@ final class CompileErrors {
                     .append(": ")
                     .append(fault.message());
             if (fault.line() >= 1 && fault.line() <= lines.length) {
-                mark(all, lines[fault.line() - 1].replace('\t', ' '), fault.column());
+                appendSnippet(all, lines[fault.line() - 1].replace('\t', ' '), fault.column());
             }
         }
-        if (faults.size() > MAX_ERRORS) {
-            all.append('\n').append(faults.size() - MAX_ERRORS).append(" more errors were truncated");
+        if (errors.size() > MAX_ERRORS) {
+            all.append('\n').append(errors.size() - MAX_ERRORS).append(" more errors were truncated");
         }
         return all.toString();
     }
 
-    private static void mark(StringBuilder all, String line, int column) {
+    private static void appendSnippet(StringBuilder all, String line, int column) {
         if (line.length() > MAX_LINE_LENGTH) {
             return;
         }

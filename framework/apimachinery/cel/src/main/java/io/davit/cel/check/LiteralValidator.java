@@ -24,12 +24,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class LiteralValidator {
 
-    private static final List<String> CONVERTED = List.of("duration", "timestamp", "matches");
+    private static final List<String> CONVERSION_FUNCTIONS = List.of("duration", "timestamp", "matches");
 
     private final CelAbstractSyntaxTree ast;
     private final LibrarySet library;
     private final CompileErrors compileErrors;
-    private final Set<Long> exempt = new HashSet<>();
+    private final Set<Long> exemptIds = new HashSet<>();
 
     private LiteralValidator(CelAbstractSyntaxTree ast, LibrarySet library, CompileErrors compileErrors) {
         this.ast = ast;
@@ -38,16 +38,16 @@ final class LiteralValidator {
     }
 
     static void check(CelAbstractSyntaxTree ast, LibrarySet library, CompileErrors compileErrors) {
-        compileErrors.expect(ast.getExpr());
+        compileErrors.setRoot(ast.getExpr());
         LiteralValidator literals = new LiteralValidator(ast, library, compileErrors);
-        Expressions.visit(ast.getExpr(), literals::exempt);
+        Expressions.visit(ast.getExpr(), literals::markExempt);
         Expressions.visit(ast.getExpr(), literals::check);
     }
 
-    private void exempt(CelExpr expr) {
+    private void markExempt(CelExpr expr) {
         if (isCall(expr, "format")) {
-            Expressions.visit(expr, inner -> exempt.add(inner.id()));
-            exempt.remove(expr.id());
+            Expressions.visit(expr, inner -> exemptIds.add(inner.id()));
+            exemptIds.remove(expr.id());
         }
     }
 
@@ -73,25 +73,25 @@ final class LiteralValidator {
             checkFormat(expr, call);
             return;
         }
-        if (!CONVERTED.contains(call.function()) || call.args().isEmpty()) {
+        if (!CONVERSION_FUNCTIONS.contains(call.function()) || call.args().isEmpty()) {
             return;
         }
         CelExpr argument = call.args().getFirst();
-        if (argument.getKind() == CelExpr.ExprKind.Kind.CONSTANT && !valid(expr, argument)) {
+        if (argument.getKind() == CelExpr.ExprKind.Kind.CONSTANT && !isValid(expr, argument)) {
             compileErrors.add(ast.getSource(), argument.id(), "invalid " + call.function() + " argument");
         }
     }
 
-    private static @Nullable String text(CelExpr expr) {
+    private static @Nullable String stringLiteral(CelExpr expr) {
         return expr.getKind() == CelExpr.ExprKind.Kind.CONSTANT
                         && expr.constant().getKind() == CelConstant.Kind.STRING_VALUE
                 ? expr.constant().stringValue()
                 : null;
     }
 
-    private boolean valid(CelExpr expr, CelExpr argument) {
+    private boolean isValid(CelExpr expr, CelExpr argument) {
         String function = expr.call().function();
-        String text = text(argument);
+        String text = stringLiteral(argument);
         if (function.equals("matches")) {
             return text == null || Patterns.compile(text) instanceof Pattern;
         }
@@ -106,7 +106,7 @@ final class LiteralValidator {
     }
 
     private void checkFormat(CelExpr expr, CelExpr.CelCall call) {
-        String format = call.target().map(LiteralValidator::text).orElse(null);
+        String format = call.target().map(LiteralValidator::stringLiteral).orElse(null);
         if (format == null
                 || call.args().size() != 1
                 || call.args().getFirst().getKind() != CelExpr.ExprKind.Kind.LIST) {
@@ -156,7 +156,7 @@ final class LiteralValidator {
     }
 
     private void checkList(CelExpr expr) {
-        if (exempt.contains(expr.id())) {
+        if (exemptIds.contains(expr.id())) {
             return;
         }
         CelType first = null;
@@ -166,14 +166,14 @@ final class LiteralValidator {
             if (first == null) {
                 first = type;
             } else if (!first.equals(type)) {
-                mismatch(element, first, type);
+                reportTypeMismatch(element, first, type);
                 return;
             }
         }
     }
 
     private void checkMap(CelExpr expr) {
-        if (exempt.contains(expr.id())) {
+        if (exemptIds.contains(expr.id())) {
             return;
         }
         CelType key = null;
@@ -187,10 +187,10 @@ final class LiteralValidator {
                 continue;
             }
             if (!key.equals(keyType)) {
-                mismatch(entry.key(), key, keyType);
+                reportTypeMismatch(entry.key(), key, keyType);
             }
             if (!value.equals(valueType)) {
-                mismatch(entry.value(), value, valueType);
+                reportTypeMismatch(entry.value(), value, valueType);
             }
         }
     }
@@ -200,7 +200,7 @@ final class LiteralValidator {
         return optional && type instanceof OptionalType ? type.parameters().getFirst() : type;
     }
 
-    private void mismatch(CelExpr at, CelType expected, CelType type) {
+    private void reportTypeMismatch(CelExpr at, CelType expected, CelType type) {
         compileErrors.add(
                 ast.getSource(),
                 at.id(),

@@ -18,44 +18,47 @@ import java.util.function.Function;
 final class Macros {
 
     private static final String CONDITIONAL = "_?_:_";
-    private static final String UNUSED = "#unused";
-    private static final String SORTED = "@__sortBy_input__";
+    private static final String UNUSED_VARIABLE = "#unused";
+    private static final String SORT_INPUT_VARIABLE = "@__sortBy_input__";
 
     static final List<CelMacro> ALL = List.of(
-            CelMacro.newGlobalMacro("has", 1, Macros::has),
-            CelMacro.newReceiverMacro("all", 3, (factory, target, args) -> quantifier(factory, target, args, true)),
-            CelMacro.newReceiverMacro("exists", 3, (factory, target, args) -> quantifier(factory, target, args, false)),
-            CelMacro.newReceiverMacro("existsOne", 3, Macros::exactlyOne),
-            CelMacro.newReceiverMacro("exists_one", 3, Macros::exactlyOne),
-            CelMacro.newReceiverMacro("transformList", 3, Macros::toList),
-            CelMacro.newReceiverMacro("transformList", 4, Macros::toList),
-            CelMacro.newReceiverMacro("transformMap", 3, Macros::toMap),
-            CelMacro.newReceiverMacro("transformMap", 4, Macros::toMap),
-            CelMacro.newReceiverMacro("transformMapEntry", 3, Macros::toMapEntry),
-            CelMacro.newReceiverMacro("transformMapEntry", 4, Macros::toMapEntry),
+            CelMacro.newGlobalMacro("has", 1, Macros::expandHas),
             CelMacro.newReceiverMacro(
-                    "optMap", 2, (factory, target, args) -> withValue(factory, target, args, "optMap")),
+                    "all", 3, (factory, target, args) -> expandQuantifier(factory, target, args, true)),
             CelMacro.newReceiverMacro(
-                    "optFlatMap", 2, (factory, target, args) -> withValue(factory, target, args, "optFlatMap")),
-            CelMacro.newReceiverMacro("sortBy", 2, Macros::sorted));
+                    "exists", 3, (factory, target, args) -> expandQuantifier(factory, target, args, false)),
+            CelMacro.newReceiverMacro("existsOne", 3, Macros::expandExistsOne),
+            CelMacro.newReceiverMacro("exists_one", 3, Macros::expandExistsOne),
+            CelMacro.newReceiverMacro("transformList", 3, Macros::expandTransformList),
+            CelMacro.newReceiverMacro("transformList", 4, Macros::expandTransformList),
+            CelMacro.newReceiverMacro("transformMap", 3, Macros::expandTransformMap),
+            CelMacro.newReceiverMacro("transformMap", 4, Macros::expandTransformMap),
+            CelMacro.newReceiverMacro("transformMapEntry", 3, Macros::expandTransformMapEntry),
+            CelMacro.newReceiverMacro("transformMapEntry", 4, Macros::expandTransformMapEntry),
+            CelMacro.newReceiverMacro(
+                    "optMap", 2, (factory, target, args) -> expandOptMap(factory, target, args, "optMap")),
+            CelMacro.newReceiverMacro(
+                    "optFlatMap", 2, (factory, target, args) -> expandOptMap(factory, target, args, "optFlatMap")),
+            CelMacro.newReceiverMacro("sortBy", 2, Macros::expandSortBy));
 
     /** {@code cel.bind(name, value, expression)}, which only device selectors have. */
-    static final CelMacro BIND = CelMacro.newReceiverMacro("bind", 3, Macros::bind);
+    static final CelMacro BIND = CelMacro.newReceiverMacro("bind", 3, Macros::expandBind);
 
     private Macros() {}
 
-    private static Optional<CelExpr> bind(CelMacroExprFactory factory, CelExpr target, ImmutableList<CelExpr> args) {
+    private static Optional<CelExpr> expandBind(
+            CelMacroExprFactory factory, CelExpr target, ImmutableList<CelExpr> args) {
         if (target.getKind() != CelExpr.ExprKind.Kind.IDENT
                 || !target.ident().name().equals("cel")) {
             return Optional.empty();
         }
         CelExpr variable = args.get(0);
         if (variable.getKind() != CelExpr.ExprKind.Kind.IDENT) {
-            return Optional.of(fault(factory, variable, "cel.bind() variable names must be simple identifiers"));
+            return Optional.of(reportError(factory, variable, "cel.bind() variable names must be simple identifiers"));
         }
         String name = variable.ident().name();
         return Optional.of(factory.fold(
-                UNUSED,
+                UNUSED_VARIABLE,
                 factory.newList(),
                 name,
                 args.get(1),
@@ -64,17 +67,18 @@ final class Macros {
                 args.get(2)));
     }
 
-    private static Optional<CelExpr> has(CelMacroExprFactory factory, CelExpr target, ImmutableList<CelExpr> args) {
+    private static Optional<CelExpr> expandHas(
+            CelMacroExprFactory factory, CelExpr target, ImmutableList<CelExpr> args) {
         CelExpr arg = args.getFirst();
         return Optional.of(
                 arg.getKind() == CelExpr.ExprKind.Kind.SELECT
                         ? factory.newSelect(arg.select().operand(), arg.select().field(), true)
-                        : fault(factory, arg, "invalid argument to has() macro"));
+                        : reportError(factory, arg, "invalid argument to has() macro"));
     }
 
-    private static Optional<CelExpr> quantifier(
+    private static Optional<CelExpr> expandQuantifier(
             CelMacroExprFactory factory, CelExpr target, ImmutableList<CelExpr> args, boolean all) {
-        return twoVariables(factory, args, () -> {
+        return expandWithTwoVariables(factory, args, () -> {
             CelExpr collected = accumulator(factory);
             CelExpr open = factory.newGlobalCall(
                     "@not_strictly_false", all ? collected : factory.newGlobalCall("!_", collected));
@@ -83,9 +87,9 @@ final class Macros {
         });
     }
 
-    private static Optional<CelExpr> exactlyOne(
+    private static Optional<CelExpr> expandExistsOne(
             CelMacroExprFactory factory, CelExpr target, ImmutableList<CelExpr> args) {
-        return twoVariables(factory, args, () -> {
+        return expandWithTwoVariables(factory, args, () -> {
             CelExpr oneMore = factory.newGlobalCall("_+_", accumulator(factory), factory.newIntLiteral(1));
             CelExpr step = factory.newGlobalCall(CONDITIONAL, args.get(2), oneMore, accumulator(factory));
             CelExpr result = factory.newGlobalCall("_==_", accumulator(factory), factory.newIntLiteral(1));
@@ -93,7 +97,8 @@ final class Macros {
         });
     }
 
-    private static Optional<CelExpr> toList(CelMacroExprFactory factory, CelExpr target, ImmutableList<CelExpr> args) {
+    private static Optional<CelExpr> expandTransformList(
+            CelMacroExprFactory factory, CelExpr target, ImmutableList<CelExpr> args) {
         return collectComprehension(
                 factory,
                 target,
@@ -102,7 +107,8 @@ final class Macros {
                 transform -> factory.newGlobalCall("_+_", accumulator(factory), factory.newList(transform)));
     }
 
-    private static Optional<CelExpr> toMap(CelMacroExprFactory factory, CelExpr target, ImmutableList<CelExpr> args) {
+    private static Optional<CelExpr> expandTransformMap(
+            CelMacroExprFactory factory, CelExpr target, ImmutableList<CelExpr> args) {
         return collectComprehension(
                 factory,
                 target,
@@ -115,7 +121,7 @@ final class Macros {
                         transform));
     }
 
-    private static Optional<CelExpr> toMapEntry(
+    private static Optional<CelExpr> expandTransformMapEntry(
             CelMacroExprFactory factory, CelExpr target, ImmutableList<CelExpr> args) {
         return collectComprehension(
                 factory,
@@ -132,7 +138,7 @@ final class Macros {
             ImmutableList<CelExpr> args,
             Expansion empty,
             Function<CelExpr, CelExpr> add) {
-        return twoVariables(factory, args, () -> {
+        return expandWithTwoVariables(factory, args, () -> {
             CelExpr step = add.apply(args.getLast());
             if (args.size() == 4) {
                 step = factory.newGlobalCall(CONDITIONAL, args.get(2), step, accumulator(factory));
@@ -146,14 +152,14 @@ final class Macros {
      * Expands {@code optional.optMap(v, expression)}, binding the value to a name with a comprehension over an empty
      * range.
      */
-    private static Optional<CelExpr> withValue(
+    private static Optional<CelExpr> expandOptMap(
             CelMacroExprFactory factory, CelExpr target, ImmutableList<CelExpr> args, String name) {
         CelExpr variable = args.get(0);
         if (variable.getKind() != CelExpr.ExprKind.Kind.IDENT) {
-            return Optional.of(fault(factory, variable, name + "() variable name must be a simple identifier"));
+            return Optional.of(reportError(factory, variable, name + "() variable name must be a simple identifier"));
         }
         CelExpr bound = factory.fold(
-                UNUSED,
+                UNUSED_VARIABLE,
                 factory.newList(),
                 variable.ident().name(),
                 factory.newReceiverCall("value", factory.copy(target)),
@@ -167,38 +173,39 @@ final class Macros {
                 factory.newReceiverCall("none", factory.newIdentifier("optional"))));
     }
 
-    private static Optional<CelExpr> sorted(CelMacroExprFactory factory, CelExpr target, ImmutableList<CelExpr> args) {
+    private static Optional<CelExpr> expandSortBy(
+            CelMacroExprFactory factory, CelExpr target, ImmutableList<CelExpr> args) {
         switch (target.getKind()) {
             case LIST, SELECT, IDENT, COMPREHENSION, CALL -> {
                 // The result may be a list.
             }
             default -> {
-                return Optional.of(fault(
+                return Optional.of(reportError(
                         factory,
                         target,
                         "sortBy can only be applied to a list, identifier, comprehension, call or select expression"));
             }
         }
         CelExpr variable = args.get(0);
-        if (!isName(variable)) {
-            return Optional.of(fault(factory, variable, "argument is not an identifier"));
+        if (!isIdentifier(variable)) {
+            return Optional.of(reportError(factory, variable, "argument is not an identifier"));
         }
         CelExpr keys = factory.fold(
                 variable.ident().name(),
-                factory.newIdentifier(SORTED),
+                factory.newIdentifier(SORT_INPUT_VARIABLE),
                 factory.getAccumulatorVarName(),
                 factory.newList(),
                 factory.newBoolLiteral(true),
                 factory.newGlobalCall("_+_", accumulator(factory), factory.newList(args.get(1))),
                 accumulator(factory));
         return Optional.of(factory.fold(
-                UNUSED,
+                UNUSED_VARIABLE,
                 factory.newList(),
-                SORTED,
+                SORT_INPUT_VARIABLE,
                 target,
                 factory.newBoolLiteral(false),
-                factory.newIdentifier(SORTED),
-                factory.newReceiverCall("@sortByAssociatedKeys", factory.newIdentifier(SORTED), keys)));
+                factory.newIdentifier(SORT_INPUT_VARIABLE),
+                factory.newReceiverCall("@sortByAssociatedKeys", factory.newIdentifier(SORT_INPUT_VARIABLE), keys)));
     }
 
     private static CelExpr accumulator(CelMacroExprFactory factory) {
@@ -228,33 +235,34 @@ final class Macros {
         CelExpr expand();
     }
 
-    private static Optional<CelExpr> twoVariables(
+    private static Optional<CelExpr> expandWithTwoVariables(
             CelMacroExprFactory factory, List<CelExpr> args, Expansion expansion) {
         for (CelExpr variable : args.subList(0, 2)) {
-            if (!isName(variable)) {
-                return Optional.of(fault(factory, variable, "argument must be a simple name"));
+            if (!isIdentifier(variable)) {
+                return Optional.of(reportError(factory, variable, "argument must be a simple name"));
             }
         }
         String first = args.get(0).ident().name();
         String second = args.get(1).ident().name();
         if (first.equals(second)) {
-            return Optional.of(fault(factory, args.get(1), "duplicate variable name: " + first));
+            return Optional.of(reportError(factory, args.get(1), "duplicate variable name: " + first));
         }
         for (CelExpr variable : args.subList(0, 2)) {
             String name = variable.ident().name();
             if (name.equals(factory.getAccumulatorVarName()) || name.equals("__result__")) {
-                return Optional.of(fault(factory, variable, "iteration variable overwrites accumulator variable"));
+                return Optional.of(
+                        reportError(factory, variable, "iteration variable overwrites accumulator variable"));
             }
         }
         return Optional.of(expansion.expand());
     }
 
-    private static boolean isName(CelExpr expr) {
+    private static boolean isIdentifier(CelExpr expr) {
         return expr.getKind() == CelExpr.ExprKind.Kind.IDENT
                 && !expr.ident().name().startsWith(".");
     }
 
-    private static CelExpr fault(CelMacroExprFactory factory, CelExpr at, String message) {
+    private static CelExpr reportError(CelMacroExprFactory factory, CelExpr at, String message) {
         return factory.reportError(CelIssue.formatError(factory.getSourceLocation(at), message));
     }
 }

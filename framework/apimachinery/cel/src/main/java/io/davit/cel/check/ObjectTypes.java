@@ -26,15 +26,15 @@ final class ObjectTypes implements CelTypeProvider {
     /** The type of an unknown field of a JSON patch operation. */
     private static final CelType UNKNOWN_FIELD_TYPE = OpaqueType.create("");
 
-    private final boolean patches;
+    private final boolean supportsPatches;
     private final Map<String, DeclaredType> types = new HashMap<>();
     private final Set<String> names = new HashSet<>();
 
     /**
-     * @param patches whether to provide the patch types
+     * @param supportsPatches whether to provide the patch types
      */
-    ObjectTypes(boolean patches) {
-        this.patches = patches;
+    ObjectTypes(boolean supportsPatches) {
+        this.supportsPatches = supportsPatches;
     }
 
     /** Registers the object types that the type is or contains. */
@@ -65,7 +65,7 @@ final class ObjectTypes implements CelTypeProvider {
         if (type != null) {
             return Optional.of(StructType.create(name, fieldNames(type), field -> field(type, field)));
         }
-        if (patches && name.equals(Patches.OPERATION)) {
+        if (supportsPatches && name.equals(Patches.OPERATION)) {
             return Optional.of(StructType.create(
                     name,
                     ImmutableSet.copyOf(names),
@@ -76,7 +76,7 @@ final class ObjectTypes implements CelTypeProvider {
                                 default -> UNKNOWN_FIELD_TYPE;
                             })));
         }
-        if (patches && (name.equals(Patches.OBJECT) || name.startsWith(Patches.OBJECT + "."))) {
+        if (supportsPatches && (name.equals(Patches.OBJECT) || name.startsWith(Patches.OBJECT + "."))) {
             return Optional.of(
                     StructType.create(name, ImmutableSet.copyOf(names), unused -> Optional.of(SimpleType.DYN)));
         }

@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class CallEstimates {
 
-    private static final double TRAVERSAL = 0.1;
-    private static final double PATTERN = 0.25;
+    private static final double TRAVERSAL_COST_FACTOR = 0.1;
+    private static final double REGEX_COST_FACTOR = 0.25;
     private static final long LIST_COST = 10;
-    private static final Range ADDRESS = new Range(4, 16);
-    private static final double NAME_PATTERN = 128;
+    private static final Range IP_ADDRESS_SIZE = new Range(4, 16);
+    private static final double NAME_PATTERN_LENGTH = 128;
     private static final long MAX_FORMAT_LENGTH = 64;
 
     private final Function<List<String>, @Nullable Range> sizes;
@@ -36,22 +36,22 @@ final class CallEstimates {
     /** Returns null for CEL's standard functions. */
     @Nullable
     CallEstimate of(String function, String overload, @Nullable Node target, List<Node> args) {
-        CallEstimate extension = ofExtension(overload, target, args);
-        return extension != null ? extension : ofKubernetes(function, overload, target, args);
+        CallEstimate extension = estimateExtensionCall(overload, target, args);
+        return extension != null ? extension : estimateKubernetesCall(function, overload, target, args);
     }
 
     // -------- cel-go's extensions: sets, and lists in version 3
 
-    private @Nullable CallEstimate ofExtension(String overload, @Nullable Node target, List<Node> args) {
+    private @Nullable CallEstimate estimateExtensionCall(String overload, @Nullable Node target, List<Node> args) {
         switch (overload) {
             case "list_sets_contains_list", "list_sets_intersects_list" -> {
-                return sets(args, 1);
+                return setOperationCost(args, 1);
             }
             case "list_sets_equivalent_list" -> {
-                return sets(args, 2);
+                return setOperationCost(args, 2);
             }
             case "lists_range" -> {
-                return allocationCost(1, Range.of(number(args.getFirst(), Range.MAX_UNSIGNED)));
+                return allocationCost(1, Range.of(intLiteral(args.getFirst(), Range.MAX_UNSIGNED)));
             }
             default -> {
                 // of a list
@@ -63,8 +63,8 @@ final class CallEstimates {
         switch (overload) {
             case "list_slice" -> {
                 Range size = size(target);
-                long start = number(args.get(0), 0);
-                long end = number(args.get(1), size.max());
+                long start = intLiteral(args.get(0), 0);
+                long end = intLiteral(args.get(1), size.max());
                 return allocationCost(1, Range.of(end - start));
             }
             case "list_reverse" -> {
@@ -74,26 +74,26 @@ final class CallEstimates {
                 return allocationCost(1, size(target));
             }
             case "list_flatten_int" -> {
-                return allocationCost(Range.toDouble(number(args.getFirst(), Range.MAX_UNSIGNED)), size(target));
+                return allocationCost(Range.toDouble(intLiteral(args.getFirst(), Range.MAX_UNSIGNED)), size(target));
             }
             case "list_distinct" -> {
                 return allocationCost(2, size(target).times(size(target)));
             }
             default -> {
                 if (overload.endsWith("_sort")) {
-                    return sorted(overload, size(target));
+                    return sortCost(overload, size(target));
                 }
-                return overload.endsWith("_sortByAssociatedKeys") ? sorted(overload, size(args.getFirst())) : null;
+                return overload.endsWith("_sortByAssociatedKeys") ? sortCost(overload, size(args.getFirst())) : null;
             }
         }
     }
 
-    private static CallEstimate sorted(String overload, Range size) {
+    private static CallEstimate sortCost(String overload, Range size) {
         boolean texts = overload.startsWith("list_string_") || overload.startsWith("list_bytes_");
-        return allocationCost(texts ? 2 + TRAVERSAL : 2, size.times(size));
+        return allocationCost(texts ? 2 + TRAVERSAL_COST_FACTOR : 2, size.times(size));
     }
 
-    private CallEstimate sets(List<Node> args, double factor) {
+    private CallEstimate setOperationCost(List<Node> args, double factor) {
         Range pairs = size(args.get(0)).times(size(args.get(1)));
         return CallEstimate.of(pairs.times(factor).plus(Range.ONE));
     }
@@ -103,7 +103,7 @@ final class CallEstimates {
     }
 
     /** Returns the value of an integer literal, or the default. */
-    private static long number(Node node, long fallback) {
+    private static long intLiteral(Node node, long fallback) {
         CelExpr expr = node.expr();
         return expr != null
                         && expr.getKind() == CelExpr.ExprKind.Kind.CONSTANT
@@ -114,7 +114,7 @@ final class CallEstimates {
 
     // -------- Kubernetes' own libraries
 
-    private @Nullable CallEstimate ofKubernetes(
+    private @Nullable CallEstimate estimateKubernetesCall(
             String function, String overload, @Nullable Node target, List<Node> args) {
         return switch (function) {
             case "check" -> CallEstimate.of(350_000);
@@ -156,63 +156,70 @@ final class CallEstimates {
                     "getPort",
                     "getEscapedPath",
                     "getQuery" -> CallEstimate.of(1);
-            case "fieldSelector", "labelSelector" -> args.size() == 1 ? selector(size(args.getFirst())) : null;
+            case "fieldSelector", "labelSelector" -> args.size() == 1 ? selectorCost(size(args.getFirst())) : null;
             case "isSorted", "sum", "max", "min", "indexOf", "lastIndexOf" ->
                 target == null ? null : traversalCost(target);
-            case "url", "jsonpatch.escapeKey" -> args.size() == 1 ? linearCost(size(args.getFirst()), TRAVERSAL) : null;
+            case "url", "jsonpatch.escapeKey" ->
+                args.size() == 1 ? linearCost(size(args.getFirst()), TRAVERSAL_COST_FACTOR) : null;
             case "lowerAscii", "upperAscii", "substring", "trim" ->
-                target == null ? null : linearCost(size(target), TRAVERSAL);
+                target == null ? null : linearCost(size(target), TRAVERSAL_COST_FACTOR);
             case "replace" ->
                 target == null || args.size() < 2
                         ? null
                         : replaceCost(size(target), size(args.get(0)), size(args.get(1)));
-            case "split" -> target == null ? null : split(size(target), args);
-            case "join" -> target == null ? null : join(target, args);
+            case "split" -> target == null ? null : splitCost(size(target), args);
+            case "join" -> target == null ? null : joinCost(target, args);
             case "find", "findAll" ->
                 target == null || args.isEmpty() ? null : findCost(size(target), size(args.getFirst()));
             case "cidr", "isIP", "isCIDR", "quantity", "isQuantity", "semver", "isSemver" ->
-                args.isEmpty() ? null : CallEstimate.of(size(args.getFirst()).times(TRAVERSAL));
+                args.isEmpty() ? null : CallEstimate.of(size(args.getFirst()).times(TRAVERSAL_COST_FACTOR));
             case "ip" ->
                 overload.equals("cidr_ip")
                         ? CallEstimate.of(1)
                         : args.isEmpty()
                                 ? null
-                                : CallEstimate.of(size(args.getFirst()).times(TRAVERSAL));
+                                : CallEstimate.of(size(args.getFirst()).times(TRAVERSAL_COST_FACTOR));
             case "ip.isCanonical" ->
-                args.isEmpty() ? null : CallEstimate.of(size(args.getFirst()).times(2 * TRAVERSAL));
+                args.isEmpty() ? null : CallEstimate.of(size(args.getFirst()).times(2 * TRAVERSAL_COST_FACTOR));
             case "containsIP" ->
                 args.isEmpty()
                         ? null
-                        : CallEstimate.of(parse(comparisonCost(), overload.equals("cidr_contains_ip_string"), args));
+                        : CallEstimate.of(
+                                plusParseCost(comparisonCost(), overload.equals("cidr_contains_ip_string"), args));
             case "containsCIDR" ->
                 args.isEmpty()
                         ? null
-                        : CallEstimate.of(parse(
-                                comparisonCost().plus(ADDRESS.times(TRAVERSAL)).plus(Range.ONE),
+                        : CallEstimate.of(plusParseCost(
+                                comparisonCost()
+                                        .plus(IP_ADDRESS_SIZE.times(TRAVERSAL_COST_FACTOR))
+                                        .plus(Range.ONE),
                                 overload.equals("cidr_contains_cidr_string"),
                                 args));
             case "validate" ->
                 args.isEmpty()
                         ? null
-                        : CallEstimate.of(size(args.getFirst()).times(TRAVERSAL).times(NAME_PATTERN * PATTERN));
-            case "_==_" -> args.size() == 2 ? equal(args.get(0), args.get(1)) : null;
+                        : CallEstimate.of(size(args.getFirst())
+                                .times(TRAVERSAL_COST_FACTOR)
+                                .times(NAME_PATTERN_LENGTH * REGEX_COST_FACTOR));
+            case "_==_" -> args.size() == 2 ? equalityCost(args.get(0), args.get(1)) : null;
             default -> null;
         };
     }
 
-    private static CallEstimate selector(Range length) {
+    private static CallEstimate selectorCost(Range length) {
         Range requirements = length.times(0.5).times(50.0);
-        return CallEstimate.of(Range.of(LIST_COST).plus(length.times(TRAVERSAL)).plus(requirements));
+        return CallEstimate.of(
+                Range.of(LIST_COST).plus(length.times(TRAVERSAL_COST_FACTOR)).plus(requirements));
     }
 
     private CallEstimate traversalCost(Node target) {
         Node element = element(target);
         if (element == null) {
-            return CallEstimate.of(size(target).times(TRAVERSAL));
+            return CallEstimate.of(size(target).times(TRAVERSAL_COST_FACTOR));
         }
         Range each = Range.ONE;
         if (element.type().kind() == CelKind.STRING || element.type().kind() == CelKind.BYTES) {
-            each = each.plus(size(element).times(TRAVERSAL));
+            each = each.plus(size(element).times(TRAVERSAL_COST_FACTOR));
         }
         return CallEstimate.of(size(target).times(each));
     }
@@ -243,12 +250,12 @@ final class CallEstimates {
             minCount = Range.fromDouble(Math.ceil(Range.toDouble(size.min()) / Range.toDouble(part.max())));
         }
         Range result = new Range(minCount, maxCount).times(by).plus(new Range(minKept, maxKept));
-        return new CallEstimate(size.times(2 * TRAVERSAL), result);
+        return new CallEstimate(size.times(2 * TRAVERSAL_COST_FACTOR), result);
     }
 
-    private static CallEstimate split(Range size, List<Node> args) {
+    private static CallEstimate splitCost(Range size, List<Node> args) {
         long max = args.size() > 1 ? limit(args.get(1), size.max()) : size.max();
-        return new CallEstimate(size.times(2 * TRAVERSAL), new Range(0, max));
+        return new CallEstimate(size.times(2 * TRAVERSAL_COST_FACTOR), new Range(0, max));
     }
 
     private static long limit(Node node, long fallback) {
@@ -260,7 +267,7 @@ final class CallEstimates {
                 : fallback;
     }
 
-    private CallEstimate join(Node target, List<Node> args) {
+    private CallEstimate joinCost(Node target, List<Node> args) {
         Range elements = size(target);
         Range size = Range.ZERO;
         Node element = element(target);
@@ -272,23 +279,23 @@ final class CallEstimates {
                     elements.min() == 0 ? 0 : elements.min() - 1, elements.max() == 0 ? 0 : elements.max() - 1);
             size = size.plus(size(args.getFirst()).times(separators));
         }
-        return new CallEstimate(size.times(TRAVERSAL), size);
+        return new CallEstimate(size.times(TRAVERSAL_COST_FACTOR), size);
     }
 
     private static CallEstimate findCost(Range text, Range pattern) {
-        Range cost = text.plus(Range.ONE).times(TRAVERSAL).times(pattern.times(PATTERN));
+        Range cost = text.plus(Range.ONE).times(TRAVERSAL_COST_FACTOR).times(pattern.times(REGEX_COST_FACTOR));
         return new CallEstimate(cost, new Range(0, text.max()));
     }
 
     private static Range comparisonCost() {
-        return ADDRESS.plus(ADDRESS).times(TRAVERSAL);
+        return IP_ADDRESS_SIZE.plus(IP_ADDRESS_SIZE).times(TRAVERSAL_COST_FACTOR);
     }
 
-    private Range parse(Range cost, boolean text, List<Node> args) {
-        return text ? cost.plus(size(args.getFirst()).times(TRAVERSAL)) : cost;
+    private Range plusParseCost(Range cost, boolean text, List<Node> args) {
+        return text ? cost.plus(size(args.getFirst()).times(TRAVERSAL_COST_FACTOR)) : cost;
     }
 
-    private static @Nullable CallEstimate equal(Node left, Node right) {
+    private static @Nullable CallEstimate equalityCost(Node left, Node right) {
         CelType type = left.type();
         if (!type.equals(right.type())) {
             return null;
@@ -303,11 +310,12 @@ final class CallEstimates {
                     "kubernetes.authorization.GroupCheck",
                     "kubernetes.authorization.ResourceCheck",
                     "kubernetes.authorization.Decision" -> CallEstimate.of(1);
-            case "kubernetes.NamedFormat" -> CallEstimate.of(new Range(1, MAX_FORMAT_LENGTH).times(TRAVERSAL));
+            case "kubernetes.NamedFormat" ->
+                CallEstimate.of(new Range(1, MAX_FORMAT_LENGTH).times(TRAVERSAL_COST_FACTOR));
             case "kubernetes.URL" -> {
                 // Kubernetes uses only the size of the right operand
                 Range size = right.size() == null ? Range.ONE : right.size();
-                yield CallEstimate.of(new Range(1, size.max()).times(TRAVERSAL));
+                yield CallEstimate.of(new Range(1, size.max()).times(TRAVERSAL_COST_FACTOR));
             }
             default -> null;
         };

@@ -24,17 +24,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CostEstimator {
 
-    private static final double TRAVERSAL = 0.1;
-    private static final double PATTERN = 0.25;
-    private static final Range LIST = Range.of(10);
-    private static final Range MAP = Range.of(30);
-    private static final Range OBJECT = Range.of(40);
+    private static final double TRAVERSAL_COST_FACTOR = 0.1;
+    private static final double REGEX_COST_FACTOR = 0.25;
+    private static final Range LIST_COST = Range.of(10);
+    private static final Range MAP_COST = Range.of(30);
+    private static final Range OBJECT_COST = Range.of(40);
 
     /** The key and value sizes of a list or map that the expression creates. */
-    private record Entries(boolean list, Range key, Range value) {
+    private record EntrySizes(boolean list, Range key, Range value) {
 
-        static @Nullable Entries union(@Nullable Entries a, @Nullable Entries b) {
-            return a == null || b == null ? null : new Entries(a.list, a.key.union(b.key), a.value.union(b.value));
+        static @Nullable EntrySizes union(@Nullable EntrySizes a, @Nullable EntrySizes b) {
+            return a == null || b == null ? null : new EntrySizes(a.list, a.key.union(b.key), a.value.union(b.value));
         }
     }
 
@@ -42,7 +42,7 @@ public final class CostEstimator {
     private record Local(
             @Nullable List<String> path,
             @Nullable Range size,
-            @Nullable Entries entries) {}
+            @Nullable EntrySizes entrySizesOf) {}
 
     private final CelAbstractSyntaxTree ast;
     private final Map<String, ? extends DeclaredType> variables;
@@ -54,7 +54,7 @@ public final class CostEstimator {
     private final CallEstimates calls = new CallEstimates(this::sizeAt);
     private final Map<Long, List<String>> paths = new HashMap<>();
     private final Map<Long, Range> sizes = new HashMap<>();
-    private final Map<Long, Entries> entrySizes = new HashMap<>();
+    private final Map<Long, EntrySizes> entrySizes = new HashMap<>();
     private final Map<String, Deque<Local>> locals = new HashMap<>();
 
     private CostEstimator(CelAbstractSyntaxTree ast, Map<String, ? extends DeclaredType> variables) {
@@ -67,29 +67,29 @@ public final class CostEstimator {
     /** Returns the estimated cost as signed numbers. */
     public static Range estimate(CelAbstractSyntaxTree ast, Map<String, ? extends DeclaredType> variables) {
         Range cost = new CostEstimator(ast, variables).cost(ast.getExpr());
-        return new Range(Range.sign(cost.min()), Range.sign(cost.max()));
+        return new Range(Range.toSigned(cost.min()), Range.toSigned(cost.max()));
     }
 
     private Range cost(CelExpr expr) {
         return switch (expr.getKind()) {
-            case IDENT -> ident(expr);
-            case SELECT -> select(expr);
+            case IDENT -> identCost(expr);
+            case SELECT -> selectCost(expr);
             case CALL -> call(expr);
-            case LIST -> list(expr);
-            case MAP -> map(expr);
+            case LIST -> listCost(expr);
+            case MAP -> mapCost(expr);
             case STRUCT -> {
-                Range sum = OBJECT;
+                Range sum = OBJECT_COST;
                 for (CelExpr.CelStruct.Entry entry : expr.struct().entries()) {
                     sum = sum.plus(cost(entry.value()));
                 }
                 yield sum;
             }
-            case COMPREHENSION -> isBinding(expr.comprehension()) ? binding(expr) : fold(expr);
+            case COMPREHENSION -> isBinding(expr.comprehension()) ? bindingCost(expr) : comprehensionCost(expr);
             default -> Range.ZERO;
         };
     }
 
-    private Range ident(CelExpr expr) {
+    private Range identCost(CelExpr expr) {
         String name = expr.ident().name();
         Local local = local(name);
         if (local != null) {
@@ -100,7 +100,7 @@ public final class CostEstimator {
         return Range.ONE;
     }
 
-    private Range select(CelExpr expr) {
+    private Range selectCost(CelExpr expr) {
         CelExpr.CelSelect select = expr.select();
         if (select.testOnly()) {
             return cost(select.operand());
@@ -110,24 +110,24 @@ public final class CostEstimator {
         if (kind == CelKind.MAP || kind == CelKind.STRUCT || kind == CelKind.TYPE_PARAM) {
             sum = sum.plus(Range.ONE);
         }
-        setPath(expr, longer(path(select.operand()), select.field()));
+        setPath(expr, childPath(path(select.operand()), select.field()));
         return sum;
     }
 
-    private Range list(CelExpr expr) {
-        Range sum = LIST;
+    private Range listCost(CelExpr expr) {
+        Range sum = LIST_COST;
         List<CelExpr> elements = expr.list().elements();
         Range item = new Range(elements.isEmpty() ? 0 : Range.MAX_UNSIGNED, 0);
         for (CelExpr element : elements) {
             sum = sum.plus(cost(element));
             item = item.union(sizeOrUnknown(element));
         }
-        entrySizes.put(expr.id(), new Entries(true, Range.ONE, item));
+        entrySizes.put(expr.id(), new EntrySizes(true, Range.ONE, item));
         return sum;
     }
 
-    private Range map(CelExpr expr) {
-        Range sum = MAP;
+    private Range mapCost(CelExpr expr) {
+        Range sum = MAP_COST;
         List<CelExpr.CelMap.Entry> entries = expr.map().entries();
         Range key = new Range(entries.isEmpty() ? 0 : Range.MAX_UNSIGNED, 0);
         Range value = key;
@@ -136,7 +136,7 @@ public final class CostEstimator {
             key = key.union(sizeOrUnknown(entry.key()));
             value = value.union(sizeOrUnknown(entry.value()));
         }
-        entrySizes.put(expr.id(), new Entries(false, key, value));
+        entrySizes.put(expr.id(), new EntrySizes(false, key, value));
         return sum;
     }
 
@@ -152,32 +152,34 @@ public final class CostEstimator {
     }
 
     /** Estimates a macro that only binds a value to a name. */
-    private Range binding(CelExpr expr) {
+    private Range bindingCost(CelExpr expr) {
         CelExpr.CelComprehension fold = expr.comprehension();
         Range sum = cost(fold.iterRange()).plus(cost(fold.accuInit()));
         push(fold.accuVar(), new Local(path(fold.accuInit()), size(fold.accuInit()), entries(fold.accuInit())));
         sum = sum.plus(cost(fold.result()));
         pop(fold.accuVar());
         setSize(expr, size(fold.result()));
-        setEntries(expr, entries(fold.result()));
+        setEntrySizes(expr, entries(fold.result()));
         return sum;
     }
 
-    private Range fold(CelExpr expr) {
+    private Range comprehensionCost(CelExpr expr) {
         CelExpr.CelComprehension fold = expr.comprehension();
         CelExpr range = fold.iterRange();
         Range sum = cost(range).plus(cost(fold.accuInit()));
         push(fold.accuVar(), new Local(path(fold.accuInit()), size(fold.accuInit()), entries(fold.accuInit())));
-        Entries entries = entries(range);
+        EntrySizes entries = entries(range);
         boolean list = entries == null ? type(range).kind() == CelKind.LIST : entries.list();
         boolean two = !fold.iterVar2().isEmpty();
         Range keys = entries == null ? null : entries.key();
         Range values = entries == null ? null : entries.value();
         if (two) {
-            push(fold.iterVar(), new Local(longer(path(range), list ? "@indices" : "@keys"), keys, null));
-            push(fold.iterVar2(), new Local(longer(path(range), list ? "@items" : "@values"), values, null));
+            push(fold.iterVar(), new Local(childPath(path(range), list ? "@indices" : "@keys"), keys, null));
+            push(fold.iterVar2(), new Local(childPath(path(range), list ? "@items" : "@values"), values, null));
         } else {
-            push(fold.iterVar(), new Local(longer(path(range), list ? "@items" : "@keys"), list ? values : keys, null));
+            push(
+                    fold.iterVar(),
+                    new Local(childPath(path(range), list ? "@items" : "@keys"), list ? values : keys, null));
         }
         Range iterationCost = cost(fold.loopCondition());
         iterationCost = cost(fold.loopStep()).plus(iterationCost);
@@ -193,7 +195,7 @@ public final class CostEstimator {
             case CONSTANT -> setSize(expr, size(fold.accuInit()));
             case LIST, MAP -> {
                 setSize(expr, count);
-                setEntries(expr, entries(fold.loopStep()));
+                setEntrySizes(expr, entries(fold.loopStep()));
             }
             default -> {
                 // the size is unknown
@@ -210,7 +212,7 @@ public final class CostEstimator {
             CelExpr value = call.args().getFirst();
             Range cost = cost(value);
             setSize(expr, size(value));
-            setEntries(expr, entries(value));
+            setEntrySizes(expr, entries(value));
             return cost.plus(Range.ONE);
         }
         List<Node> args = new ArrayList<>();
@@ -242,9 +244,9 @@ public final class CostEstimator {
             }
             if ((overload.equals("index_list") || overload.equals("index_map")) && !args.isEmpty()) {
                 CelExpr indexed = call.args().getFirst();
-                Entries entries = entries(indexed);
+                EntrySizes entries = entries(indexed);
                 result = entries == null ? null : entries.value();
-                setPath(expr, longer(path(indexed), overload.equals("index_list") ? "@items" : "@values"));
+                setPath(expr, childPath(path(indexed), overload.equals("index_list") ? "@items" : "@values"));
             }
             if (result == null) {
                 result = size(expr);
@@ -271,12 +273,12 @@ public final class CostEstimator {
                         costs.get(0).min(), costs.get(0).plus(costs.get(1)).max()));
             }
             case "conditional" -> {
-                setEntries(expr, Entries.union(entries(call(expr, 1)), entries(call(expr, 2))));
-                Range size = known(args.get(1)).union(known(args.get(2)));
+                setEntrySizes(expr, EntrySizes.union(entries(call(expr, 1)), entries(call(expr, 2))));
+                Range size = nodeSize(args.get(1)).union(nodeSize(args.get(2)));
                 return new CallEstimate(costs.get(0).plus(costs.get(1).union(costs.get(2))), size);
             }
             default -> {
-                CallEstimate builtIn = ofLanguage(expr, overload, target, args);
+                CallEstimate builtIn = estimateStandardCall(expr, overload, target, args);
                 return new CallEstimate(builtIn.cost().plus(arguments), builtIn.size());
             }
         }
@@ -287,49 +289,51 @@ public final class CostEstimator {
     }
 
     /** Estimates a call of a standard function, excluding its arguments. */
-    private CallEstimate ofLanguage(CelExpr expr, String overload, @Nullable Node target, List<Node> args) {
+    private CallEstimate estimateStandardCall(CelExpr expr, String overload, @Nullable Node target, List<Node> args) {
         switch (overload) {
             case "string_format" -> {
                 if (target != null) {
-                    return CallEstimate.of(known(target).times(TRAVERSAL));
+                    return CallEstimate.of(nodeSize(target).times(TRAVERSAL_COST_FACTOR));
                 }
             }
             case "string_to_bytes" -> {
-                Range size = known(args.getFirst());
-                return new CallEstimate(size.times(TRAVERSAL), new Range(size.min(), size.max() * 4));
+                Range size = nodeSize(args.getFirst());
+                return new CallEstimate(size.times(TRAVERSAL_COST_FACTOR), new Range(size.min(), size.max() * 4));
             }
             case "bytes_to_string" -> {
-                Range size = known(args.getFirst());
+                Range size = nodeSize(args.getFirst());
                 return new CallEstimate(
-                        size.times(TRAVERSAL), new Range(Long.divideUnsigned(size.min(), 4), size.max()));
+                        size.times(TRAVERSAL_COST_FACTOR), new Range(Long.divideUnsigned(size.min(), 4), size.max()));
             }
             case "strings_quote" -> {
-                Range size = known(args.getFirst());
-                return new CallEstimate(size.times(TRAVERSAL), new Range(size.min() + 2, size.max() * 2 + 2));
+                Range size = nodeSize(args.getFirst());
+                return new CallEstimate(
+                        size.times(TRAVERSAL_COST_FACTOR), new Range(size.min() + 2, size.max() * 2 + 2));
             }
             case "starts_with_string", "ends_with_string" -> {
-                return CallEstimate.of(known(args.getFirst()).times(TRAVERSAL));
+                return CallEstimate.of(nodeSize(args.getFirst()).times(TRAVERSAL_COST_FACTOR));
             }
             case "in_list" -> {
-                return CallEstimate.of(known(args.get(1)).times(1.0));
+                return CallEstimate.of(nodeSize(args.get(1)).times(1.0));
             }
             case "matches_string" -> {
                 if (target != null) {
-                    Range text = known(target).plus(Range.ONE).times(TRAVERSAL);
-                    return CallEstimate.of(text.times(known(args.getFirst()).times(PATTERN)));
+                    Range text = nodeSize(target).plus(Range.ONE).times(TRAVERSAL_COST_FACTOR);
+                    return CallEstimate.of(text.times(nodeSize(args.getFirst()).times(REGEX_COST_FACTOR)));
                 }
             }
             case "contains_string" -> {
                 if (target != null) {
-                    return CallEstimate.of(known(target)
-                            .times(TRAVERSAL)
-                            .times(known(args.getFirst()).times(TRAVERSAL)));
+                    return CallEstimate.of(nodeSize(target)
+                            .times(TRAVERSAL_COST_FACTOR)
+                            .times(nodeSize(args.getFirst()).times(TRAVERSAL_COST_FACTOR)));
                 }
             }
             case "add_string", "add_bytes", "add_list" -> {
-                Range size = known(args.get(0)).plus(known(args.get(1)));
-                setEntries(expr, Entries.union(entries(call(expr, 0)), entries(call(expr, 1))));
-                return new CallEstimate(overload.equals("add_list") ? Range.ONE : size.times(TRAVERSAL), size);
+                Range size = nodeSize(args.get(0)).plus(nodeSize(args.get(1)));
+                setEntrySizes(expr, EntrySizes.union(entries(call(expr, 0)), entries(call(expr, 1))));
+                return new CallEstimate(
+                        overload.equals("add_list") ? Range.ONE : size.times(TRAVERSAL_COST_FACTOR), size);
             }
             case "less_string",
                     "greater_string",
@@ -341,10 +345,10 @@ public final class CostEstimator {
                     "greater_equals_bytes",
                     "equals",
                     "not_equals" -> {
-                long left = known(args.get(0)).max();
-                long right = known(args.get(1)).max();
+                long left = nodeSize(args.get(0)).max();
+                long right = nodeSize(args.get(1)).max();
                 long smaller = Long.compareUnsigned(left, right) <= 0 ? left : right;
-                return CallEstimate.of(new Range(smaller == 0 ? 0 : 1, smaller).times(TRAVERSAL));
+                return CallEstimate.of(new Range(smaller == 0 ? 0 : 1, smaller).times(TRAVERSAL_COST_FACTOR));
             }
             default -> {
                 return CallEstimate.of(1);
@@ -370,7 +374,7 @@ public final class CostEstimator {
         return ast.getType(expr.id()).orElse(SimpleType.DYN);
     }
 
-    private static Range known(Node node) {
+    private static Range nodeSize(Node node) {
         return node.size() == null ? Range.UNKNOWN : node.size();
     }
 
@@ -384,7 +388,7 @@ public final class CostEstimator {
         if (computed != null) {
             return computed;
         }
-        Range written = writtenSize(expr);
+        Range written = literalSize(expr);
         if (written != null) {
             return written;
         }
@@ -403,7 +407,7 @@ public final class CostEstimator {
         return local == null ? null : local.size();
     }
 
-    private static @Nullable Range writtenSize(CelExpr expr) {
+    private static @Nullable Range literalSize(CelExpr expr) {
         return switch (expr.getKind()) {
             case CONSTANT ->
                 switch (expr.constant().getKind()) {
@@ -468,7 +472,7 @@ public final class CostEstimator {
         }
     }
 
-    private static List<String> longer(@Nullable List<String> path, String part) {
+    private static List<String> childPath(@Nullable List<String> path, String part) {
         List<String> longer = path == null ? new ArrayList<>() : new ArrayList<>(path);
         longer.add(part);
         return longer;
@@ -480,18 +484,18 @@ public final class CostEstimator {
         }
     }
 
-    private @Nullable Entries entries(CelExpr expr) {
-        Entries entries = entrySizes.get(expr.id());
+    private @Nullable EntrySizes entries(CelExpr expr) {
+        EntrySizes entries = entrySizes.get(expr.id());
         if (entries != null) {
             return entries;
         }
         Local local = expr.getKind() == CelExpr.ExprKind.Kind.IDENT
                 ? local(expr.ident().name())
                 : null;
-        return local == null ? null : local.entries();
+        return local == null ? null : local.entrySizesOf();
     }
 
-    private void setEntries(CelExpr expr, @Nullable Entries entries) {
+    private void setEntrySizes(CelExpr expr, @Nullable EntrySizes entries) {
         if (entries != null) {
             entrySizes.put(expr.id(), entries);
         }

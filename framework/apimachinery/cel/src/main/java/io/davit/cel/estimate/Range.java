@@ -34,7 +34,7 @@ public record Range(long min, long max) {
     }
 
     /** Converts to a signed number, saturating at the maximum. */
-    static long sign(long unsigned) {
+    static long toSigned(long unsigned) {
         return unsigned < 0 ? Long.MAX_VALUE : unsigned;
     }
 

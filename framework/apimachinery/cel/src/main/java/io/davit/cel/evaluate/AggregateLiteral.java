@@ -19,12 +19,12 @@ abstract class AggregateLiteral extends Step {
     private static final long OBJECT_COST = 40;
 
     /** {@code [a, ?b]}. */
-    static final class OfList extends AggregateLiteral {
+    static final class ListLiteral extends AggregateLiteral {
 
         private final Step[] elements;
         private final boolean[] optional;
 
-        OfList(Step[] elements, boolean[] optional) {
+        ListLiteral(Step[] elements, boolean[] optional) {
             this.elements = elements;
             this.optional = optional;
         }
@@ -33,7 +33,7 @@ abstract class AggregateLiteral extends Step {
         Object eval(Evaluation evaluation) {
             List<Object> values = new ArrayList<>(elements.length);
             Object result = fill(evaluation, values);
-            evaluation.spend(LIST_COST);
+            evaluation.addCost(LIST_COST);
             return result;
         }
 
@@ -57,13 +57,13 @@ abstract class AggregateLiteral extends Step {
     }
 
     /** {@code {a: b, ?c: d}}. */
-    static final class OfMap extends AggregateLiteral {
+    static final class MapLiteral extends AggregateLiteral {
 
         private final Step[] keys;
         private final Step[] values;
         private final boolean[] optional;
 
-        OfMap(Step[] keys, Step[] values, boolean[] optional) {
+        MapLiteral(Step[] keys, Step[] values, boolean[] optional) {
             this.keys = keys;
             this.values = values;
             this.optional = optional;
@@ -72,7 +72,7 @@ abstract class AggregateLiteral extends Step {
         @Override
         Object eval(Evaluation evaluation) {
             Object result = fill(evaluation);
-            evaluation.spend(MAP_COST);
+            evaluation.addCost(MAP_COST);
             return result;
         }
 
@@ -96,7 +96,7 @@ abstract class AggregateLiteral extends Step {
                         map.remove(key);
                     }
                 } else {
-                    return nonOptional(Texts.plain(key), value);
+                    return notOptionalError(Texts.plain(key), value);
                 }
             }
             return map;
@@ -104,14 +104,15 @@ abstract class AggregateLiteral extends Step {
     }
 
     /** {@code Object.spec{replicas: 1}}. */
-    static final class OfObject extends AggregateLiteral {
+    static final class ObjectLiteral extends AggregateLiteral {
 
         private final Function<Map<String, Object>, Object> factory;
         private final String[] names;
         private final Step[] values;
         private final boolean[] optional;
 
-        OfObject(Function<Map<String, Object>, Object> factory, String[] names, Step[] values, boolean[] optional) {
+        ObjectLiteral(
+                Function<Map<String, Object>, Object> factory, String[] names, Step[] values, boolean[] optional) {
             this.factory = factory;
             this.names = names;
             this.values = values;
@@ -121,7 +122,7 @@ abstract class AggregateLiteral extends Step {
         @Override
         Object eval(Evaluation evaluation) {
             Object result = fill(evaluation);
-            evaluation.spend(OBJECT_COST);
+            evaluation.addCost(OBJECT_COST);
             return result;
         }
 
@@ -141,14 +142,14 @@ abstract class AggregateLiteral extends Step {
                         fields.remove(names[i]);
                     }
                 } else {
-                    return nonOptional(names[i], value);
+                    return notOptionalError(names[i], value);
                 }
             }
             return factory.apply(fields);
         }
     }
 
-    private static Failure nonOptional(String entry, Object value) {
+    private static Failure notOptionalError(String entry, Object value) {
         return new Failure(
                 "cannot initialize optional entry '" + entry + "' from non-optional value " + Texts.plain(value));
     }

@@ -13,7 +13,7 @@ final class Attribute extends Step {
 
     private final Base base;
     private final List<Qualifier> qualifiers;
-    private final boolean presence;
+    private final boolean testOnly;
 
     /** The root of an attribute. */
     abstract static class Base {
@@ -21,7 +21,7 @@ final class Attribute extends Step {
         abstract Object resolve(Evaluation evaluation);
 
         /** Returns whether the access itself costs 1. A conditional does not. */
-        boolean costs() {
+        boolean hasAccessCost() {
             return true;
         }
     }
@@ -30,15 +30,15 @@ final class Attribute extends Step {
         this(base, List.of(), false);
     }
 
-    private Attribute(Base base, List<Qualifier> qualifiers, boolean presence) {
+    private Attribute(Base base, List<Qualifier> qualifiers, boolean testOnly) {
         this.base = base;
         this.qualifiers = qualifiers;
-        this.presence = presence;
+        this.testOnly = testOnly;
     }
 
     /** Returns an attribute whose base is the result of a step. */
     static Attribute of(Step step) {
-        return step instanceof Attribute attribute && !attribute.presence
+        return step instanceof Attribute attribute && !attribute.testOnly
                 ? attribute
                 : new Attribute(new Computed(step));
     }
@@ -57,8 +57,8 @@ final class Attribute extends Step {
     @Override
     Object eval(Evaluation evaluation) {
         Object value = resolve(evaluation);
-        if (base.costs() && !presence) {
-            evaluation.spend(1);
+        if (base.hasAccessCost() && !testOnly) {
+            evaluation.addCost(1);
         }
         return value;
     }
@@ -72,18 +72,18 @@ final class Attribute extends Step {
         boolean optional = false;
         if (value instanceof Optional<?> choice) {
             if (choice.isEmpty()) {
-                return presence ? (Object) false : choice;
+                return testOnly ? (Object) false : choice;
             }
             optional = true;
             value = choice.get();
         }
         for (int i = 0, last = qualifiers.size() - 1; i <= last; i++) {
             Qualifier qualifier = qualifiers.get(i);
-            boolean testing = presence && i == last;
+            boolean testing = testOnly && i == last;
             optional |= qualifier.optional();
             Object part = qualifier.find(evaluation, value);
             if (!optional || part != null && !(part instanceof Failure)) {
-                evaluation.spend(1);
+                evaluation.addCost(1);
             }
             if (part instanceof Failure failure) {
                 return failure;
@@ -92,7 +92,9 @@ final class Attribute extends Step {
                 return part != null;
             }
             if (part == null) {
-                return optional ? presence ? (Object) false : Optional.empty() : qualifier.missing(evaluation, value);
+                return optional
+                        ? testOnly ? (Object) false : Optional.empty()
+                        : qualifier.missingError(evaluation, value);
             }
             value = part;
         }
@@ -148,7 +150,7 @@ final class Attribute extends Step {
         Object resolve(Evaluation evaluation) {
             Object value = evaluation.locals[slot];
             if (value == null) {
-                value = Comprehension.collector(initial.eval(evaluation));
+                value = Comprehension.mutableAccumulator(initial.eval(evaluation));
                 evaluation.locals[slot] = value;
             }
             return value;
@@ -171,20 +173,20 @@ final class Attribute extends Step {
     }
 
     /** {@code condition ? yes : no}. */
-    static final class Choice extends Base {
+    static final class Conditional extends Base {
 
         private final Step condition;
-        private final Step yes;
-        private final Step no;
+        private final Step ifTrue;
+        private final Step ifFalse;
 
-        Choice(Step condition, Step yes, Step no) {
+        Conditional(Step condition, Step ifTrue, Step ifFalse) {
             this.condition = condition;
-            this.yes = yes;
-            this.no = no;
+            this.ifTrue = ifTrue;
+            this.ifFalse = ifFalse;
         }
 
         @Override
-        boolean costs() {
+        boolean hasAccessCost() {
             return false;
         }
 
@@ -194,8 +196,8 @@ final class Attribute extends Step {
             if (!(decision instanceof Boolean branch)) {
                 return decision instanceof Failure ? decision : Failure.NO_SUCH_OVERLOAD;
             }
-            Step selected = branch ? yes : no;
-            return selected instanceof Attribute attribute && !attribute.presence
+            Step selected = branch ? ifTrue : ifFalse;
+            return selected instanceof Attribute attribute && !attribute.testOnly
                     ? attribute.resolve(evaluation)
                     : selected.eval(evaluation);
         }

@@ -37,7 +37,7 @@ final class Call extends Step {
             }
         }
         Object result = failure != null ? failure : body.call(values);
-        evaluation.spend(cost.of(values, result));
+        evaluation.addCost(cost.of(values, result));
         return result;
     }
 }

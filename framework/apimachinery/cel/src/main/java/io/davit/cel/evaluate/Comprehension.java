@@ -14,27 +14,34 @@ import io.davit.cel.value.PlainMap;
 final class Comprehension extends Step {
 
     private final Step range;
-    private final int accumulator;
-    private final int variable;
+    private final int accumulatorSlot;
+    private final int variableSlot;
     /** The slot of the second variable, or -1 if there is only one. */
-    private final int second;
+    private final int secondVariableSlot;
 
     private final Step condition;
     private final Step step;
     private final Step result;
 
-    Comprehension(Step range, int accumulator, int variable, int second, Step condition, Step step, Step result) {
+    Comprehension(
+            Step range,
+            int accumulatorSlot,
+            int variableSlot,
+            int secondVariableSlot,
+            Step condition,
+            Step step,
+            Step result) {
         this.range = range;
-        this.accumulator = accumulator;
-        this.variable = variable;
-        this.second = second;
+        this.accumulatorSlot = accumulatorSlot;
+        this.variableSlot = variableSlot;
+        this.secondVariableSlot = secondVariableSlot;
         this.condition = condition;
         this.step = step;
         this.result = result;
     }
 
     /** Replaces an empty initial list or map with a mutable one. */
-    static Object collector(Object initial) {
+    static Object mutableAccumulator(Object initial) {
         if (initial instanceof ListValue list && list.size() == 0) {
             return new GrowingList();
         }
@@ -47,13 +54,14 @@ final class Comprehension extends Step {
         if (iterable instanceof Failure) {
             return iterable;
         }
-        evaluation.locals[accumulator] = null;
+        evaluation.locals[accumulatorSlot] = null;
         switch (iterable) {
             case ListValue list -> {
                 for (int i = 0, size = list.size(); i < size; i++) {
                     Object element = list.get(i);
-                    boolean more =
-                            second < 0 ? iterate(evaluation, element, null) : iterate(evaluation, (long) i, element);
+                    boolean more = secondVariableSlot < 0
+                            ? iterate(evaluation, element, null)
+                            : iterate(evaluation, (long) i, element);
                     if (!more) {
                         break;
                     }
@@ -61,7 +69,7 @@ final class Comprehension extends Step {
             }
             case MapValue map -> {
                 for (Object key : map.keys()) {
-                    Object value = second < 0 ? null : map.find(key);
+                    Object value = secondVariableSlot < 0 ? null : map.find(key);
                     if (!iterate(evaluation, key, value)) {
                         break;
                     }
@@ -72,21 +80,21 @@ final class Comprehension extends Step {
             }
         }
         Object collected = result.eval(evaluation);
-        evaluation.locals[accumulator] = null;
+        evaluation.locals[accumulatorSlot] = null;
         return collected instanceof GrowingList list ? list.done() : collected;
     }
 
     /** Runs one iteration, and returns false if the loop condition ends the loop. */
     private boolean iterate(Evaluation evaluation, Object first, @org.jspecify.annotations.Nullable Object other) {
-        evaluation.locals[variable] = first;
-        if (second >= 0) {
-            evaluation.locals[second] = other;
+        evaluation.locals[variableSlot] = first;
+        if (secondVariableSlot >= 0) {
+            evaluation.locals[secondVariableSlot] = other;
         }
         Object shouldContinue = condition.eval(evaluation);
         if (shouldContinue instanceof Boolean flag && !flag) {
             return false;
         }
-        evaluation.locals[accumulator] = step.eval(evaluation);
+        evaluation.locals[accumulatorSlot] = step.eval(evaluation);
         return true;
     }
 }

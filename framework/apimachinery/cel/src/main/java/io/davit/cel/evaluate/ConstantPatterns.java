@@ -19,7 +19,7 @@ final class ConstantPatterns {
         }
         Object compiled = Patterns.compile(text);
         if (compiled instanceof Failure failure) {
-            throw new Planner.Unplannable(failure.message());
+            throw new Planner.PlanningException(failure.message());
         }
         return compiled instanceof Pattern pattern ? Patterns.with(function, pattern) : body;
     }

@@ -17,16 +17,16 @@ final class Evaluation {
     }
 
     private final Function<String, @Nullable Object> variables;
-    private final long limit;
+    private final long costLimit;
     private final @Nullable Object[] cache;
     final @Nullable Object[] locals;
     private long cost;
 
-    Evaluation(Function<String, @Nullable Object> variables, int globals, int locals, long limit) {
+    Evaluation(Function<String, @Nullable Object> variables, int globals, int locals, long costLimit) {
         this.variables = variables;
         this.cache = new Object[globals];
         this.locals = new Object[locals];
-        this.limit = limit;
+        this.costLimit = costLimit;
     }
 
     /** Returns the variable's value, which is resolved only once, or null if it is missing. */
@@ -40,10 +40,10 @@ final class Evaluation {
         return value;
     }
 
-    void spend(long amount) {
+    void addCost(long amount) {
         cost += amount;
         // A sum that overflows exceeds every limit.
-        if (cost > limit || cost < 0) {
+        if (cost > costLimit || cost < 0) {
             throw CostExceeded.INSTANCE;
         }
     }

@@ -14,7 +14,7 @@ final class NotStrictlyFalse extends Step {
     @Override
     Object eval(Evaluation evaluation) {
         Object seen = value.eval(evaluation);
-        evaluation.spend(1);
+        evaluation.addCost(1);
         return !(seen instanceof Boolean decided) || decided;
     }
 }

@@ -23,12 +23,12 @@ public final class Plan {
 
     private final Step root;
     private final List<String> variables;
-    private final int locals;
+    private final int localCount;
 
-    Plan(Step root, List<String> variables, int locals) {
+    Plan(Step root, List<String> variables, int localCount) {
         this.root = root;
         this.variables = variables;
-        this.locals = locals;
+        this.localCount = localCount;
     }
 
     /**
@@ -43,7 +43,7 @@ public final class Plan {
             java.util.function.Function<String, java.util.function.Function<Map<String, Object>, Object>> objects) {
         try {
             return new Planner(ast, functions, objects).plan();
-        } catch (Planner.Unplannable e) {
+        } catch (Planner.PlanningException e) {
             return new Failure(String.valueOf(e.getMessage()));
         }
     }
@@ -55,7 +55,7 @@ public final class Plan {
 
     /** Evaluates the expression. A variable whose value is null counts as missing. */
     public Run run(java.util.function.Function<String, @Nullable Object> values, long limit) {
-        Evaluation evaluation = new Evaluation(values, variables.size(), locals, limit);
+        Evaluation evaluation = new Evaluation(values, variables.size(), localCount, limit);
         try {
             return new Done(root.eval(evaluation), evaluation.cost());
         } catch (Evaluation.CostExceeded e) {

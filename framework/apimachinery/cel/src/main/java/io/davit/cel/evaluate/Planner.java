@@ -26,48 +26,50 @@ final class Planner {
             Set.of("bool", "bytes", "double", "duration", "dyn", "int", "string", "timestamp", "type", "uint");
 
     /** Thrown for an invalid constant, which is reported as a compile error. */
-    static final class Unplannable extends RuntimeException {
-        Unplannable(String message) {
+    static final class PlanningException extends RuntimeException {
+        PlanningException(String message) {
             super(message, null, false, false);
         }
     }
 
     private final CelAbstractSyntaxTree ast;
     private final java.util.function.Function<String, @Nullable Function> functions;
-    private final java.util.function.Function<String, java.util.function.Function<Map<String, Object>, Object>> objects;
+    private final java.util.function.Function<String, java.util.function.Function<Map<String, Object>, Object>>
+            objectFactories;
     private final Map<String, Integer> globals = new LinkedHashMap<>();
     private final Map<String, Attribute.Base> locals = new HashMap<>();
-    private int slots;
+    private int slotCount;
 
     Planner(
             CelAbstractSyntaxTree ast,
             java.util.function.Function<String, @Nullable Function> functions,
-            java.util.function.Function<String, java.util.function.Function<Map<String, Object>, Object>> objects) {
+            java.util.function.Function<String, java.util.function.Function<Map<String, Object>, Object>>
+                    objectFactories) {
         this.ast = ast;
         this.functions = functions;
-        this.objects = objects;
+        this.objectFactories = objectFactories;
     }
 
     Plan plan() {
-        Step root = step(ast.getExpr());
-        return new Plan(root, List.copyOf(globals.keySet()), slots);
+        Step root = planExpression(ast.getExpr());
+        return new Plan(root, List.copyOf(globals.keySet()), slotCount);
     }
 
-    private Step step(CelExpr expr) {
+    private Step planExpression(CelExpr expr) {
         return switch (expr.getKind()) {
             case CONSTANT -> new Constant(Constants.value(expr.constant()));
-            case IDENT -> ident(expr, expr.ident().name());
-            case SELECT -> select(expr);
-            case CALL -> call(expr);
-            case LIST -> list(expr.list());
-            case MAP -> map(expr.map());
-            case STRUCT -> object(expr.struct());
-            case COMPREHENSION -> fold(expr.comprehension());
-            default -> throw new Unplannable("unexpected expression");
+            case IDENT -> planIdent(expr, expr.ident().name());
+            case SELECT -> planSelect(expr);
+            case CALL -> planCall(expr);
+            case LIST -> planList(expr.list());
+            case MAP -> planMap(expr.map());
+            case STRUCT -> planObject(expr.struct());
+            case COMPREHENSION -> planComprehension(expr.comprehension());
+            default -> throw new PlanningException("unexpected expression");
         };
     }
 
-    private Step ident(CelExpr expr, String name) {
+    private Step planIdent(CelExpr expr, String name) {
         Attribute.Base local = locals.get(name);
         if (local != null) {
             return new Attribute(local);
@@ -91,51 +93,51 @@ final class Planner {
         return new Attribute(new Attribute.Variable(variable, index));
     }
 
-    private Step select(CelExpr expr) {
+    private Step planSelect(CelExpr expr) {
         if (ast.getReference(expr.id()).isPresent()) {
-            return ident(expr, "");
+            return planIdent(expr, "");
         }
         CelExpr.CelSelect select = expr.select();
-        Attribute operand = Attribute.of(step(select.operand()));
-        Qualifier qualifier = new Qualifier.Name(select.field(), false);
+        Attribute operand = Attribute.of(planExpression(select.operand()));
+        Qualifier qualifier = new Qualifier.FieldName(select.field(), false);
         return select.testOnly() ? operand.presenceTest(qualifier) : operand.with(qualifier);
     }
 
-    private Step call(CelExpr expr) {
+    private Step planCall(CelExpr expr) {
         CelExpr.CelCall call = expr.call();
         List<CelExpr> all = new java.util.ArrayList<>();
         call.target().ifPresent(all::add);
         all.addAll(call.args());
         Step[] arguments = new Step[all.size()];
         for (int i = 0; i < arguments.length; i++) {
-            arguments[i] = step(all.get(i));
+            arguments[i] = planExpression(all.get(i));
         }
         return switch (call.function()) {
             case "_&&_" -> new LogicalOperator(arguments[0], arguments[1], false);
             case "_||_" -> new LogicalOperator(arguments[0], arguments[1], true);
-            case "_?_:_" -> new Attribute(new Attribute.Choice(arguments[0], arguments[1], arguments[2]));
-            case "_[_]" -> Attribute.of(arguments[0]).with(index(arguments[1], false));
-            case "_[?_]", "_?._" -> Attribute.of(arguments[0]).with(index(arguments[1], true));
+            case "_?_:_" -> new Attribute(new Attribute.Conditional(arguments[0], arguments[1], arguments[2]));
+            case "_[_]" -> Attribute.of(arguments[0]).with(planIndex(arguments[1], false));
+            case "_[?_]", "_?._" -> Attribute.of(arguments[0]).with(planIndex(arguments[1], true));
             case "@not_strictly_false", "__not_strictly_false__" -> new NotStrictlyFalse(arguments[0]);
-            case "or" -> new OptionalElse(arguments[0], arguments[1], false);
-            case "orValue" -> new OptionalElse(arguments[0], arguments[1], true);
-            default -> function(expr, call.function(), arguments);
+            case "or" -> new OptionalOr(arguments[0], arguments[1], false);
+            case "orValue" -> new OptionalOr(arguments[0], arguments[1], true);
+            default -> planFunction(expr, call.function(), arguments);
         };
     }
 
-    private static Qualifier index(Step index, boolean optional) {
+    private static Qualifier planIndex(Step index, boolean optional) {
         if (index instanceof Constant constant) {
             return constant.value() instanceof String name
-                    ? new Qualifier.Name(name, optional)
-                    : new Qualifier.Fixed(constant.value(), optional);
+                    ? new Qualifier.FieldName(name, optional)
+                    : new Qualifier.ConstantKey(constant.value(), optional);
         }
-        return new Qualifier.Computed(index, optional);
+        return new Qualifier.ComputedKey(index, optional);
     }
 
-    private Step function(CelExpr expr, String name, Step[] arguments) {
+    private Step planFunction(CelExpr expr, String name, Step[] arguments) {
         Function function = functions.apply(name);
         if (function == null) {
-            throw new Unplannable("no such overload: " + name);
+            throw new PlanningException("no such overload: " + name);
         }
         List<String> overloads = ast.getReference(expr.id())
                 .map(CelReference::overloadIds)
@@ -154,7 +156,7 @@ final class Planner {
         if (CONVERSIONS.contains(name) && arguments.length == 1 && arguments[0] instanceof Constant constant) {
             Object value = body.call(new Object[] {constant.value()});
             if (value instanceof Failure failure) {
-                throw new Unplannable(failure.message());
+                throw new PlanningException(failure.message());
             }
             return new Constant(value);
         }
@@ -165,19 +167,19 @@ final class Planner {
         return new Call(arguments, prepared, RunCost.of(name, overload), failFast);
     }
 
-    private Step list(CelExpr.CelList list) {
+    private Step planList(CelExpr.CelList list) {
         Step[] elements = new Step[list.elements().size()];
         boolean[] optional = new boolean[elements.length];
         boolean isConstant = true;
         for (int i = 0; i < elements.length; i++) {
-            elements[i] = step(list.elements().get(i));
+            elements[i] = planExpression(list.elements().get(i));
             optional[i] = list.optionalIndices().contains(i);
             isConstant &= elements[i] instanceof Constant;
         }
-        return foldConstant(new AggregateLiteral.OfList(elements, optional), isConstant);
+        return foldConstant(new AggregateLiteral.ListLiteral(elements, optional), isConstant);
     }
 
-    private Step map(CelExpr.CelMap map) {
+    private Step planMap(CelExpr.CelMap map) {
         int size = map.entries().size();
         Step[] keys = new Step[size];
         Step[] values = new Step[size];
@@ -185,19 +187,19 @@ final class Planner {
         boolean isConstant = true;
         for (int i = 0; i < size; i++) {
             CelExpr.CelMap.Entry entry = map.entries().get(i);
-            keys[i] = step(entry.key());
-            values[i] = step(entry.value());
+            keys[i] = planExpression(entry.key());
+            values[i] = planExpression(entry.value());
             optional[i] = entry.optionalEntry();
             isConstant &= keys[i] instanceof Constant && values[i] instanceof Constant;
         }
-        return foldConstant(new AggregateLiteral.OfMap(keys, values, optional), isConstant);
+        return foldConstant(new AggregateLiteral.MapLiteral(keys, values, optional), isConstant);
     }
 
     private static Step foldConstant(Step step, boolean isConstant) {
         return isConstant ? new Constant(step.eval(new Evaluation(unused -> null, 0, 0, Long.MAX_VALUE))) : step;
     }
 
-    private Step object(CelExpr.CelStruct struct) {
+    private Step planObject(CelExpr.CelStruct struct) {
         int size = struct.entries().size();
         String[] names = new String[size];
         Step[] values = new Step[size];
@@ -205,28 +207,28 @@ final class Planner {
         for (int i = 0; i < size; i++) {
             CelExpr.CelStruct.Entry entry = struct.entries().get(i);
             names[i] = entry.fieldKey();
-            values[i] = step(entry.value());
+            values[i] = planExpression(entry.value());
             optional[i] = entry.optionalEntry();
         }
-        return new AggregateLiteral.OfObject(objects.apply(struct.messageName()), names, values, optional);
+        return new AggregateLiteral.ObjectLiteral(objectFactories.apply(struct.messageName()), names, values, optional);
     }
 
-    private Step fold(CelExpr.CelComprehension fold) {
-        Step range = step(fold.iterRange());
-        Step initial = step(fold.accuInit());
-        int accumulator = slots++;
-        int variable = slots++;
-        int second = fold.iterVar2().isEmpty() ? -1 : slots++;
+    private Step planComprehension(CelExpr.CelComprehension fold) {
+        Step range = planExpression(fold.iterRange());
+        Step initial = planExpression(fold.accuInit());
+        int accumulator = slotCount++;
+        int variable = slotCount++;
+        int second = fold.iterVar2().isEmpty() ? -1 : slotCount++;
         Attribute.Base outerAccumulator = locals.put(fold.accuVar(), new Attribute.Accumulator(accumulator, initial));
         Attribute.Base outerVariable = locals.put(fold.iterVar(), new Attribute.Local(variable));
         Attribute.Base outerSecond = second < 0 ? null : locals.put(fold.iterVar2(), new Attribute.Local(second));
-        Step condition = step(fold.loopCondition());
-        Step step = step(fold.loopStep());
+        Step condition = planExpression(fold.loopCondition());
+        Step step = planExpression(fold.loopStep());
         if (second >= 0) {
             restore(fold.iterVar2(), outerSecond);
         }
         restore(fold.iterVar(), outerVariable);
-        Step result = step(fold.result());
+        Step result = planExpression(fold.result());
         restore(fold.accuVar(), outerAccumulator);
         return new Comprehension(range, accumulator, variable, second, condition, step, result);
     }

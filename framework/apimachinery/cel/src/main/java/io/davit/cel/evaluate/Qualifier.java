@@ -25,14 +25,14 @@ abstract class Qualifier {
     abstract @Nullable Object find(Evaluation evaluation, Object value);
 
     /** Returns the error for an absent value. */
-    abstract Failure missing(Evaluation evaluation, Object value);
+    abstract Failure missingError(Evaluation evaluation, Object value);
 
     /** A constant field name. */
-    static final class Name extends Qualifier {
+    static final class FieldName extends Qualifier {
 
         private final String name;
 
-        Name(String name, boolean optional) {
+        FieldName(String name, boolean optional) {
             super(optional);
             this.name = name;
         }
@@ -40,21 +40,21 @@ abstract class Qualifier {
         @Override
         @Nullable
         Object find(Evaluation evaluation, Object value) {
-            return value instanceof MapValue map ? map.find(name) : part(value, name);
+            return value instanceof MapValue map ? map.find(name) : lookUp(value, name);
         }
 
         @Override
-        Failure missing(Evaluation evaluation, Object value) {
-            return absent(value, name);
+        Failure missingError(Evaluation evaluation, Object value) {
+            return absentKeyError(value, name);
         }
     }
 
     /** A constant key or index. */
-    static final class Fixed extends Qualifier {
+    static final class ConstantKey extends Qualifier {
 
         private final Object key;
 
-        Fixed(Object key, boolean optional) {
+        ConstantKey(Object key, boolean optional) {
             super(optional);
             this.key = key;
         }
@@ -62,21 +62,21 @@ abstract class Qualifier {
         @Override
         @Nullable
         Object find(Evaluation evaluation, Object value) {
-            return part(value, key);
+            return lookUp(value, key);
         }
 
         @Override
-        Failure missing(Evaluation evaluation, Object value) {
-            return absent(value, key);
+        Failure missingError(Evaluation evaluation, Object value) {
+            return absentKeyError(value, key);
         }
     }
 
     /** A key or an index that is computed. */
-    static final class Computed extends Qualifier {
+    static final class ComputedKey extends Qualifier {
 
         private final Step step;
 
-        Computed(Step step, boolean optional) {
+        ComputedKey(Step step, boolean optional) {
             super(optional);
             this.step = step;
         }
@@ -88,18 +88,18 @@ abstract class Qualifier {
             if (key instanceof Failure) {
                 return key;
             }
-            Object found = part(value, key);
+            Object found = lookUp(value, key);
             // build the error now, while the key is available; an optional access needs none
-            return found == null && !optional() ? absent(value, key) : found;
+            return found == null && !optional() ? absentKeyError(value, key) : found;
         }
 
         @Override
-        Failure missing(Evaluation evaluation, Object value) {
+        Failure missingError(Evaluation evaluation, Object value) {
             return new Failure("no such key");
         }
     }
 
-    private static @Nullable Object part(Object value, Object key) {
+    private static @Nullable Object lookUp(Object value, Object key) {
         if (value instanceof MapValue map) {
             return map.find(key);
         }
@@ -119,7 +119,7 @@ abstract class Qualifier {
         return index >= 0 && index < list.size() ? list.get((int) (long) index) : null;
     }
 
-    private static Failure absent(Object value, Object key) {
+    private static Failure absentKeyError(Object value, Object key) {
         return value instanceof ListValue ? Failure.outOfBounds(key) : Failure.noSuchKey(key);
     }
 }

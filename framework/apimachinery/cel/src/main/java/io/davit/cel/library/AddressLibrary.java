@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class AddressLibrary {
 
-    private static final Pattern LENGTH = Pattern.compile("0|[1-9][0-9]{0,2}");
+    private static final Pattern PREFIX_LENGTH_PATTERN = Pattern.compile("0|[1-9][0-9]{0,2}");
 
-    private record Address(Ip ip) implements Opaque {
+    private record IpValue(Ip ip) implements Opaque {
         @Override
         public String typeName() {
             return "net.IP";
@@ -40,7 +40,7 @@ final class AddressLibrary {
     }
 
     /** A CIDR as written, including any host bits. */
-    private record Block(Cidr cidr) implements Opaque {
+    private record CidrValue(Cidr cidr) implements Opaque {
         @Override
         public String typeName() {
             return "net.CIDR";
@@ -63,24 +63,28 @@ final class AddressLibrary {
     static List<Function> functions() {
         return List.of(
                 Function.named("ip")
-                        .global("string_to_ip", Types.IP, List.of(Types.STRING), a -> address((String) a[0]))
-                        .member("cidr_ip", Types.IP, List.of(Types.CIDR), a -> new Address(block(a).address()))
+                        .global("string_to_ip", Types.IP, List.of(Types.STRING), a -> parseIp((String) a[0]))
+                        .member(
+                                "cidr_ip",
+                                Types.IP,
+                                List.of(Types.CIDR),
+                                a -> new IpValue(toCidr(a).address()))
                         .build(),
                 Function.named("isIP")
                         .global(
                                 "is_ip",
                                 Types.BOOL,
                                 List.of(Types.STRING),
-                                a -> address((String) a[0]) instanceof Address)
+                                a -> parseIp((String) a[0]) instanceof IpValue)
                         .build(),
                 Function.named("ip.isCanonical")
                         .global(
                                 "ip_is_canonical",
                                 Types.BOOL,
                                 List.of(Types.STRING),
-                                a -> address((String) a[0]) instanceof Address address
+                                a -> parseIp((String) a[0]) instanceof IpValue address
                                         ? (Object) address.text().equals(a[0])
-                                        : address((String) a[0]))
+                                        : parseIp((String) a[0]))
                         .build(),
                 Function.named("family")
                         .member("ip_family", Types.INT, List.of(Types.IP), a -> ip(a).isV4() ? 4L : 6L)
@@ -92,24 +96,24 @@ final class AddressLibrary {
                 predicateFunction("isGlobalUnicast", "ip_is_global_unicast", AddressLibrary::isGlobalUnicast),
                 Function.named("string")
                         .global("ip_to_string", Types.STRING, List.of(Types.IP), a -> ip(a).toString())
-                        .global("cidr_to_string", Types.STRING, List.of(Types.CIDR), a -> ((Block) a[0]).text())
+                        .global("cidr_to_string", Types.STRING, List.of(Types.CIDR), a -> ((CidrValue) a[0]).text())
                         .build(),
                 Function.named("cidr")
-                        .global("string_to_cidr", Types.CIDR, List.of(Types.STRING), a -> block((String) a[0]))
+                        .global("string_to_cidr", Types.CIDR, List.of(Types.STRING), a -> toCidr((String) a[0]))
                         .build(),
                 Function.named("isCIDR")
                         .global(
                                 "is_cidr",
                                 Types.BOOL,
                                 List.of(Types.STRING),
-                                a -> block((String) a[0]) instanceof Block)
+                                a -> toCidr((String) a[0]) instanceof CidrValue)
                         .build(),
                 Function.named("containsIP")
                         .member(
                                 "cidr_contains_ip_string",
                                 Types.BOOL,
                                 List.of(Types.CIDR, Types.STRING),
-                                a -> containsIp(a, address((String) a[1])))
+                                a -> containsIp(a, parseIp((String) a[1])))
                         .member(
                                 "cidr_contains_ip_ip",
                                 Types.BOOL,
@@ -121,7 +125,7 @@ final class AddressLibrary {
                                 "cidr_contains_cidr_string",
                                 Types.BOOL,
                                 List.of(Types.CIDR, Types.STRING),
-                                a -> containsCidr(a, block((String) a[1])))
+                                a -> containsCidr(a, toCidr((String) a[1])))
                         .member(
                                 "cidr_contains_cidr",
                                 Types.BOOL,
@@ -129,14 +133,16 @@ final class AddressLibrary {
                                 a -> containsCidr(a, a[1]))
                         .build(),
                 Function.named("prefixLength")
-                        .member("cidr_prefix_length", Types.INT, List.of(Types.CIDR), a -> (long) block(a).length())
+                        .member("cidr_prefix_length", Types.INT, List.of(Types.CIDR), a ->
+                                (long) toCidr(a).length())
                         .build(),
                 Function.named("masked")
                         .member(
                                 "cidr_masked",
                                 Types.CIDR,
                                 List.of(Types.CIDR),
-                                a -> new Block(new Cidr(block(a).network(), block(a).length())))
+                                a -> new CidrValue(
+                                        new Cidr(toCidr(a).network(), toCidr(a).length())))
                         .build());
     }
 
@@ -148,11 +154,11 @@ final class AddressLibrary {
     }
 
     private static Ip ip(Object[] arguments) {
-        return ((Address) arguments[0]).ip();
+        return ((IpValue) arguments[0]).ip();
     }
 
-    private static Cidr block(Object[] arguments) {
-        return ((Block) arguments[0]).cidr();
+    private static Cidr toCidr(Object[] arguments) {
+        return ((CidrValue) arguments[0]).cidr();
     }
 
     private static boolean isGlobalUnicast(Ip ip) {
@@ -162,15 +168,15 @@ final class AddressLibrary {
     }
 
     private static Object containsIp(Object[] arguments, Object other) {
-        return other instanceof Address address
-                ? (Object) block(arguments).contains(address.ip())
+        return other instanceof IpValue address
+                ? (Object) toCidr(arguments).contains(address.ip())
                 : invalidArgument(other);
     }
 
     private static Object containsCidr(Object[] arguments, Object other) {
-        return other instanceof Block block
-                ? (Object) (block(arguments).length() <= block.cidr().length()
-                        && block(arguments).contains(block.cidr().address()))
+        return other instanceof CidrValue block
+                ? (Object) (toCidr(arguments).length() <= block.cidr().length()
+                        && toCidr(arguments).contains(block.cidr().address()))
                 : invalidArgument(other);
     }
 
@@ -179,7 +185,7 @@ final class AddressLibrary {
         return other instanceof Failure ? Failure.NO_SUCH_OVERLOAD : other;
     }
 
-    private static Object address(String text) {
+    private static Object parseIp(String text) {
         int zone = text.indexOf('%');
         if (zone >= 0
                 && text.indexOf(':') >= 0
@@ -193,13 +199,13 @@ final class AddressLibrary {
         }
         Ip strict = Ip.strict(text);
         return strict != null
-                ? new Address(strict)
+                ? new IpValue(strict)
                 : new Failure("IP Address " + Quoted.of(text) + " parse error during conversion from string: ParseAddr("
                         + Quoted.of(text) + "): " + IpFault.of(text));
     }
 
-    private static Object block(String text) {
-        String fault = blockFault(text);
+    private static Object toCidr(String text) {
+        String fault = cidrError(text);
         if (fault != null) {
             String prefix = "network address parse error during conversion from string: ";
             return new Failure(fault.startsWith("IPv4-mapped") ? prefix + fault : prefix + prefix + fault);
@@ -207,10 +213,10 @@ final class AddressLibrary {
         Cidr cidr = Cidr.strict(text);
         return cidr == null
                 ? new Failure("network address parse error during conversion from string")
-                : new Block(cidr);
+                : new CidrValue(cidr);
     }
 
-    private static @Nullable String blockFault(String text) {
+    private static @Nullable String cidrError(String text) {
         String prefix = "netip.ParsePrefix(" + Quoted.of(text) + "): ";
         int slash = text.lastIndexOf('/');
         if (slash < 0) {
@@ -226,7 +232,7 @@ final class AddressLibrary {
             return prefix + "ParseAddr(" + Quoted.of(written) + "): " + IpFault.of(written);
         }
         String bits = text.substring(slash + 1);
-        if (!LENGTH.matches(bits)) {
+        if (!PREFIX_LENGTH_PATTERN.matches(bits)) {
             boolean number = !bits.isEmpty() && bits.chars().allMatch(c -> c >= '0' && c <= '9');
             return prefix
                     + (number && bits.length() > 3 && !bits.startsWith("0")

@@ -20,7 +20,7 @@ final class ComprehensionLibrary {
                         List.of(Types.map(Types.K, Types.V), Types.K, Types.V),
                         a -> {
                             PlainMap map = accumulator((MapValue) a[0]);
-                            Failure duplicate = add(map, a[1], a[2]);
+                            Failure duplicate = insert(map, a[1], a[2]);
                             return duplicate == null ? map : duplicate;
                         })
                 .global(
@@ -32,7 +32,7 @@ final class ComprehensionLibrary {
                             MapValue more = (MapValue) a[1];
                             for (Object key : more.keys()) {
                                 Object value = more.find(key);
-                                Failure duplicate = value == null ? null : add(map, key, value);
+                                Failure duplicate = value == null ? null : insert(map, key, value);
                                 if (duplicate != null) {
                                     return duplicate;
                                 }
@@ -47,7 +47,7 @@ final class ComprehensionLibrary {
         return map instanceof PlainMap plain ? plain : new PlainMap();
     }
 
-    private static @Nullable Failure add(PlainMap map, Object key, Object value) {
+    private static @Nullable Failure insert(PlainMap map, Object key, Object value) {
         return map.add(key, value) ? null : new Failure("insert failed: key " + Texts.plain(key) + " already exists");
     }
 }

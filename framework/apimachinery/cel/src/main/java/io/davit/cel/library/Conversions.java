@@ -107,7 +107,7 @@ final class Conversions {
             case Duration duration -> duration.toNanos();
             case String text -> {
                 try {
-                    yield Long.parseLong(ascii(text));
+                    yield Long.parseLong(asciiOrEmpty(text));
                 } catch (NumberFormatException e) {
                     yield Failure.conversion(value, "int");
                 }
@@ -129,7 +129,7 @@ final class Conversions {
                     if (text.startsWith("+")) {
                         yield Failure.conversion(value, "uint");
                     }
-                    yield new Unsigned(Long.parseUnsignedLong(ascii(text)));
+                    yield new Unsigned(Long.parseUnsignedLong(asciiOrEmpty(text)));
                 } catch (NumberFormatException e) {
                     yield Failure.conversion(value, "uint");
                 }
@@ -139,11 +139,11 @@ final class Conversions {
     }
 
     /** Returns an empty string for non-ASCII input, because Java would also parse the digits of other scripts. */
-    private static String ascii(String text) {
+    private static String asciiOrEmpty(String text) {
         return text.chars().allMatch(c -> c < 0x80) ? text : "";
     }
 
-    static Object toText(Object value) {
+    static Object toStringValue(Object value) {
         return switch (value) {
             case String text -> text;
             case Boolean flag -> flag.toString();

@@ -23,7 +23,7 @@ final class FormatLibrary {
 
     private interface Check {
         /** Returns the validation errors of a string, if any. */
-        List<String> faults(String text);
+        List<String> validate(String text);
     }
 
     /**
@@ -49,19 +49,19 @@ final class FormatLibrary {
     private static final Map<String, Format> FORMATS = new LinkedHashMap<>();
 
     static {
-        add("dns1123Label", "DNS1123Label", 30, Names::dns1123Label);
-        add("dns1123Subdomain", "DNS1123Subdomain", 60, Names::dns1123Subdomain);
-        add("dns1035Label", "DNS1035Label", 30, Names::dns1035Label);
-        add("qualifiedName", "QualifiedName", 60, Labels::key);
-        add("dns1123LabelPrefix", "DNS1123LabelPrefix", 30, text -> Names.dns1123Label(withoutTrailingDash(text)));
-        add(
+        register("dns1123Label", "DNS1123Label", 30, Names::dns1123Label);
+        register("dns1123Subdomain", "DNS1123Subdomain", 60, Names::dns1123Subdomain);
+        register("dns1035Label", "DNS1035Label", 30, Names::dns1035Label);
+        register("qualifiedName", "QualifiedName", 60, Labels::key);
+        register("dns1123LabelPrefix", "DNS1123LabelPrefix", 30, text -> Names.dns1123Label(withoutTrailingDash(text)));
+        register(
                 "dns1123SubdomainPrefix",
                 "DNS1123SubdomainPrefix",
                 60,
                 text -> Names.dns1123Subdomain(withoutTrailingDash(text)));
-        add("dns1035LabelPrefix", "DNS1035LabelPrefix", 30, text -> Names.dns1035Label(withoutTrailingDash(text)));
-        add("labelValue", "LabelValue", 40, Labels::value);
-        add("uri", "URI", 1103, text -> {
+        register("dns1035LabelPrefix", "DNS1035LabelPrefix", 30, text -> Names.dns1035Label(withoutTrailingDash(text)));
+        register("labelValue", "LabelValue", 40, Labels::value);
+        register("uri", "URI", 1103, text -> {
             try {
                 Url.parseRequest(text);
                 return List.of();
@@ -69,15 +69,15 @@ final class FormatLibrary {
                 return List.of(e.message());
             }
         });
-        add("uuid", "uuid", 72, of("uuid", "does not match the UUID format"));
-        add("byte", "byte", 84, of("byte", "invalid base64"));
-        add("date", "date", 72, of("date", "invalid date"));
-        add("datetime", "datetime", 72, of("datetime", "invalid datetime"));
+        register("uuid", "uuid", 72, of("uuid", "does not match the UUID format"));
+        register("byte", "byte", 84, of("byte", "invalid base64"));
+        register("date", "date", 72, of("date", "invalid date"));
+        register("datetime", "datetime", 72, of("datetime", "invalid datetime"));
     }
 
     private FormatLibrary() {}
 
-    private static void add(String name, String title, long patternLength, Check check) {
+    private static void register(String name, String title, long patternLength, Check check) {
         FORMATS.put(name, new Format(title, check, patternLength));
     }
 
@@ -103,7 +103,7 @@ final class FormatLibrary {
                 .build());
         functions.add(Function.named("validate")
                 .member("format-validate", Types.optional(Types.STRINGS), List.of(Types.FORMAT, Types.STRING), a -> {
-                    List<String> faults = ((Format) a[0]).check().faults((String) a[1]);
+                    List<String> faults = ((Format) a[0]).check().validate((String) a[1]);
                     return faults.isEmpty() ? Optional.empty() : Optional.of(new PlainList(new ArrayList<>(faults)));
                 })
                 .build());

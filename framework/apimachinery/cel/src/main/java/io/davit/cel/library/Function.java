@@ -30,7 +30,7 @@ public final class Function {
                 return false;
             }
             for (int i = 0; i < arguments.length; i++) {
-                if (!RuntimeTypes.fits(arguments[i], parameters.get(i))) {
+                if (!RuntimeTypes.matches(arguments[i], parameters.get(i))) {
                     return false;
                 }
             }
@@ -39,17 +39,17 @@ public final class Function {
     }
 
     /** Functions that have one implementation for all overloads in cel-go, without dispatch. */
-    private static final Set<String> SHARED = Set.of("sort", "@sortByAssociatedKeys");
+    private static final Set<String> SINGLETON_FUNCTIONS = Set.of("sort", "@sortByAssociatedKeys");
 
     private final String name;
     private final List<Overload> overloads;
-    private final boolean guarded;
+    private final boolean typeGuarded;
     private final CelFunctionDecl declaration;
 
-    private Function(String name, List<Overload> overloads, boolean guarded, CelFunctionDecl declaration) {
+    private Function(String name, List<Overload> overloads, boolean typeGuarded, CelFunctionDecl declaration) {
         this.name = name;
         this.overloads = overloads;
-        this.guarded = guarded;
+        this.typeGuarded = typeGuarded;
         this.declaration = declaration;
     }
 
@@ -66,7 +66,7 @@ public final class Function {
      * run time.
      */
     public Body body(List<String> overloadIds) {
-        if (!guarded) {
+        if (!typeGuarded) {
             return overloads.getFirst().body();
         }
         if (overloadIds.size() == 1) {
@@ -116,7 +116,7 @@ public final class Function {
 
     /** Returns whether an ambiguous call is dispatched on the runtime argument types. */
     public boolean dispatches() {
-        return guarded && overloads.size() > 1 && !SHARED.contains(name);
+        return typeGuarded && overloads.size() > 1 && !SINGLETON_FUNCTIONS.contains(name);
     }
 
     public static Builder named(String name) {
@@ -124,7 +124,7 @@ public final class Function {
     }
 
     /** Merges the overloads of two functions with the same name, keeping the standard behavior. */
-    Function and(Function other) {
+    Function merge(Function other) {
         List<Overload> all = new ArrayList<>(overloads);
         all.addAll(other.overloads);
         List<CelOverloadDecl> declared = new ArrayList<>(declaration.overloads());
@@ -132,7 +132,7 @@ public final class Function {
         return new Function(
                 name,
                 List.copyOf(all),
-                guarded && other.guarded,
+                typeGuarded && other.typeGuarded,
                 CelFunctionDecl.newFunctionDeclaration(name, declared));
     }
 

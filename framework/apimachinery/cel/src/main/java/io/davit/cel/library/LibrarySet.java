@@ -31,7 +31,7 @@ public final class LibrarySet {
     /** Returns a copy with additional functions. */
     public LibrarySet and(List<Function> more) {
         Map<String, Function> all = new HashMap<>(functions);
-        more.forEach(function -> all.merge(function.name(), function, Function::and));
+        more.forEach(function -> all.merge(function.name(), function, Function::merge));
         return new LibrarySet(Map.copyOf(all));
     }
 
@@ -39,13 +39,13 @@ public final class LibrarySet {
         Map<String, Function> all = new HashMap<>();
         for (List<Function> library : libraries) {
             for (Function function : library) {
-                all.merge(function.name(), function, Function::and);
+                all.merge(function.name(), function, Function::merge);
             }
         }
         return new LibrarySet(Map.copyOf(all));
     }
 
-    private static List<List<Function>> common() {
+    private static List<List<Function>> commonLibraries() {
         return List.of(
                 StandardLibrary.functions(),
                 OptionalLibrary.functions(),
@@ -61,12 +61,12 @@ public final class LibrarySet {
     }
 
     private static final class Base {
-        private static final LibrarySet SET = of(common());
+        private static final LibrarySet SET = of(commonLibraries());
     }
 
     private static final class Mutation {
         private static final LibrarySet SET = of(java.util.stream.Stream.concat(
-                        common().stream(), java.util.stream.Stream.of(JsonPatchLibrary.functions()))
+                        commonLibraries().stream(), java.util.stream.Stream.of(JsonPatchLibrary.functions()))
                 .toList());
     }
 }

@@ -26,45 +26,45 @@ final class ListLibrary {
 
     private static final long MAX_RANGE_SIZE = 1_000_000;
 
-    private static final Map<String, CelType> SUMMABLE = new LinkedHashMap<>();
-    private static final Map<String, CelType> COMPARABLE = new LinkedHashMap<>();
+    private static final Map<String, CelType> SUMMABLE_TYPES = new LinkedHashMap<>();
+    private static final Map<String, CelType> COMPARABLE_TYPES = new LinkedHashMap<>();
 
     static {
-        SUMMABLE.put("int", SimpleType.INT);
-        SUMMABLE.put("uint", SimpleType.UINT);
-        SUMMABLE.put("double", SimpleType.DOUBLE);
-        SUMMABLE.put("duration", SimpleType.DURATION);
-        COMPARABLE.put("int", SimpleType.INT);
-        COMPARABLE.put("uint", SimpleType.UINT);
-        COMPARABLE.put("double", SimpleType.DOUBLE);
-        COMPARABLE.put("bool", SimpleType.BOOL);
-        COMPARABLE.put("duration", SimpleType.DURATION);
-        COMPARABLE.put("timestamp", SimpleType.TIMESTAMP);
-        COMPARABLE.put("string", SimpleType.STRING);
-        COMPARABLE.put("bytes", SimpleType.BYTES);
+        SUMMABLE_TYPES.put("int", SimpleType.INT);
+        SUMMABLE_TYPES.put("uint", SimpleType.UINT);
+        SUMMABLE_TYPES.put("double", SimpleType.DOUBLE);
+        SUMMABLE_TYPES.put("duration", SimpleType.DURATION);
+        COMPARABLE_TYPES.put("int", SimpleType.INT);
+        COMPARABLE_TYPES.put("uint", SimpleType.UINT);
+        COMPARABLE_TYPES.put("double", SimpleType.DOUBLE);
+        COMPARABLE_TYPES.put("bool", SimpleType.BOOL);
+        COMPARABLE_TYPES.put("duration", SimpleType.DURATION);
+        COMPARABLE_TYPES.put("timestamp", SimpleType.TIMESTAMP);
+        COMPARABLE_TYPES.put("string", SimpleType.STRING);
+        COMPARABLE_TYPES.put("bytes", SimpleType.BYTES);
     }
 
     private ListLibrary() {}
 
     static List<Function> functions() {
-        List<Function> functions = new ArrayList<>(kubernetes());
-        functions.addAll(extension());
-        functions.addAll(sets());
+        List<Function> functions = new ArrayList<>(kubernetesFunctions());
+        functions.addAll(extensionFunctions());
+        functions.addAll(setFunctions());
         return functions;
     }
 
-    private static List<Function> kubernetes() {
+    private static List<Function> kubernetesFunctions() {
         Function.Builder sorted = Function.named("isSorted");
         Function.Builder max = Function.named("max");
         Function.Builder min = Function.named("min");
-        COMPARABLE.forEach((name, type) -> {
+        COMPARABLE_TYPES.forEach((name, type) -> {
             List<CelType> list = List.of(Types.list(type));
             sorted.member("list_" + name + "_is_sorted_bool", Types.BOOL, list, a -> isSorted((ListValue) a[0]));
-            max.member("list_" + name + "_max_" + name, type, list, a -> extreme((ListValue) a[0], "max", 1));
-            min.member("list_" + name + "_min_" + name, type, list, a -> extreme((ListValue) a[0], "min", -1));
+            max.member("list_" + name + "_max_" + name, type, list, a -> minOrMax((ListValue) a[0], "max", 1));
+            min.member("list_" + name + "_min_" + name, type, list, a -> minOrMax((ListValue) a[0], "min", -1));
         });
         Function.Builder sum = Function.named("sum");
-        SUMMABLE.forEach((name, type) -> sum.member(
+        SUMMABLE_TYPES.forEach((name, type) -> sum.member(
                 "list_" + name + "_sum_" + name, type, List.of(Types.list(type)), a -> sum((ListValue) a[0], type)));
         return List.of(
                 sorted.build(),
@@ -104,7 +104,7 @@ final class ListLibrary {
         return true;
     }
 
-    private static Object extreme(ListValue list, String name, int desired) {
+    private static Object minOrMax(ListValue list, String name, int desired) {
         Object best = null;
         for (Object element : list) {
             if (element instanceof Failure) {
@@ -145,22 +145,22 @@ final class ListLibrary {
         return -1;
     }
 
-    private static List<Function> extension() {
+    private static List<Function> extensionFunctions() {
         Function.Builder sort = Function.named("sort");
         Function.Builder sortBy = Function.named("@sortByAssociatedKeys");
-        COMPARABLE.forEach((word, type) -> {
+        COMPARABLE_TYPES.forEach((word, type) -> {
             // The type names match cel-go's.
             String name = type.kind() == CelKind.DURATION || type.kind() == CelKind.TIMESTAMP ? type.name() : word;
             sort.member(
                     "list_" + name + "_sort",
                     Types.list(type),
                     List.of(Types.list(type)),
-                    a -> sorted((ListValue) a[0], (ListValue) a[0]));
+                    a -> sortByKeys((ListValue) a[0], (ListValue) a[0]));
             sortBy.member(
                     "list_" + name + "_sortByAssociatedKeys",
                     Types.LIST_T,
                     List.of(Types.LIST_T, Types.list(type)),
-                    a -> sorted((ListValue) a[0], (ListValue) a[1]));
+                    a -> sortByKeys((ListValue) a[0], (ListValue) a[1]));
         });
         return List.of(
                 sort.build(),
@@ -195,7 +195,7 @@ final class ListLibrary {
                         .build());
     }
 
-    private static Object sorted(ListValue list, ListValue keys) {
+    private static Object sortByKeys(ListValue list, ListValue keys) {
         int size = list.size();
         if (size != keys.size()) {
             return new Failure(
@@ -205,8 +205,8 @@ final class ListLibrary {
         if (size == 0) {
             return list;
         }
-        record Keyed(Object key, Object value) {}
-        List<Keyed> pairs = new ArrayList<>(size);
+        record SortEntry(Object key, Object value) {}
+        List<SortEntry> pairs = new ArrayList<>(size);
         TypeName type = TypeName.of(keys.get(0));
         for (int i = 0; i < size; i++) {
             Object key = keys.get(i);
@@ -219,7 +219,7 @@ final class ListLibrary {
             if (!TypeName.of(key).equals(type)) {
                 return new Failure("list elements must have the same type");
             }
-            pairs.add(new Keyed(key, list.get(i)));
+            pairs.add(new SortEntry(key, list.get(i)));
         }
         pairs.sort((a, b) -> {
             Integer order = Ordering.of(a.key(), b.key());
@@ -318,7 +318,7 @@ final class ListLibrary {
         return new PlainList(seen);
     }
 
-    private static List<Function> sets() {
+    private static List<Function> setFunctions() {
         List<CelType> lists = List.of(Types.LIST_T, Types.LIST_T);
         return List.of(
                 Function.named("sets.contains")
@@ -326,12 +326,14 @@ final class ListLibrary {
                                 "list_sets_contains_list",
                                 Types.BOOL,
                                 lists,
-                                a -> contains((ListValue) a[0], (ListValue) a[1]))
+                                a -> containsAll((ListValue) a[0], (ListValue) a[1]))
                         .build(),
                 Function.named("sets.equivalent")
                         .global("list_sets_equivalent_list", Types.BOOL, lists, a -> {
-                            Object contains = contains((ListValue) a[0], (ListValue) a[1]);
-                            return contains == Boolean.TRUE ? contains((ListValue) a[1], (ListValue) a[0]) : contains;
+                            Object contains = containsAll((ListValue) a[0], (ListValue) a[1]);
+                            return contains == Boolean.TRUE
+                                    ? containsAll((ListValue) a[1], (ListValue) a[0])
+                                    : contains;
                         })
                         .build(),
                 Function.named("sets.intersects")
@@ -346,7 +348,7 @@ final class ListLibrary {
                         .build());
     }
 
-    private static Object contains(ListValue list, ListValue part) {
+    private static Object containsAll(ListValue list, ListValue part) {
         for (Object element : part) {
             Object in = StandardLibrary.in(element, list);
             if (in != Boolean.TRUE) {

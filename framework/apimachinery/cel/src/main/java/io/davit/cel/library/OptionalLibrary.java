@@ -20,7 +20,7 @@ import java.util.Optional;
  */
 final class OptionalLibrary {
 
-    private static final Function.Body STEP = unused -> Failure.NO_SUCH_OVERLOAD;
+    private static final Function.Body PLACEHOLDER_BODY = unused -> Failure.NO_SUCH_OVERLOAD;
 
     private OptionalLibrary() {}
 
@@ -61,51 +61,55 @@ final class OptionalLibrary {
                                 "optional_or_optional",
                                 Types.optional(Types.V),
                                 List.of(Types.optional(Types.V), Types.optional(Types.V)),
-                                STEP)
+                                PLACEHOLDER_BODY)
                         .build(),
                 Function.named("orValue")
-                        .member("optional_orValue_value", Types.V, List.of(Types.optional(Types.V), Types.V), STEP)
+                        .member(
+                                "optional_orValue_value",
+                                Types.V,
+                                List.of(Types.optional(Types.V), Types.V),
+                                PLACEHOLDER_BODY)
                         .build(),
                 Function.named("_?._")
                         .global(
                                 "select_optional_field",
                                 Types.optional(Types.V),
                                 List.of(Types.DYN, Types.STRING),
-                                STEP)
+                                PLACEHOLDER_BODY)
                         .build(),
                 Function.named("_[?_]")
                         .global(
                                 "list_optindex_optional_int",
                                 Types.optional(Types.V),
                                 List.of(Types.list(Types.V), Types.INT),
-                                STEP)
+                                PLACEHOLDER_BODY)
                         .global(
                                 "optional_list_optindex_optional_int",
                                 Types.optional(Types.V),
                                 List.of(Types.optional(Types.list(Types.V)), Types.INT),
-                                STEP)
+                                PLACEHOLDER_BODY)
                         .global(
                                 "map_optindex_optional_value",
                                 Types.optional(Types.V),
                                 List.of(Types.map(Types.K, Types.V), Types.K),
-                                STEP)
+                                PLACEHOLDER_BODY)
                         .global(
                                 "optional_map_optindex_optional_value",
                                 Types.optional(Types.V),
                                 List.of(Types.optional(Types.map(Types.K, Types.V)), Types.K),
-                                STEP)
+                                PLACEHOLDER_BODY)
                         .build(),
                 Function.named("_[_]")
                         .global(
                                 "optional_list_index_int",
                                 Types.optional(Types.V),
                                 List.of(Types.optional(Types.list(Types.V)), Types.INT),
-                                STEP)
+                                PLACEHOLDER_BODY)
                         .global(
                                 "optional_map_index_value",
                                 Types.optional(Types.V),
                                 List.of(Types.optional(Types.map(Types.K, Types.V)), Types.K),
-                                STEP)
+                                PLACEHOLDER_BODY)
                         .build(),
                 Function.named("first")
                         .member(

@@ -43,74 +43,74 @@ final class QuantityLibrary {
                         .build(),
                 Function.named("sign")
                         .global("quantity_sign", Types.INT, one, a ->
-                                (long) amount(a, 0).signum())
+                                (long) quantityArgument(a, 0).signum())
                         .build(),
                 Function.named("isGreaterThan")
                         .member(
                                 "quantity_is_greater_than",
                                 Types.BOOL,
                                 two,
-                                a -> amount(a, 0).compareTo(amount(a, 1)) > 0)
+                                a -> quantityArgument(a, 0).compareTo(quantityArgument(a, 1)) > 0)
                         .build(),
                 Function.named("isLessThan")
                         .member(
                                 "quantity_is_less_than",
                                 Types.BOOL,
                                 two,
-                                a -> amount(a, 0).compareTo(amount(a, 1)) < 0)
+                                a -> quantityArgument(a, 0).compareTo(quantityArgument(a, 1)) < 0)
                         .build(),
                 Function.named("compareTo")
                         .member("quantity_compare_to", Types.INT, two, a ->
-                                (long) amount(a, 0).compareTo(amount(a, 1)))
+                                (long) quantityArgument(a, 0).compareTo(quantityArgument(a, 1)))
                         .build(),
                 Function.named("asApproximateFloat")
                         .member(
                                 "quantity_get_float",
                                 Types.DOUBLE,
                                 one,
-                                a -> amount(a, 0).amount().doubleValue())
+                                a -> quantityArgument(a, 0).amount().doubleValue())
                         .build(),
                 Function.named("asInteger")
                         .member(
                                 "quantity_get_int",
                                 Types.INT,
                                 one,
-                                a -> integer(amount(a, 0).wholeNumber()))
+                                a -> toInteger(quantityArgument(a, 0).wholeNumber()))
                         .build(),
                 Function.named("isInteger")
                         .member(
                                 "quantity_is_integer",
                                 Types.BOOL,
                                 one,
-                                a -> amount(a, 0).wholeNumber().isPresent())
+                                a -> quantityArgument(a, 0).wholeNumber().isPresent())
                         .build(),
                 Function.named("add")
                         .member(
                                 "quantity_add",
                                 Types.QUANTITY,
                                 two,
-                                a -> new Amount(amount(a, 0).plus(amount(a, 1))))
+                                a -> new Amount(quantityArgument(a, 0).plus(quantityArgument(a, 1))))
                         .member(
                                 "quantity_add_int",
                                 Types.QUANTITY,
                                 withInt,
-                                a -> new Amount(amount(a, 0).plus(Quantity.of((Long) a[1]))))
+                                a -> new Amount(quantityArgument(a, 0).plus(Quantity.of((Long) a[1]))))
                         .build(),
                 Function.named("sub")
                         .member(
                                 "quantity_sub",
                                 Types.QUANTITY,
                                 two,
-                                a -> new Amount(amount(a, 0).minus(amount(a, 1))))
+                                a -> new Amount(quantityArgument(a, 0).minus(quantityArgument(a, 1))))
                         .member(
                                 "quantity_sub_int",
                                 Types.QUANTITY,
                                 withInt,
-                                a -> new Amount(amount(a, 0).minus(Quantity.of((Long) a[1]))))
+                                a -> new Amount(quantityArgument(a, 0).minus(Quantity.of((Long) a[1]))))
                         .build());
     }
 
-    private static Quantity amount(Object[] arguments, int index) {
+    private static Quantity quantityArgument(Object[] arguments, int index) {
         return ((Amount) arguments[index]).quantity();
     }
 
@@ -127,7 +127,7 @@ final class QuantityLibrary {
         }
     }
 
-    private static Object integer(OptionalLong number) {
+    private static Object toInteger(OptionalLong number) {
         return number.isPresent() ? (Object) number.getAsLong() : new Failure("cannot convert value to integer");
     }
 }

@@ -23,7 +23,7 @@ final class RunCosts {
             return versioned;
         }
         RunCost library = ofFunction(function, overload);
-        return library != null ? library : ofLanguage(overload);
+        return library != null ? library : ofStandardOverload(overload);
     }
 
     /** Returns the cost function of an overload whose library defines its own. */
@@ -36,19 +36,19 @@ final class RunCosts {
             case "list_slice", "lists_range", "list_reverse" -> (a, result) -> 11 + RunCost.sizeWithin(result);
             case "list_flatten", "list_flatten_int" ->
                 (a, result) -> 11 + RunCost.sizeWithin(a[0]) * (a.length > 1 && a[1] instanceof Long depth ? depth : 1);
-            case "list_distinct" -> (a, result) -> selfComparison(a[0]);
+            case "list_distinct" -> (a, result) -> selfComparisonCost(a[0]);
             default ->
                 !overload.startsWith("list_")
                         ? null
                         : overload.endsWith("_sort")
-                                ? (a, result) -> selfComparison(a[0])
+                                ? (a, result) -> selfComparisonCost(a[0])
                                 : overload.endsWith("_sortByAssociatedKeys")
-                                        ? (a, result) -> selfComparison(a[1])
+                                        ? (a, result) -> selfComparisonCost(a[1])
                                         : null;
         };
     }
 
-    private static long selfComparison(Object value) {
+    private static long selfComparisonCost(Object value) {
         if (!(value instanceof ListValue list) || list.size() == 0) {
             return 11;
         }
@@ -62,7 +62,7 @@ final class RunCosts {
         return switch (function) {
             // Two checks nearly exhaust the cost limit of one expression.
             case "check" -> (a, result) -> 350_000;
-            case "fieldSelector", "labelSelector" -> (a, result) -> selector(RunCost.size(a[1]));
+            case "fieldSelector", "labelSelector" -> (a, result) -> selectorCost(RunCost.size(a[1]));
             case "isSorted", "sum", "max", "min", "indexOf", "lastIndexOf" -> (a, result) -> traversalCost(a[0]);
             case "url",
                     "lowerAscii",
@@ -82,7 +82,7 @@ final class RunCosts {
             case "replace", "split", "ip.isCanonical" ->
                 (a, result) -> (long) Math.ceil(RunCost.size(a[0]) * 2 * RunCost.TRAVERSAL);
             case "join" -> (a, result) -> (long) Math.ceil(RunCost.size(result) * 2 * RunCost.TRAVERSAL);
-            case "find", "findAll" -> (a, result) -> search(RunCost.size(a[0]), RunCost.size(a[1]));
+            case "find", "findAll" -> (a, result) -> regexCost(RunCost.size(a[0]), RunCost.size(a[1]));
             case "containsIP" ->
                 (a, result) -> (long) Math.ceil(2 * RunCost.size(a[0]) * RunCost.TRAVERSAL)
                         + (overload.equals("cidr_contains_ip_string") ? RunCost.traversal(RunCost.size(a[1])) : 0);
@@ -93,15 +93,15 @@ final class RunCosts {
                         + (overload.equals("cidr_contains_cidr_string") ? RunCost.traversal(RunCost.size(a[1])) : 0);
             case "validate" ->
                 (a, result) -> a[0] instanceof FormatLibrary.Format format
-                        ? search(RunCost.size(a[1]), format.patternLength())
+                        ? regexCost(RunCost.size(a[1]), format.patternLength())
                         : 1;
-            case "_==_" -> (a, result) -> a[0] instanceof Opaque ? 1 : comparison(a);
+            case "_==_" -> (a, result) -> a[0] instanceof Opaque ? 1 : comparisonCost(a);
             default -> null;
         };
     }
 
     /** Returns the cost function of a standard CEL overload. */
-    private static @Nullable RunCost ofLanguage(String overload) {
+    private static @Nullable RunCost ofStandardOverload(String overload) {
         return switch (overload) {
             case "starts_with_string",
                     "ends_with_string",
@@ -119,10 +119,10 @@ final class RunCosts {
                     "less_equals_bytes",
                     "greater_equals_bytes",
                     "equals",
-                    "not_equals" -> (a, result) -> comparison(a);
+                    "not_equals" -> (a, result) -> comparisonCost(a);
             case "add_string", "add_bytes" ->
                 (a, result) -> RunCost.traversal(RunCost.sizeWithin(a[0]) + RunCost.sizeWithin(a[1]));
-            case "matches_string" -> (a, result) -> search(RunCost.sizeWithin(a[0]), RunCost.sizeWithin(a[1]));
+            case "matches_string" -> (a, result) -> regexCost(RunCost.sizeWithin(a[0]), RunCost.sizeWithin(a[1]));
             case "contains_string" ->
                 (a, result) ->
                         RunCost.traversal(RunCost.sizeWithin(a[0])) * RunCost.traversal(RunCost.sizeWithin(a[1]));
@@ -130,16 +130,16 @@ final class RunCosts {
         };
     }
 
-    private static long comparison(Object[] arguments) {
+    private static long comparisonCost(Object[] arguments) {
         return RunCost.traversal(Math.min(RunCost.sizeWithin(arguments[0]), RunCost.sizeWithin(arguments[1])));
     }
 
     /** RE2's cost is the input length times the number of states, estimated as one per four pattern characters. */
-    private static long search(long text, long pattern) {
+    private static long regexCost(long text, long pattern) {
         return (long) Math.ceil((1.0 + text) * RunCost.TRAVERSAL) * (long) Math.ceil(pattern * RunCost.PATTERN_LENGTH);
     }
 
-    private static long selector(long length) {
+    private static long selectorCost(long length) {
         return 10 + RunCost.traversal(length) + (long) Math.ceil(Math.ceil(length * 0.5) * 50);
     }
 

@@ -20,7 +20,7 @@ final class RuntimeTypes {
 
     private RuntimeTypes() {}
 
-    static boolean fits(Object value, CelType type) {
+    static boolean matches(Object value, CelType type) {
         return switch (type.kind()) {
             case DYN, ANY, TYPE_PARAM, ERROR -> true;
             case BOOL -> value instanceof Boolean;
@@ -35,8 +35,8 @@ final class RuntimeTypes {
             case TYPE -> value instanceof TypeName;
             case LIST ->
                 value instanceof ListValue list
-                        && (list.size() == 0 || fits(list.get(0), ((ListType) type).elemType()));
-            case MAP -> value instanceof MapValue map && fits(map, (MapType) type);
+                        && (list.size() == 0 || matches(list.get(0), ((ListType) type).elemType()));
+            case MAP -> value instanceof MapValue map && matches(map, (MapType) type);
             case OPAQUE ->
                 type instanceof OptionalType
                         ? value instanceof Optional<?>
@@ -45,10 +45,10 @@ final class RuntimeTypes {
         };
     }
 
-    private static boolean fits(MapValue map, MapType type) {
+    private static boolean matches(MapValue map, MapType type) {
         for (Object key : map.keys()) {
             Object value = map.find(key);
-            return fits(key, type.keyType()) && (value == null || fits(value, type.valueType()));
+            return matches(key, type.keyType()) && (value == null || matches(value, type.valueType()));
         }
         return true;
     }

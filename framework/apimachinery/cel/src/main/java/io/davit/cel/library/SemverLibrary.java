@@ -34,7 +34,7 @@ final class SemverLibrary {
             int order = major.compareTo(other.major);
             order = order == 0 ? minor.compareTo(other.minor) : order;
             order = order == 0 ? patch.compareTo(other.patch) : order;
-            return order == 0 ? comparePre(pre, other.pre) : order;
+            return order == 0 ? comparePrerelease(pre, other.pre) : order;
         }
     }
 
@@ -69,47 +69,47 @@ final class SemverLibrary {
                                 "semver_is_greater_than",
                                 Types.BOOL,
                                 two,
-                                a -> version(a, 0).compareTo(version(a, 1)) > 0)
+                                a -> versionArgument(a, 0).compareTo(versionArgument(a, 1)) > 0)
                         .build(),
                 Function.named("isLessThan")
                         .member(
                                 "semver_is_less_than",
                                 Types.BOOL,
                                 two,
-                                a -> version(a, 0).compareTo(version(a, 1)) < 0)
+                                a -> versionArgument(a, 0).compareTo(versionArgument(a, 1)) < 0)
                         .build(),
                 Function.named("compareTo")
                         .member("semver_compare_to", Types.INT, two, a ->
-                                (long) Integer.signum(version(a, 0).compareTo(version(a, 1))))
+                                (long) Integer.signum(versionArgument(a, 0).compareTo(versionArgument(a, 1))))
                         .build(),
                 Function.named("major")
                         .member(
                                 "semver_major",
                                 Types.INT,
                                 one,
-                                a -> version(a, 0).major().longValue())
+                                a -> versionArgument(a, 0).major().longValue())
                         .build(),
                 Function.named("minor")
                         .member(
                                 "semver_minor",
                                 Types.INT,
                                 one,
-                                a -> version(a, 0).minor().longValue())
+                                a -> versionArgument(a, 0).minor().longValue())
                         .build(),
                 Function.named("patch")
                         .member(
                                 "semver_patch",
                                 Types.INT,
                                 one,
-                                a -> version(a, 0).patch().longValue())
+                                a -> versionArgument(a, 0).patch().longValue())
                         .build());
     }
 
-    private static Version version(Object[] arguments, int index) {
+    private static Version versionArgument(Object[] arguments, int index) {
         return (Version) arguments[index];
     }
 
-    private static int comparePre(List<String> a, List<String> b) {
+    private static int comparePrerelease(List<String> a, List<String> b) {
         if (a.isEmpty() || b.isEmpty()) {
             return a.isEmpty() ? b.isEmpty() ? 0 : 1 : -1;
         }
@@ -140,7 +140,7 @@ final class SemverLibrary {
         String[] parts = (text.startsWith("v") ? text.substring(1) : text).split("\\.", 3);
         for (int i = 0; i < parts.length; i++) {
             if (parts[i].length() > 1) {
-                Matcher zeros = LEADING.matcher(parts[i]);
+                Matcher zeros = LEADING_ZEROS.matcher(parts[i]);
                 String stripped = zeros.replaceFirst("");
                 parts[i] = stripped.isEmpty() || stripped.charAt(0) < '0' || stripped.charAt(0) > '9'
                         ? "0" + stripped
@@ -157,7 +157,7 @@ final class SemverLibrary {
         return parse(String.join(".", parts) + ".0".repeat(3 - parts.length));
     }
 
-    private static final Pattern LEADING = Pattern.compile("^0+");
+    private static final Pattern LEADING_ZEROS = Pattern.compile("^0+");
 
     private static Object parse(String text) {
         if (text.isEmpty()) {
@@ -184,7 +184,7 @@ final class SemverLibrary {
         String[] texts = {parts[0], parts[1], patch};
         BigInteger[] numbers = new BigInteger[3];
         for (int i = 0; i < 3; i++) {
-            Object number = number(texts[i], names[i]);
+            Object number = parseNumber(texts[i], names[i]);
             if (number instanceof Failure) {
                 return number;
             }
@@ -192,7 +192,7 @@ final class SemverLibrary {
         }
         List<String> identifiers = pre == null ? List.of() : List.of(pre.split("\\.", -1));
         for (String identifier : identifiers) {
-            Failure fault = identifierFault(identifier);
+            Failure fault = identifierError(identifier);
             if (fault != null) {
                 return fault;
             }
@@ -210,7 +210,7 @@ final class SemverLibrary {
         return new Version(numbers[0], numbers[1], numbers[2], identifiers);
     }
 
-    private static Object number(String text, String name) {
+    private static Object parseNumber(String text, String name) {
         String title = name.substring(0, 1).toUpperCase(java.util.Locale.ROOT) + name.substring(1);
         if (text.chars().anyMatch(c -> c < '0' || c > '9')) {
             return new Failure("Invalid character(s) found in " + name + " number " + Quoted.of(text));
@@ -227,7 +227,7 @@ final class SemverLibrary {
                 : number;
     }
 
-    private static @org.jspecify.annotations.Nullable Failure identifierFault(String identifier) {
+    private static @org.jspecify.annotations.Nullable Failure identifierError(String identifier) {
         if (identifier.isEmpty()) {
             return new Failure("Prerelease is empty");
         }

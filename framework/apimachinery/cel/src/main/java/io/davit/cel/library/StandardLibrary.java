@@ -40,7 +40,7 @@ final class StandardLibrary {
             Function.Body body = body(declaration.name());
             if (body != null) {
                 functions.add(Function.standard(
-                        StandardOverloads.of(declaration), body, StandardOverloads.areGuarded(declaration.name())));
+                        StandardOverloads.of(declaration), body, StandardOverloads.isTypeGuarded(declaration.name())));
             }
         }
         return functions;
@@ -73,23 +73,24 @@ final class StandardLibrary {
             case "double" -> a -> Conversions.toDouble(a[0]);
             case "duration" -> a -> Conversions.toDuration(a[0]);
             case "int" -> a -> Conversions.toInt(a[0]);
-            case "string" -> a -> Conversions.toText(a[0]);
+            case "string" -> a -> Conversions.toStringValue(a[0]);
             case "timestamp" -> a -> Conversions.toTimestamp(a[0]);
             case "uint" -> a -> Conversions.toUnsigned(a[0]);
-            case "contains" -> texts((text, other) -> text.contains(other));
-            case "startsWith" -> texts((text, other) -> text.startsWith(other));
-            case "endsWith" -> texts((text, other) -> text.endsWith(other));
-            case "matches" -> texts(Patterns::matches);
-            case "getFullYear" -> part(name, OffsetDateTime::getYear, null);
-            case "getMonth" -> part(name, time -> time.getMonthValue() - 1, null);
-            case "getDayOfYear" -> part(name, time -> time.getDayOfYear() - 1, null);
-            case "getDayOfMonth" -> part(name, time -> time.getDayOfMonth() - 1, null);
-            case "getDate" -> part(name, OffsetDateTime::getDayOfMonth, null);
-            case "getDayOfWeek" -> part(name, time -> time.getDayOfWeek().getValue() % 7, null);
-            case "getHours" -> part(name, OffsetDateTime::getHour, Duration::toHours);
-            case "getMinutes" -> part(name, OffsetDateTime::getMinute, Duration::toMinutes);
-            case "getSeconds" -> part(name, OffsetDateTime::getSecond, StandardLibrary::wholeSeconds);
-            case "getMilliseconds" -> part(name, time -> time.getNano() / 1_000_000, Duration::toMillis);
+            case "contains" -> stringOperator((text, other) -> text.contains(other));
+            case "startsWith" -> stringOperator((text, other) -> text.startsWith(other));
+            case "endsWith" -> stringOperator((text, other) -> text.endsWith(other));
+            case "matches" -> stringOperator(Patterns::matches);
+            case "getFullYear" -> timeAccessor(name, OffsetDateTime::getYear, null);
+            case "getMonth" -> timeAccessor(name, time -> time.getMonthValue() - 1, null);
+            case "getDayOfYear" -> timeAccessor(name, time -> time.getDayOfYear() - 1, null);
+            case "getDayOfMonth" -> timeAccessor(name, time -> time.getDayOfMonth() - 1, null);
+            case "getDate" -> timeAccessor(name, OffsetDateTime::getDayOfMonth, null);
+            case "getDayOfWeek" ->
+                timeAccessor(name, time -> time.getDayOfWeek().getValue() % 7, null);
+            case "getHours" -> timeAccessor(name, OffsetDateTime::getHour, Duration::toHours);
+            case "getMinutes" -> timeAccessor(name, OffsetDateTime::getMinute, Duration::toMinutes);
+            case "getSeconds" -> timeAccessor(name, OffsetDateTime::getSecond, StandardLibrary::wholeSeconds);
+            case "getMilliseconds" -> timeAccessor(name, time -> time.getNano() / 1_000_000, Duration::toMillis);
             default -> null;
         };
     }
@@ -115,24 +116,24 @@ final class StandardLibrary {
                 || value instanceof Duration;
     }
 
-    private interface Order {
-        boolean holds(int order);
+    private interface OrderPredicate {
+        boolean test(int order);
     }
 
-    private static Function.Body comparison(String name, Order relation) {
+    private static Function.Body comparison(String name, OrderPredicate relation) {
         return namedOperator(
                 name,
                 (a, b) -> comparison(a, b, relation),
                 a -> isScalar(a) || a instanceof Boolean || a instanceof Bytes);
     }
 
-    private static Object comparison(Object a, Object b, Order relation) {
+    private static Object comparison(Object a, Object b, OrderPredicate relation) {
         if (Numeric.isNumber(a) && Numeric.isNumber(b)) {
             Integer order = Numeric.compare(a, b);
-            return order == null ? new Failure("NaN values cannot be ordered") : (Object) relation.holds(order);
+            return order == null ? new Failure("NaN values cannot be ordered") : (Object) relation.test(order);
         }
         Integer order = Ordering.of(a, b);
-        return order == null ? Failure.NO_SUCH_OVERLOAD : (Object) relation.holds(order);
+        return order == null ? Failure.NO_SUCH_OVERLOAD : (Object) relation.test(order);
     }
 
     static Object in(Object value, Object container) {
@@ -168,11 +169,11 @@ final class StandardLibrary {
         };
     }
 
-    private interface TextBody {
+    private interface StringOperator {
         Object apply(String text, String other);
     }
 
-    private static Function.Body texts(TextBody body) {
+    private static Function.Body stringOperator(StringOperator body) {
         return a -> a[0] instanceof String text && a[1] instanceof String other
                 ? body.apply(text, other)
                 : Failure.NO_SUCH_OVERLOAD;
@@ -182,7 +183,7 @@ final class StandardLibrary {
         return duration.toNanos() / 1_000_000_000L;
     }
 
-    private static Function.Body part(
+    private static Function.Body timeAccessor(
             String name, ToLongFunction<OffsetDateTime> ofTime, @Nullable ToLongFunction<Duration> ofDuration) {
         return a -> {
             if (a[0] instanceof Duration duration && ofDuration != null && a.length == 1) {
@@ -197,7 +198,7 @@ final class StandardLibrary {
             if (!(a[1] instanceof String zone)) {
                 return Failure.NO_SUCH_OVERLOAD;
             }
-            ZoneId id = zone(zone);
+            ZoneId id = parseZone(zone);
             return id == null
                     ? new Failure("unknown time zone " + zone)
                     : (Object) ofTime.applyAsLong(time.atZoneSameInstant(id).toOffsetDateTime());
@@ -207,7 +208,7 @@ final class StandardLibrary {
     /**
      * Parses a time zone name, or an offset such as {@code -03:30}, which may be any two numbers separated by a colon.
      */
-    private static @Nullable ZoneId zone(String zone) {
+    private static @Nullable ZoneId parseZone(String zone) {
         int colon = zone.indexOf(':');
         if (colon < 0) {
             return TimeZones.find(zone).orElse(null);

@@ -15,7 +15,7 @@ import java.util.Set;
  */
 final class StandardOverloads {
 
-    private static final List<String> COMPARED = List.of(
+    private static final List<String> COMPARISON_ORDER = List.of(
             "bool",
             "int64",
             "int64_double",
@@ -30,7 +30,7 @@ final class StandardOverloads {
             "bytes",
             "timestamp",
             "duration");
-    private static final List<String> COMPUTED = List.of(
+    private static final List<String> ARITHMETIC_ORDER = List.of(
             "bytes",
             "double",
             "duration_duration",
@@ -41,7 +41,7 @@ final class StandardOverloads {
             "list",
             "string",
             "uint64");
-    private static final Map<String, List<String>> ORDERS = Map.of(
+    private static final Map<String, List<String>> ORDER_BY_FUNCTION = Map.of(
             "_+_",
             List.of(
                     "bytes",
@@ -80,11 +80,11 @@ final class StandardOverloads {
             "uint",
             List.of("uint64_to_uint64", "double_to_uint64", "int64_to_uint64", "string_to_uint64"));
 
-    private static final Set<String> COMPARISONS = Set.of("_<_", "_<=_", "_>_", "_>=_");
-    private static final Set<String> COMPUTATIONS = Set.of("-_", "_-_", "_*_", "_/_");
+    private static final Set<String> COMPARISON_OPERATORS = Set.of("_<_", "_<=_", "_>_", "_>=_");
+    private static final Set<String> ARITHMETIC_OPERATORS = Set.of("-_", "_-_", "_*_", "_/_");
 
     /** The functions whose arguments are checked against a signature at run time. */
-    private static final Set<String> GUARDED = Set.of(
+    private static final Set<String> TYPE_GUARDED_FUNCTIONS = Set.of(
             "bool",
             "bytes",
             "double",
@@ -106,8 +106,8 @@ final class StandardOverloads {
 
     private StandardOverloads() {}
 
-    static boolean areGuarded(String function) {
-        return GUARDED.contains(function);
+    static boolean isTypeGuarded(String function) {
+        return TYPE_GUARDED_FUNCTIONS.contains(function);
     }
 
     static CelFunctionDecl of(CelFunctionDecl declaration) {
@@ -131,10 +131,12 @@ final class StandardOverloads {
     }
 
     private static List<String> order(String function) {
-        if (COMPARISONS.contains(function)) {
-            return COMPARED;
+        if (COMPARISON_OPERATORS.contains(function)) {
+            return COMPARISON_ORDER;
         }
-        return COMPUTATIONS.contains(function) ? COMPUTED : ORDERS.getOrDefault(function, List.of());
+        return ARITHMETIC_OPERATORS.contains(function)
+                ? ARITHMETIC_ORDER
+                : ORDER_BY_FUNCTION.getOrDefault(function, List.of());
     }
 
     /**

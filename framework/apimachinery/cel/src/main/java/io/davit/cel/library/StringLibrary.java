@@ -23,94 +23,98 @@ final class StringLibrary {
                                 "string_char_at_int",
                                 Types.STRING,
                                 List.of(Types.STRING, Types.INT),
-                                a -> charAt(text(a, 0), number(a, 1)))
+                                a -> charAt(stringArgument(a, 0), intArgument(a, 1)))
                         .build(),
                 Function.named("indexOf")
                         .member(
                                 "string_index_of_string",
                                 Types.INT,
                                 List.of(Types.STRING, Types.STRING),
-                                a -> indexOf(text(a, 0), text(a, 1), 0))
+                                a -> indexOf(stringArgument(a, 0), stringArgument(a, 1), 0))
                         .member(
                                 "string_index_of_string_int",
                                 Types.INT,
                                 List.of(Types.STRING, Types.STRING, Types.INT),
-                                a -> indexOf(text(a, 0), text(a, 1), number(a, 2)))
+                                a -> indexOf(stringArgument(a, 0), stringArgument(a, 1), intArgument(a, 2)))
                         .build(),
                 Function.named("lastIndexOf")
                         .member(
                                 "string_last_index_of_string",
                                 Types.INT,
                                 List.of(Types.STRING, Types.STRING),
-                                a -> lastIndexOf(text(a, 0), text(a, 1)))
+                                a -> lastIndexOf(stringArgument(a, 0), stringArgument(a, 1)))
                         .member(
                                 "string_last_index_of_string_int",
                                 Types.INT,
                                 List.of(Types.STRING, Types.STRING, Types.INT),
-                                a -> lastIndexOf(text(a, 0), text(a, 1), number(a, 2)))
+                                a -> lastIndexOf(stringArgument(a, 0), stringArgument(a, 1), intArgument(a, 2)))
                         .build(),
                 Function.named("lowerAscii")
                         .member(
                                 "string_lower_ascii",
                                 Types.STRING,
                                 List.of(Types.STRING),
-                                a -> changeCase(text(a, 0), 'A', 'Z', 32))
+                                a -> changeCase(stringArgument(a, 0), 'A', 'Z', 32))
                         .build(),
                 Function.named("upperAscii")
                         .member(
                                 "string_upper_ascii",
                                 Types.STRING,
                                 List.of(Types.STRING),
-                                a -> changeCase(text(a, 0), 'a', 'z', -32))
+                                a -> changeCase(stringArgument(a, 0), 'a', 'z', -32))
                         .build(),
                 Function.named("replace")
                         .member(
                                 "string_replace_string_string",
                                 Types.STRING,
                                 List.of(Types.STRING, Types.STRING, Types.STRING),
-                                a -> replace(text(a, 0), text(a, 1), text(a, 2), -1))
+                                a -> replace(stringArgument(a, 0), stringArgument(a, 1), stringArgument(a, 2), -1))
                         .member(
                                 "string_replace_string_string_int",
                                 Types.STRING,
                                 List.of(Types.STRING, Types.STRING, Types.STRING, Types.INT),
-                                a -> replace(text(a, 0), text(a, 1), text(a, 2), number(a, 3)))
+                                a -> replace(
+                                        stringArgument(a, 0),
+                                        stringArgument(a, 1),
+                                        stringArgument(a, 2),
+                                        intArgument(a, 3)))
                         .build(),
                 Function.named("split")
                         .member(
                                 "string_split_string",
                                 Types.STRINGS,
                                 List.of(Types.STRING, Types.STRING),
-                                a -> split(text(a, 0), text(a, 1), -1))
+                                a -> split(stringArgument(a, 0), stringArgument(a, 1), -1))
                         .member(
                                 "string_split_string_int",
                                 Types.STRINGS,
                                 List.of(Types.STRING, Types.STRING, Types.INT),
-                                a -> split(text(a, 0), text(a, 1), number(a, 2)))
+                                a -> split(stringArgument(a, 0), stringArgument(a, 1), intArgument(a, 2)))
                         .build(),
                 Function.named("substring")
                         .member(
                                 "string_substring_int",
                                 Types.STRING,
                                 List.of(Types.STRING, Types.INT),
-                                a -> substring(text(a, 0), number(a, 1)))
+                                a -> substring(stringArgument(a, 0), intArgument(a, 1)))
                         .member(
                                 "string_substring_int_int",
                                 Types.STRING,
                                 List.of(Types.STRING, Types.INT, Types.INT),
-                                a -> substring(text(a, 0), number(a, 1), number(a, 2)))
+                                a -> substring(stringArgument(a, 0), intArgument(a, 1), intArgument(a, 2)))
                         .build(),
                 Function.named("trim")
-                        .member("string_trim", Types.STRING, List.of(Types.STRING), a -> trim(text(a, 0)))
+                        .member("string_trim", Types.STRING, List.of(Types.STRING), a -> trim(stringArgument(a, 0)))
                         .build(),
                 Function.named("format")
                         .member(
                                 "string_format",
                                 Types.STRING,
                                 List.of(Types.STRING, Types.list(Types.DYN)),
-                                a -> TextFormat.format(text(a, 0), (ListValue) a[1]))
+                                a -> TextFormat.format(stringArgument(a, 0), (ListValue) a[1]))
                         .build(),
                 Function.named("strings.quote")
-                        .global("strings_quote", Types.STRING, List.of(Types.STRING), a -> quote(text(a, 0)))
+                        .global("strings_quote", Types.STRING, List.of(Types.STRING), a -> quote(stringArgument(a, 0)))
                         .build(),
                 Function.named("join")
                         .member("list_join", Types.STRING, List.of(Types.STRINGS), a -> join((ListValue) a[0], ""))
@@ -118,15 +122,15 @@ final class StringLibrary {
                                 "list_join_string",
                                 Types.STRING,
                                 List.of(Types.STRINGS, Types.STRING),
-                                a -> join((ListValue) a[0], text(a, 1)))
+                                a -> join((ListValue) a[0], stringArgument(a, 1)))
                         .build());
     }
 
-    private static String text(Object[] arguments, int index) {
+    private static String stringArgument(Object[] arguments, int index) {
         return (String) arguments[index];
     }
 
-    private static long number(Object[] arguments, int index) {
+    private static long intArgument(Object[] arguments, int index) {
         return (Long) arguments[index];
     }
 

@@ -34,8 +34,8 @@ public final class TextFormat {
     private static final String SUPERSCRIPTS = "⁰¹²³⁴⁵⁶⁷⁸⁹";
 
     /** Formats one clause, returning a string or a failure. */
-    private interface Clauses {
-        Object clause(char kind, @Nullable Integer precision, int argument);
+    private interface ClauseFormatter {
+        Object formatClause(char kind, @Nullable Integer precision, int argument);
     }
 
     private TextFormat() {}
@@ -43,7 +43,7 @@ public final class TextFormat {
     /** Returns the formatted string, or an error value. */
     static Object format(String format, ListValue arguments) {
         return walk(format, arguments.size(), (kind, precision, argument) -> {
-            Object text = clause(kind, precision, arguments.get(argument));
+            Object text = formatClause(kind, precision, arguments.get(argument));
             return text instanceof Failure failure
                     ? new Failure("error during formatting: " + failure.message())
                     : text;
@@ -80,10 +80,10 @@ public final class TextFormat {
 
     /** Returns whether a formatting clause can accept values of the type. */
     public static boolean fits(char kind, CelType type) {
-        return type.kind() == CelKind.DYN || kinds(kind).contains(type.kind());
+        return type.kind() == CelKind.DYN || supportedKinds(kind).contains(type.kind());
     }
 
-    private static Object walk(String format, int size, Clauses clauses) {
+    private static Object walk(String format, int size, ClauseFormatter clauses) {
         StringBuilder result = new StringBuilder();
         int argument = 0;
         int i = 0;
@@ -129,7 +129,7 @@ public final class TextFormat {
                 return new Failure(
                         "could not parse formatting clause: unrecognized formatting clause \"" + kind + "\"");
             }
-            Object text = clauses.clause(kind, precision, argument++);
+            Object text = clauses.formatClause(kind, precision, argument++);
             if (text instanceof Failure) {
                 return text;
             }
@@ -138,7 +138,7 @@ public final class TextFormat {
         return result.toString();
     }
 
-    private static List<CelKind> kinds(char clause) {
+    private static List<CelKind> supportedKinds(char clause) {
         return switch (clause) {
             case 'd', 'o' -> List.of(CelKind.INT, CelKind.UINT);
             case 'f', 'e' -> List.of(CelKind.DOUBLE, CelKind.STRING);
@@ -175,18 +175,18 @@ public final class TextFormat {
         };
     }
 
-    private static Object clause(char kind, @Nullable Integer precision, Object value) {
+    private static Object formatClause(char kind, @Nullable Integer precision, Object value) {
         int digits = Math.min(precision == null ? DEFAULT_PRECISION : precision, MAX_PRECISION);
         Object text = switch (kind) {
-            case 's' -> text(value);
+            case 's' -> formatString(value);
             case 'd' -> value instanceof Long || value instanceof Unsigned ? value.toString() : null;
             case 'f' -> {
-                Double number = number(value);
+                Double number = toDouble(value);
                 yield number == null ? null : formatFixed(number, digits);
             }
             case 'e' -> {
-                Double number = number(value);
-                yield number == null ? null : scientific(number);
+                Double number = toDouble(value);
+                yield number == null ? null : formatScientific(number);
             }
             case 'b' ->
                 switch (value) {
@@ -201,7 +201,7 @@ public final class TextFormat {
                     case Unsigned number -> Long.toUnsignedString(number.bits(), 8);
                     default -> null;
                 };
-            default -> hex(value);
+            default -> formatHex(value);
         };
         if (text == null) {
             return new Failure(unsupportedTypeMessage(kind, TypeName.of(value).name()));
@@ -209,7 +209,7 @@ public final class TextFormat {
         return kind == 'X' ? text.toString().toUpperCase(Locale.ROOT) : text;
     }
 
-    private static @Nullable String hex(Object value) {
+    private static @Nullable String formatHex(Object value) {
         return switch (value) {
             case Long number -> Long.toString(number, 16);
             case Unsigned number -> Long.toUnsignedString(number.bits(), 16);
@@ -219,7 +219,7 @@ public final class TextFormat {
         };
     }
 
-    private static @Nullable Double number(Object value) {
+    private static @Nullable Double toDouble(Object value) {
         return switch (value) {
             case Double number -> number;
             case String text when text.equals("NaN") -> Double.NaN;
@@ -244,7 +244,7 @@ public final class TextFormat {
     }
 
     /** Always prints six digits, because cel-go treats the precision as a width here. */
-    private static String scientific(double number) {
+    private static String formatScientific(double number) {
         if (Double.isNaN(number) || Double.isInfinite(number)) {
             return formatFixed(number, DEFAULT_PRECISION);
         }
@@ -259,11 +259,11 @@ public final class TextFormat {
     }
 
     /** Formats a value for {@code %s}, or returns null if it is unsupported. */
-    private static @Nullable Object text(Object value) {
+    private static @Nullable Object formatString(Object value) {
         return switch (value) {
             case StructValue ignored -> null;
-            case ListValue list -> list(list);
-            case MapValue map -> map(map);
+            case ListValue list -> formatList(list);
+            case MapValue map -> formatMap(map);
             case Null ignored -> "null";
             case Bytes bytes -> new String(bytes.content(), StandardCharsets.UTF_8);
             case Double number -> Texts.shortDouble(number);
@@ -278,10 +278,10 @@ public final class TextFormat {
         };
     }
 
-    private static Object list(ListValue list) {
+    private static Object formatList(ListValue list) {
         StringBuilder text = new StringBuilder("[");
         for (int i = 0, size = list.size(); i < size; i++) {
-            Object element = literal(list.get(i));
+            Object element = formatLiteral(list.get(i));
             if (element instanceof Failure) {
                 return element;
             }
@@ -290,7 +290,7 @@ public final class TextFormat {
         return text.append(']').toString();
     }
 
-    private static Object map(MapValue map) {
+    private static Object formatMap(MapValue map) {
         record Entry(String key, String value) {}
         List<Entry> entries = new ArrayList<>();
         for (Object key : map.keys()) {
@@ -299,11 +299,11 @@ public final class TextFormat {
                         + TypeName.of(key).name());
             }
             Object found = map.find(key);
-            Object value = found == null ? Null.NULL : literal(found);
+            Object value = found == null ? Null.NULL : formatLiteral(found);
             if (value instanceof Failure) {
                 return value;
             }
-            entries.add(new Entry(String.valueOf(literal(key)), value.toString()));
+            entries.add(new Entry(String.valueOf(formatLiteral(key)), value.toString()));
         }
         entries.sort(Comparator.comparing(Entry::key));
         StringBuilder text = new StringBuilder("{");
@@ -317,7 +317,7 @@ public final class TextFormat {
     }
 
     /** Formats a value as a CEL literal, for use inside a list or map. */
-    private static Object literal(Object value) {
+    private static Object formatLiteral(Object value) {
         return switch (value) {
             case Failure failure -> failure;
             case String text -> Quoted.of(text);
@@ -333,7 +333,7 @@ public final class TextFormat {
                         .toPlainString();
             }
             default -> {
-                Object text = text(value);
+                Object text = formatString(value);
                 yield text == null
                         ? new Failure("no formatting function for "
                                 + TypeName.of(value).name())

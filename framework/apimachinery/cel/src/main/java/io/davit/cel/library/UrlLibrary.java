@@ -45,15 +45,15 @@ final class UrlLibrary {
                 io.davit.cel.library.Function.named("isURL")
                         .global("is_url_string", Types.BOOL, List.of(Types.STRING), a -> Url.isRequest((String) a[0]))
                         .build(),
-                part("getScheme", "url_get_scheme", Types.STRING, Url::scheme),
-                part("getHost", "url_get_host", Types.STRING, Url::host),
-                part("getHostname", "url_get_hostname", Types.STRING, Url::hostname),
-                part("getPort", "url_get_port", Types.STRING, Url::port),
-                part("getEscapedPath", "url_get_escaped_path", Types.STRING, Url::escapedPath),
-                part("getQuery", "url_get_query", Types.map(Types.STRING, Types.STRINGS), UrlLibrary::query));
+                accessor("getScheme", "url_get_scheme", Types.STRING, Url::scheme),
+                accessor("getHost", "url_get_host", Types.STRING, Url::host),
+                accessor("getHostname", "url_get_hostname", Types.STRING, Url::hostname),
+                accessor("getPort", "url_get_port", Types.STRING, Url::port),
+                accessor("getEscapedPath", "url_get_escaped_path", Types.STRING, Url::escapedPath),
+                accessor("getQuery", "url_get_query", Types.map(Types.STRING, Types.STRINGS), UrlLibrary::query));
     }
 
-    private static io.davit.cel.library.Function part(
+    private static io.davit.cel.library.Function accessor(
             String name, String id, CelType result, Function<Url, Object> part) {
         return io.davit.cel.library.Function.named(name)
                 .member(id, result, List.of(Types.URL), a -> part.apply(((Address) a[0]).url()))

@@ -14,18 +14,18 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * A validation rule with its compiled expressions or compile errors.
  *
- * @param problem the rule's compile error; empty if it compiled or is blank
- * @param messageProblem the compile error of its {@code messageExpression}
+ * @param compileError the rule's compile error; empty if it compiled or is blank
+ * @param messageCompileError the compile error of its {@code messageExpression}
  * @param usesOldSelf whether it is a transition rule
  * @param path the field path for errors, relative to the value; empty for the value itself
  */
 record CompiledRule(
         ValidationRule rule,
         @Nullable Program program,
-        String problem,
+        String compileError,
         CostEstimate cost,
-        @Nullable Program message,
-        String messageProblem,
+        @Nullable Program messageProgram,
+        String messageCompileError,
         CostEstimate messageCost,
         boolean usesOldSelf,
         String path) {
@@ -33,14 +33,14 @@ record CompiledRule(
     static final String SELF = "self";
     static final String OLD_SELF = "oldSelf";
 
-    private static final CostEstimate FREE = new CostEstimate(0, 0);
+    private static final CostEstimate ZERO_COST = new CostEstimate(0, 0);
 
     /**
      * @param self the CEL type of {@code schema}, which is the original JSON schema that declares the rule
      */
     static CompiledRule compile(ValidationRule rule, Type self, ObjectNode schema) {
         if (rule.isBlank()) {
-            return new CompiledRule(rule, null, "", FREE, null, "", FREE, false, "");
+            return new CompiledRule(rule, null, "", ZERO_COST, null, "", ZERO_COST, false, "");
         }
         Declarations declarations =
                 Declarations.none().with(SELF, self).with(OLD_SELF, rule.hasOptionalOldSelf() ? self.optional() : self);
@@ -53,28 +53,44 @@ record CompiledRule(
     }
 
     private static CompiledRule failed(ValidationRule rule, String problem) {
-        return new CompiledRule(rule, null, problem, FREE, null, "", FREE, false, "");
+        return new CompiledRule(rule, null, problem, ZERO_COST, null, "", ZERO_COST, false, "");
     }
 
     private static CompiledRule withMessage(
             ValidationRule rule, Program program, CostEstimate cost, Declarations declarations, String path) {
         boolean old = program.variables().contains(OLD_SELF);
         if (rule.messageExpression().isEmpty()) {
-            return new CompiledRule(rule, program, "", cost, null, "", FREE, old, path);
+            return new CompiledRule(rule, program, "", cost, null, "", ZERO_COST, old, path);
         }
         return switch (Compiler.compile(rule.messageExpression(), declarations, List.of(Type.STRING))) {
             case Compilation.Compiled(Program message, Type ignored, CostEstimate messageCost) ->
                 new CompiledRule(rule, program, "", cost, message, "", messageCost, old, path);
             case Compilation.Mistyped ignored ->
                 new CompiledRule(
-                        rule, program, "", cost, null, "messageExpression must evaluate to a string", FREE, old, path);
+                        rule,
+                        program,
+                        "",
+                        cost,
+                        null,
+                        "messageExpression must evaluate to a string",
+                        ZERO_COST,
+                        old,
+                        path);
             case Compilation.Rejected rejected ->
                 new CompiledRule(
-                        rule, program, "", cost, null, "messageExpression " + words(rejected), FREE, old, path);
+                        rule,
+                        program,
+                        "",
+                        cost,
+                        null,
+                        "messageExpression " + errorMessage(rejected),
+                        ZERO_COST,
+                        old,
+                        path);
         };
     }
 
-    private static String words(Compilation.Rejected rejected) {
+    private static String errorMessage(Compilation.Rejected rejected) {
         return switch (rejected.stage()) {
             case CHECK -> "compilation failed: " + rejected.faults();
             case PLAN -> "instantiation failed: " + rejected.faults();

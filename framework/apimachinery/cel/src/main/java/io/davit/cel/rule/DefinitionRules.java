@@ -30,21 +30,21 @@ public final class DefinitionRules implements RuleChecker {
 
     private static final long MAX_COST = 10_000_000;
     private static final long MAX_TOTAL_COST = 100_000_000;
-    private static final int MAX_EXPENSIVE = 4;
+    private static final int MAX_REPORTED_EXPRESSIONS = 4;
 
     /** A generous limit, at which compilation already takes seconds. */
     private static final int MAX_EXPRESSIONS = 10_000;
 
-    private static final String X = "x-kubernetes-";
-    private static final String VALIDATIONS = X + "validations";
+    private static final String EXTENSION_PREFIX = "x-kubernetes-";
+    private static final String VALIDATIONS = EXTENSION_PREFIX + "validations";
 
     private long compiledCount;
     private boolean limitReported;
 
     @Override
     public List<Cause> rules(FieldPath path, ObjectNode schema, boolean eachMayCost, Predicate<FieldPath> inOrder) {
-        Walk walk = new Walk(eachMayCost, inOrder);
-        walk.node(path, schema, new NodeContext(true, null, 1L, null));
+        SchemaWalker walk = new SchemaWalker(eachMayCost, inOrder);
+        walk.visit(path, schema, new NodeContext(true, null, 1L, null));
         walk.validateTotal(path);
         return walk.errors.causes();
     }
@@ -53,10 +53,11 @@ public final class DefinitionRules implements RuleChecker {
     public Defaults defaults() {
         Budget budget = Budget.perObject();
         return (path, value, schema, root) -> {
-            boolean resource = root || schema.path(X + "embedded-resource").asBoolean(false);
+            boolean resource =
+                    root || schema.path(EXTENSION_PREFIX + "embedded-resource").asBoolean(false);
             Schema read = Schema.read(schema);
             FieldErrors errors = new FieldErrors();
-            if (!canCompile(Rules.count(read))) {
+            if (!canCompile(Rules.countExpressions(read))) {
                 reportLimit(path, errors);
                 return errors.causes();
             }
@@ -76,16 +77,16 @@ public final class DefinitionRules implements RuleChecker {
      * The context of a schema node.
      *
      * @param type the CEL type of its values, if an enclosing schema with rules has determined it
-     * @param times the maximum cardinality of its values, or null if unbounded
-     * @param uncorrelated the nearest enclosing path whose values cannot be correlated with old ones, or null
+     * @param maxCardinality the maximum cardinality of its values, or null if unbounded
+     * @param uncorrelatablePath the nearest enclosing path whose values cannot be correlated with old ones, or null
      */
     private record NodeContext(
             boolean root,
             @Nullable Type type,
-            @Nullable Long times,
-            @Nullable FieldPath uncorrelated) {}
+            @Nullable Long maxCardinality,
+            @Nullable FieldPath uncorrelatablePath) {}
 
-    private record Expense(FieldPath path, long cost) {}
+    private record ExpressionCost(FieldPath path, long cost) {}
 
     /** Returns whether this many additional expressions stay within the limit. */
     private boolean canCompile(long more) {
@@ -104,41 +105,43 @@ public final class DefinitionRules implements RuleChecker {
         }
     }
 
-    private final class Walk {
+    private final class SchemaWalker {
 
-        private final boolean eachMayCost;
-        private final Predicate<FieldPath> inOrder;
+        private final boolean skipPerExpressionLimit;
+        private final Predicate<FieldPath> isValidSchema;
         private final FieldErrors errors = new FieldErrors();
-        private final List<Expense> expenses = new ArrayList<>();
-        private long total;
+        private final List<ExpressionCost> expressionCosts = new ArrayList<>();
+        private long totalCost;
 
-        Walk(boolean eachMayCost, Predicate<FieldPath> inOrder) {
-            this.eachMayCost = eachMayCost;
-            this.inOrder = inOrder;
+        SchemaWalker(boolean skipPerExpressionLimit, Predicate<FieldPath> isValidSchema) {
+            this.skipPerExpressionLimit = skipPerExpressionLimit;
+            this.isValidSchema = isValidSchema;
         }
 
-        void node(FieldPath path, ObjectNode schema, NodeContext context) {
+        void visit(FieldPath path, ObjectNode schema, NodeContext context) {
             JsonNode rules = schema.path(VALIDATIONS);
             Type type = context.type;
-            if (type == null && !rules.isEmpty() && inOrder.test(path)) {
+            if (type == null && !rules.isEmpty() && isValidSchema.test(path)) {
                 type = Type.of(
                         Schema.read(schema),
-                        context.root || schema.path(X + "embedded-resource").asBoolean(false));
+                        context.root
+                                || schema.path(EXTENSION_PREFIX + "embedded-resource")
+                                        .asBoolean(false));
             }
             visitChildren(path, schema, type, context);
-            if (!rules.isEmpty() && inOrder.test(path)) {
+            if (!rules.isEmpty() && isValidSchema.test(path)) {
                 validateRules(path.child(VALIDATIONS), schema, rules, type, context);
             }
         }
 
         private void visitChildren(FieldPath path, ObjectNode schema, @Nullable Type type, NodeContext context) {
-            Long times = times(context.times, schema);
+            Long times = childCardinality(context.maxCardinality, schema);
             Type element = type == null ? null : type.element();
             if (schema.path("additionalProperties") instanceof ObjectNode values) {
-                node(
+                visit(
                         path.child("additionalProperties"),
                         values,
-                        new NodeContext(false, element, times, context.uncorrelated));
+                        new NodeContext(false, element, times, context.uncorrelatablePath));
             }
             for (Map.Entry<String, JsonNode> property :
                     schema.path("properties").properties()) {
@@ -147,27 +150,28 @@ public final class DefinitionRules implements RuleChecker {
                     Type field = type == null || escaped == null
                             ? null
                             : type.fields().get(escaped);
-                    node(
+                    visit(
                             path.child("properties").key(property.getKey()),
                             each,
-                            new NodeContext(false, field, times, context.uncorrelated));
+                            new NodeContext(false, field, times, context.uncorrelatablePath));
                 }
             }
             if (schema.path("items") instanceof ObjectNode items) {
-                boolean map = schema.path(X + "list-type").asString("").equals("map");
-                node(
+                boolean map =
+                        schema.path(EXTENSION_PREFIX + "list-type").asString("").equals("map");
+                visit(
                         path.child("items"),
                         items,
                         new NodeContext(
                                 false,
                                 element,
                                 times,
-                                map || context.uncorrelated != null ? context.uncorrelated : path));
+                                map || context.uncorrelatablePath != null ? context.uncorrelatablePath : path));
             }
         }
 
         /** Returns the maximum cardinality of the schema's children. */
-        private static @Nullable Long times(@Nullable Long times, ObjectNode schema) {
+        private static @Nullable Long childCardinality(@Nullable Long times, ObjectNode schema) {
             JsonNode values = schema.path("additionalProperties");
             String bound = switch (schema.path("type").asString("")) {
                 case "array" -> "maxItems";
@@ -202,26 +206,26 @@ public final class DefinitionRules implements RuleChecker {
 
         private void validateRule(FieldPath path, CompiledRule compiled, Type type, NodeContext context) {
             FieldPath at = path.child("rule");
-            long cardinality = context.times == null ? type.maxCardinality() : context.times;
+            long cardinality = context.maxCardinality == null ? type.maxCardinality() : context.maxCardinality;
             validateCost("estimated rule cost", at, product(compiled.cost().max(), cardinality));
-            if (!compiled.problem().isEmpty()) {
-                invalid(at, compiled.rule(), compiled.problem());
+            if (!compiled.compileError().isEmpty()) {
+                reportInvalid(at, compiled.rule(), compiled.compileError());
             }
-            if (!compiled.messageProblem().isEmpty()) {
-                invalid(path.child("messageExpression"), compiled.rule(), compiled.messageProblem());
-            } else if (compiled.message() != null) {
+            if (!compiled.messageCompileError().isEmpty()) {
+                reportInvalid(path.child("messageExpression"), compiled.rule(), compiled.messageCompileError());
+            } else if (compiled.messageProgram() != null) {
                 validateCost(
                         "estimated messageExpression cost",
                         path.child("messageExpression"),
                         compiled.messageCost().max());
             }
             if (compiled.usesOldSelf()) {
-                if (context.uncorrelated != null) {
+                if (context.uncorrelatablePath != null) {
                     errors.invalid(
                             at,
                             compiled.rule().rule(),
                             "oldSelf cannot be used on the uncorrelatable portion of the schema within "
-                                    + context.uncorrelated);
+                                    + context.uncorrelatablePath);
                 }
             } else if (compiled.rule().optionalOldSelf() != null) {
                 errors.invalid(
@@ -231,41 +235,41 @@ public final class DefinitionRules implements RuleChecker {
             }
         }
 
-        private void invalid(FieldPath path, ValidationRule rule, String problem) {
+        private void reportInvalid(FieldPath path, ValidationRule rule, String problem) {
             errors.add(new Cause(
                     "FieldValueInvalid", "Invalid value: " + rule.displayText() + ": " + problem, path.toString()));
         }
 
         private void validateCost(String description, FieldPath path, long cost) {
-            if (!eachMayCost && cost > MAX_COST) {
-                errors.forbidden(path, tooExpensive(description, cost, MAX_COST));
+            if (!skipPerExpressionLimit && cost > MAX_COST) {
+                errors.forbidden(path, costExceededMessage(description, cost, MAX_COST));
             }
-            total = total > Long.MAX_VALUE - cost ? Long.MAX_VALUE : total + cost;
+            totalCost = totalCost > Long.MAX_VALUE - cost ? Long.MAX_VALUE : totalCost + cost;
             if (cost >= MAX_TOTAL_COST / 100) {
-                expenses.add(new Expense(path, cost));
+                expressionCosts.add(new ExpressionCost(path, cost));
             }
         }
 
         void validateTotal(FieldPath path) {
-            if (total <= MAX_TOTAL_COST) {
+            if (totalCost <= MAX_TOTAL_COST) {
                 return;
             }
-            expenses.stream()
-                    .sorted(Comparator.comparingLong(Expense::cost).reversed())
-                    .limit(MAX_EXPENSIVE)
+            expressionCosts.stream()
+                    .sorted(Comparator.comparingLong(ExpressionCost::cost).reversed())
+                    .limit(MAX_REPORTED_EXPRESSIONS)
                     .forEach(
                             each -> errors.forbidden(
                                     each.path,
                                     "contributed to estimated rule cost total exceeding cost limit for entire OpenAPIv3 schema"));
             errors.forbidden(
                     path,
-                    tooExpensive(
+                    costExceededMessage(
                             "x-kubernetes-validations estimated rule cost total for entire OpenAPIv3 schema",
-                            total,
+                            totalCost,
                             MAX_TOTAL_COST));
         }
 
-        private static String tooExpensive(String description, long cost, long limit) {
+        private static String costExceededMessage(String description, long cost, long limit) {
             double factor = (double) cost / limit;
             String formatted = factor > 100
                     ? "more than 100x"

@@ -22,7 +22,7 @@ sealed interface RuleMessage {
      * Returns the result of the {@code messageExpression} if there is a valid one, otherwise the rule's static message.
      */
     static RuleMessage of(CompiledRule compiled, RuleVariables variables, Budget budget) {
-        Program program = compiled.message();
+        Program program = compiled.messageProgram();
         if (program == null) {
             return new Told(compiled.rule().failure());
         }
@@ -38,13 +38,13 @@ sealed interface RuleMessage {
                         });
             case Outcome.Failed ignored -> new Told(compiled.rule().failure());
             case Outcome.Result(var result) -> {
-                String text = fit(result.text());
+                String text = validOrNull(result.text());
                 yield new Told(text == null ? compiled.rule().failure() : text);
             }
         };
     }
 
-    private static @Nullable String fit(@Nullable String text) {
+    private static @Nullable String validOrNull(@Nullable String text) {
         String trimmed = text == null ? "" : text.strip();
         boolean fits = !trimmed.isEmpty()
                 && trimmed.indexOf('\n') < 0

@@ -7,10 +7,10 @@ import tools.jackson.databind.JsonNode;
 /**
  * The variables of a rule's expressions.
  *
- * @param optional whether {@code oldSelf} is an optional
- * @param transition whether any rule on the same schema uses {@code oldSelf}
+ * @param optionalOldSelf whether {@code oldSelf} is an optional
+ * @param usesOldSelf whether any rule on the same schema uses {@code oldSelf}
  */
-record RuleVariables(JsonNode self, @Nullable JsonNode old, boolean optional, boolean transition) {
+record RuleVariables(JsonNode self, @Nullable JsonNode oldSelf, boolean optionalOldSelf, boolean usesOldSelf) {
 
     /**
      * Resolves a variable for the {@code messageExpression}. Kubernetes binds {@code oldSelf} there only if some rule
@@ -18,14 +18,14 @@ record RuleVariables(JsonNode self, @Nullable JsonNode old, boolean optional, bo
      */
     @Nullable
     Object forMessage(String name) {
-        return name.equals(CompiledRule.OLD_SELF) && (optional || !transition) ? null : get(name);
+        return name.equals(CompiledRule.OLD_SELF) && (optionalOldSelf || !usesOldSelf) ? null : get(name);
     }
 
     @Nullable
     Object get(String name) {
         return switch (name) {
             case CompiledRule.SELF -> self;
-            case CompiledRule.OLD_SELF -> optional ? Optional.ofNullable(old) : old;
+            case CompiledRule.OLD_SELF -> optionalOldSelf ? Optional.ofNullable(oldSelf) : oldSelf;
             default -> null;
         };
     }

@@ -38,8 +38,8 @@ public final class Rules {
     private final String type;
     private final Schema schema;
     private final List<CompiledRule> nodeRules;
-    private final boolean unreachable;
-    private final boolean transition;
+    private final boolean hasUntypedRules;
+    private final boolean usesOldSelf;
     private final @Nullable Rules items;
     private final @Nullable Rules values;
     private final Map<String, Rules> properties;
@@ -49,13 +49,13 @@ public final class Rules {
         this.schema = schema;
         this.properties = properties;
         List<ValidationRule> written = ValidationRule.of(schema.rules());
-        this.unreachable = !written.isEmpty() && self == null;
+        this.hasUntypedRules = !written.isEmpty() && self == null;
         this.nodeRules = self == null
                 ? List.of()
                 : written.stream()
                         .map(rule -> CompiledRule.compile(rule, self, schema.source()))
                         .toList();
-        this.transition = nodeRules.stream().anyMatch(CompiledRule::usesOldSelf);
+        this.usesOldSelf = nodeRules.stream().anyMatch(CompiledRule::usesOldSelf);
         Type element = self == null ? null : self.element();
         Schema elements = schema.items();
         this.items = elements == null ? null : read(elements, element);
@@ -65,21 +65,21 @@ public final class Rules {
 
     /** Returns the rules of a schema, or null if it has none. */
     public static @Nullable Rules of(Schema schema, boolean resourceRoot) {
-        return hasAny(schema) ? read(schema, Type.of(schema, resourceRoot)) : null;
+        return hasRules(schema) ? read(schema, Type.of(schema, resourceRoot)) : null;
     }
 
-    private static boolean hasAny(@Nullable Schema schema) {
+    private static boolean hasRules(@Nullable Schema schema) {
         return schema != null
                 && (!schema.rules().isEmpty()
-                        || hasAny(schema.items())
-                        || hasAny(schema.additionalProperties())
-                        || schema.properties().values().stream().anyMatch(Rules::hasAny));
+                        || hasRules(schema.items())
+                        || hasRules(schema.additionalProperties())
+                        || schema.properties().values().stream().anyMatch(Rules::hasRules));
     }
 
     private static @Nullable Rules read(Schema schema, @Nullable Type self) {
         Rules all = new Rules(schema, self, properties(schema, self));
         boolean none = all.nodeRules.isEmpty()
-                && !all.unreachable
+                && !all.hasUntypedRules
                 && all.items == null
                 && all.values == null
                 && all.properties.isEmpty();
@@ -103,22 +103,22 @@ public final class Rules {
     }
 
     /** Counts the expressions in a schema. */
-    static long count(Schema schema) {
+    static long countExpressions(Schema schema) {
         long count = 0;
         for (JsonNode rule : schema.rules()) {
             count += rule.path("messageExpression").asString("").isEmpty() ? 1 : 2;
         }
         for (Schema below : schema.properties().values()) {
-            count += count(below);
+            count += countExpressions(below);
         }
         Schema items = schema.items();
         Schema values = schema.additionalProperties();
-        return count + (items == null ? 0 : count(items)) + (values == null ? 0 : count(values));
+        return count + (items == null ? 0 : countExpressions(items)) + (values == null ? 0 : countExpressions(values));
     }
 
     /** Validates a new object or value. */
     public void check(FieldPath at, JsonNode value, Budget budget, FieldErrors errors) {
-        new Check(budget, errors, warning -> {}).validateValue(this, at, value, null, null, null);
+        new ValidationPass(budget, errors, warning -> {}).validateValue(this, at, value, null, null, null);
     }
 
     /**
@@ -135,21 +135,21 @@ public final class Rules {
             Budget budget,
             FieldErrors errors,
             Consumer<String> warn) {
-        new Check(budget, errors, warn).validateValue(this, at, value, old, change, null);
+        new ValidationPass(budget, errors, warn).validateValue(this, at, value, old, change, null);
     }
 
     /** One validation pass over a value. */
-    private static final class Check {
+    private static final class ValidationPass {
 
         private final Budget budget;
         private final FieldErrors errors;
-        private final Consumer<String> warn;
+        private final Consumer<String> warningHandler;
         private boolean stopped;
 
-        Check(Budget budget, FieldErrors errors, Consumer<String> warn) {
+        ValidationPass(Budget budget, FieldErrors errors, Consumer<String> warningHandler) {
             this.budget = budget;
             this.errors = errors;
-            this.warn = warn;
+            this.warningHandler = warningHandler;
         }
 
         /**
@@ -229,7 +229,7 @@ public final class Rules {
 
         private void validateExpressions(
                 Rules rules, FieldPath at, JsonNode value, @Nullable JsonNode old, @Nullable Correlation nearest) {
-            if (rules.unreachable) {
+            if (rules.hasUntypedRules) {
                 errors.invalid(
                         at,
                         rules.type,
@@ -254,8 +254,8 @@ public final class Rules {
                 @Nullable Correlation nearest) {
             String type = rules.type;
             ValidationRule rule = compiled.rule();
-            if (!compiled.problem().isEmpty()) {
-                errors.invalid(at, type, "rule compile error: " + compiled.problem());
+            if (!compiled.compileError().isEmpty()) {
+                errors.invalid(at, type, "rule compile error: " + compiled.compileError());
                 return;
             }
             boolean optional = rule.hasOptionalOldSelf();
@@ -263,7 +263,7 @@ public final class Rules {
             if (program == null || (compiled.usesOldSelf() && old == null && !optional)) {
                 return;
             }
-            RuleVariables variables = new RuleVariables(value, old, optional, rules.transition);
+            RuleVariables variables = new RuleVariables(value, old, optional, rules.usesOldSelf);
             switch (program.evaluate(variables::get, budget)) {
                 case Outcome.OverBudget(Outcome.Limit limit) ->
                     stop(
@@ -287,13 +287,13 @@ public final class Rules {
                                     : failure + " evaluating rule: " + rule.name());
                 case Outcome.Result(var result) -> {
                     if (!result.isTrue()) {
-                        reportBroken(compiled, type, at, value, variables, nearest);
+                        reportViolation(compiled, type, at, value, variables, nearest);
                     }
                 }
             }
         }
 
-        private void reportBroken(
+        private void reportViolation(
                 CompiledRule compiled,
                 String type,
                 FieldPath at,
@@ -313,7 +313,7 @@ public final class Rules {
             }
             for (Cause cause : fieldErrors.causes()) {
                 if (forgiven) {
-                    warn.accept(cause.field() + ": " + cause.message());
+                    warningHandler.accept(cause.field() + ": " + cause.message());
                 } else {
                     errors.add(cause);
                 }

@@ -13,7 +13,7 @@ public final class Patches {
     /** The type of an apply configuration. Nested types have names such as {@code Object.spec}. */
     public static final String OBJECT = "Object";
 
-    private static final Set<String> TEXTS = Set.of("op", "path", "from");
+    private static final Set<String> STRING_FIELDS = Set.of("op", "path", "from");
 
     private Patches() {}
 
@@ -25,7 +25,7 @@ public final class Patches {
     private static Object operation(Map<String, Object> fields) {
         for (Map.Entry<String, Object> field : fields.entrySet()) {
             String name = field.getKey();
-            if (TEXTS.contains(name)) {
+            if (STRING_FIELDS.contains(name)) {
                 if (!(field.getValue() instanceof String)) {
                     return new Failure("unexpected type "
                             + TypeName.of(field.getValue()).name() + " for JSONPatchType '" + name + "' field");

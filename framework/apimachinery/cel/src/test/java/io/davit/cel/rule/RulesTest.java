@@ -40,27 +40,28 @@ class RulesTest {
 
     @Test
     void reportsFailedRules() {
-        assertThat(created("{\"min\":3,\"max\":2,\"name\":\"bad\",\"map\":{\"a\":1,\"b\":11}}"))
+        assertThat(validateCreate("{\"min\":3,\"max\":2,\"name\":\"bad\",\"map\":{\"a\":1,\"b\":11}}"))
                 .containsExactlyInAnyOrder(
                         "spec: Invalid value: min is above max",
                         "spec.name: Forbidden: bad is not good",
                         "spec.map[b]: Invalid value: 11: failed rule: self < 10");
-        assertThat(created("{\"min\":2,\"max\":2,\"name\":\"fine\"}")).isEmpty();
+        assertThat(validateCreate("{\"min\":2,\"max\":2,\"name\":\"fine\"}")).isEmpty();
     }
 
     @Test
     void skipsAbsentValues() {
-        assertThat(created("{\"name\":null}")).isEmpty();
-        assertThat(created("{}")).isEmpty();
+        assertThat(validateCreate("{\"name\":null}")).isEmpty();
+        assertThat(validateCreate("{}")).isEmpty();
     }
 
     @Test
     void evaluatesTransitionRulesOnlyWithOldValues() {
-        assertThat(created("{\"size\":1,\"list\":[{\"k\":\"a\",\"v\":1}]}")).isEmpty();
-        assertThat(updated("{\"size\":3}", "{\"size\":2}"))
+        assertThat(validateCreate("{\"size\":1,\"list\":[{\"k\":\"a\",\"v\":1}]}"))
+                .isEmpty();
+        assertThat(validateUpdate("{\"size\":3}", "{\"size\":2}"))
                 .containsExactly("spec.size: Invalid value: 2: may only grow");
-        assertThat(updated("{}", "{\"size\":2}")).isEmpty();
-        assertThat(updated(
+        assertThat(validateUpdate("{}", "{\"size\":2}")).isEmpty();
+        assertThat(validateUpdate(
                         "{\"list\":[{\"k\":\"a\",\"v\":1},{\"k\":\"b\",\"v\":2}]}",
                         "{\"list\":[{\"k\":\"c\",\"v\":9},{\"k\":\"b\",\"v\":3},{\"k\":\"a\",\"v\":1}]}"))
                 .containsExactly("spec.list[1].v: Invalid value: 3: v is fixed");
@@ -68,10 +69,10 @@ class RulesTest {
 
     @Test
     void ratchetsUnchangedValuesWithAWarning() {
-        assertThat(updated("{\"name\":\"bad\",\"min\":1}", "{\"name\":\"bad\",\"min\":2}"))
+        assertThat(validateUpdate("{\"name\":\"bad\",\"min\":1}", "{\"name\":\"bad\",\"min\":2}"))
                 .isEmpty();
         assertThat(errors.warnings()).containsExactly("spec.name: Forbidden: bad is not good");
-        assertThat(updated("{\"min\":3,\"max\":2,\"name\":\"a\"}", "{\"min\":3,\"max\":2,\"name\":\"b\"}"))
+        assertThat(validateUpdate("{\"min\":3,\"max\":2,\"name\":\"a\"}", "{\"min\":3,\"max\":2,\"name\":\"b\"}"))
                 .as("something in the part changed")
                 .containsExactly("spec: Invalid value: min is above max");
     }
@@ -80,7 +81,7 @@ class RulesTest {
     void stopsWhenTheBudgetIsSpent() {
         FieldErrors errors = new FieldErrors();
         rules.check(FieldPath.root(), object("{\"min\":3,\"max\":2,\"name\":\"bad\"}"), Budget.of(2), errors);
-        assertThat(texts(errors))
+        assertThat(messages(errors))
                 .containsExactly("spec: Invalid value: \"object\": validation failed due to running out of cost budget,"
                         + " no further validation rules will be run");
     }
@@ -90,22 +91,22 @@ class RulesTest {
         assertThat(Rules.of(Schema.read(parse("{\"type\":\"object\"}")), true)).isNull();
     }
 
-    private List<String> created(String spec) {
+    private List<String> validateCreate(String spec) {
         FieldErrors errors = new FieldErrors();
         rules.check(FieldPath.root(), object(spec), Budget.perObject(), errors);
-        return texts(errors);
+        return messages(errors);
     }
 
-    private List<String> updated(String old, String spec) {
+    private List<String> validateUpdate(String old, String spec) {
         FieldErrors fieldErrors = new FieldErrors();
         ObjectNode object = object(spec);
         ObjectNode before = object(old);
         Correlation change = Correlation.of(object, before, schema);
         rules.checkUpdate(FieldPath.root(), object, before, change, Budget.perObject(), fieldErrors, errors::warn);
-        return texts(fieldErrors);
+        return messages(fieldErrors);
     }
 
-    private static List<String> texts(FieldErrors errors) {
+    private static List<String> messages(FieldErrors errors) {
         return errors.causes().stream()
                 .map(cause -> cause.field() + ": " + cause.message())
                 .toList();

@@ -120,7 +120,7 @@ public final class Section {
     /** Reads the value whose {@code toString} equals the field. Records an error and returns null if none does. */
     public <T> @Nullable T requiredChoice(String name, T[] values) {
         String text = requiredText(name);
-        return text.isEmpty() ? null : choice(text, at(name), values);
+        return text.isEmpty() ? null : parseEnum(text, at(name), values);
     }
 
     /** Reads a list of values, each identified by its {@code toString}. */
@@ -128,7 +128,7 @@ public final class Section {
         List<String> texts = texts(name);
         List<T> choices = new ArrayList<>();
         for (int i = 0; i < texts.size(); i++) {
-            T choice = choice(texts.get(i), at(name).index(i), values);
+            T choice = parseEnum(texts.get(i), at(name).index(i), values);
             if (choice != null) {
                 choices.add(choice);
             }
@@ -136,7 +136,7 @@ public final class Section {
         return choices;
     }
 
-    private <T> @Nullable T choice(String text, FieldPath field, T[] values) {
+    private <T> @Nullable T parseEnum(String text, FieldPath field, T[] values) {
         for (T value : values) {
             if (value.toString().equals(text)) {
                 return value;

@@ -33,10 +33,10 @@ final class CalendarSchedule extends CronSchedule {
                     + ": [" + String.join(" ", fields) + "]");
         }
         this.zone = zone;
-        this.minutes = CronField.MINUTE.values(fields.get(0));
-        this.hours = CronField.HOUR.values(fields.get(1));
+        this.minutes = CronField.MINUTE.parseValues(fields.get(0));
+        this.hours = CronField.HOUR.parseValues(fields.get(1));
         this.daysOfMonth = DayField.ofMonth(fields.get(2), extended);
-        this.months = CronField.MONTH.values(fields.get(3));
+        this.months = CronField.MONTH.parseValues(fields.get(3));
         this.daysOfWeek = DayField.ofWeek(fields.get(4), extended);
     }
 

@@ -27,30 +27,30 @@ record CronField(int min, int max, List<String> names) {
         return Stream.of(field.split(",", -1)).filter(each -> !each.isEmpty()).toList();
     }
 
-    BitSet values(String field) {
+    BitSet parseValues(String field) {
         BitSet values = new BitSet();
-        elements(field).forEach(element -> values.or(range(element).values()));
+        elements(field).forEach(element -> values.or(parseRange(element).values()));
         return values;
     }
 
-    Range range(String text) {
+    Range parseRange(String text) {
         String[] rangeAndStep = text.split("/", -1);
         String[] bounds = rangeAndStep[0].split("-", -1);
         boolean all = bounds[0].equals("*") || bounds[0].equals("?");
-        long start = all ? min : value(bounds[0]);
+        long start = all ? min : parseValue(bounds[0]);
         if (!all && bounds.length > 2) {
             throw new IllegalArgumentException("too many hyphens: " + text);
         }
-        long end = all ? max : bounds.length == 2 ? value(bounds[1]) : start;
+        long end = all ? max : bounds.length == 2 ? parseValue(bounds[1]) : start;
         if (rangeAndStep.length > 2) {
             throw new IllegalArgumentException("too many slashes: " + text);
         }
         long step = 1;
         if (rangeAndStep.length == 2) {
-            step = number(rangeAndStep[1]);
+            step = parseNumber(rangeAndStep[1]);
             end = bounds.length == 1 ? max : end;
         }
-        check(text, start, end, step);
+        validateRange(text, start, end, step);
         BitSet values = new BitSet();
         for (long value = start; value <= end; value += Math.min(step, max + 1L)) {
             values.set((int) value);
@@ -58,7 +58,7 @@ record CronField(int min, int max, List<String> names) {
         return new Range(values, all && step == 1);
     }
 
-    private void check(String text, long start, long end, long step) {
+    private void validateRange(String text, long start, long end, long step) {
         String problem;
         if (start < min) {
             problem = "beginning of range (" + start + ") below minimum (" + min + ")";
@@ -74,12 +74,12 @@ record CronField(int min, int max, List<String> names) {
         throw new IllegalArgumentException(problem + ": " + text);
     }
 
-    long value(String text) {
+    long parseValue(String text) {
         int index = names.indexOf(text.toLowerCase(Locale.ROOT));
-        return index < 0 ? number(text) : (long) min + index;
+        return index < 0 ? parseNumber(text) : (long) min + index;
     }
 
-    private static long number(String text) {
+    private static long parseNumber(String text) {
         if (!text.matches("[-+]?[0-9]+")) {
             throw notAnInteger(text, "invalid syntax");
         }

@@ -49,19 +49,19 @@ public abstract sealed class CronSchedule permits CalendarSchedule, IntervalSche
         ZoneId zone = defaultZone;
         if (text.startsWith("TZ=") || text.startsWith("CRON_TZ=")) {
             int end = text.contains(" ") ? text.indexOf(' ') : text.length();
-            zone = zone(text.substring(text.indexOf('=') + 1, end));
+            zone = parseZone(text.substring(text.indexOf('=') + 1, end));
             spec = text.substring(end).strip();
         }
         if (spec.startsWith("@") && extended) {
             spec = spec.toLowerCase(Locale.ROOT);
         }
         if (spec.startsWith(EVERY)) {
-            return new IntervalSchedule(interval(spec));
+            return new IntervalSchedule(parseInterval(spec));
         }
         return new CalendarSchedule(spec.startsWith("@") ? expand(spec) : spec, zone, extended);
     }
 
-    private static ZoneId zone(String name) {
+    private static ZoneId parseZone(String name) {
         return name.equals("Local")
                 ? ZoneId.systemDefault()
                 : TimeZones.find(name)
@@ -69,7 +69,7 @@ public abstract sealed class CronSchedule permits CalendarSchedule, IntervalSche
                                 "provided bad location " + name + ": unknown time zone " + name));
     }
 
-    private static Duration interval(String spec) {
+    private static Duration parseInterval(String spec) {
         try {
             return Durations.parse(spec.substring(EVERY.length()));
         } catch (UnreadableException e) {

@@ -57,7 +57,7 @@ record DayField(List<Predicate<LocalDate>> elements, boolean wildcard) {
             if (extension.isPresent()) {
                 elements.add(extension.get());
             } else {
-                CronField.Range range = type.range(element);
+                CronField.Range range = type.parseRange(element);
                 days.or(range.values());
                 wildcard |= range.wildcard();
             }
@@ -101,7 +101,7 @@ record DayField(List<Predicate<LocalDate>> elements, boolean wildcard) {
     private static Optional<Predicate<LocalDate>> dayOfWeekExtension(String element) {
         Matcher nth = NTH_WEEKDAY.matcher(element);
         if (nth.matches()) {
-            long weekday = CronField.DAY_OF_WEEK.value(nth.group(1)) % 7;
+            long weekday = CronField.DAY_OF_WEEK.parseValue(nth.group(1)) % 7;
             int week = nth.group(2) == null ? 0 : Integer.parseInt(nth.group(2));
             return Optional.of(date -> dayOfWeek(date) == weekday
                     && (week == 0
@@ -112,7 +112,7 @@ record DayField(List<Predicate<LocalDate>> elements, boolean wildcard) {
             return Optional.empty();
         }
         String range = element.replace("-sun", "-7");
-        BitSet days = MONDAY_TO_SUNDAY.values(range.startsWith("7-") ? "0" + range.substring(1) : range);
+        BitSet days = MONDAY_TO_SUNDAY.parseValues(range.startsWith("7-") ? "0" + range.substring(1) : range);
         return Optional.of(date ->
                 days.get(dayOfWeek(date)) || days.get(date.getDayOfWeek().getValue()));
     }

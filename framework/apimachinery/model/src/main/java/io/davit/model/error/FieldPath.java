@@ -8,11 +8,11 @@ public final class FieldPath {
     private static final FieldPath ROOT = new FieldPath(null, "");
 
     private final @Nullable FieldPath parent;
-    private final String step;
+    private final String segment;
 
-    private FieldPath(@Nullable FieldPath parent, String step) {
+    private FieldPath(@Nullable FieldPath parent, String segment) {
         this.parent = parent;
-        this.step = step;
+        this.segment = segment;
     }
 
     /** Returns the path of the object itself, which messages print as {@code <nil>}. */
@@ -68,7 +68,7 @@ public final class FieldPath {
     private void append(StringBuilder text) {
         if (parent != null) {
             parent.append(text);
-            text.append(step);
+            text.append(segment);
         }
     }
 }

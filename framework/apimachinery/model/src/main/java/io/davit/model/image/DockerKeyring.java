@@ -42,8 +42,9 @@ public final class DockerKeyring {
     public boolean add(UnaryOperator<String> data) {
         try {
             String legacy = data.apply(".dockercfg");
-            JsonNode auths =
-                    legacy.isEmpty() ? json(data.apply(".dockerconfigjson")).path("auths") : json(legacy);
+            JsonNode auths = legacy.isEmpty()
+                    ? decodeJson(data.apply(".dockerconfigjson")).path("auths")
+                    : decodeJson(legacy);
             entries.addAll(auths.propertyStream()
                     .map(each -> entry(each.getKey(), each.getValue()))
                     .toList());
@@ -67,7 +68,7 @@ public final class DockerKeyring {
                 .toList();
     }
 
-    private static JsonNode json(String base64) {
+    private static JsonNode decodeJson(String base64) {
         return Json.mapper().readTree(Base64.getMimeDecoder().decode(base64));
     }
 

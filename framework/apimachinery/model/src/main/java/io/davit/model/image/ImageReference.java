@@ -19,7 +19,7 @@ public record ImageReference(String registry, String repository, String tag, Str
     private static final int MAX_LENGTH = 512;
     private static final String HOST = "[A-Za-z0-9-]+(?:\\.[A-Za-z0-9-]+)*(?::[1-9][0-9]{0,4})?";
     private static final String SEGMENT = "[a-z0-9]+(?:[._-]+[a-z0-9]+)*";
-    private static final Pattern QUALIFIED =
+    private static final Pattern QUALIFIED_REFERENCE =
             Pattern.compile("%s(?:/%s)+(?::\\w[\\w.-]*)?(?:@sha256:[0-9a-f]{64})?".formatted(HOST, SEGMENT));
 
     public ImageReference {
@@ -43,7 +43,7 @@ public record ImageReference(String registry, String repository, String tag, Str
     /** Returns the {@link #normalized} reference, or empty if it is invalid or its digest is not SHA-256. */
     public static Optional<ImageReference> parse(String image) {
         return image.length() <= MAX_LENGTH
-                        && QUALIFIED.matcher(withRegistry(image)).matches()
+                        && QUALIFIED_REFERENCE.matcher(withRegistry(image)).matches()
                 ? Optional.of(of(image).normalized())
                 : Optional.empty();
     }

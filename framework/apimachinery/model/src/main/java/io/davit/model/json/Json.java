@@ -25,9 +25,9 @@ public final class Json {
     public static final int MAX_DEPTH = 1000;
 
     /** A field name may be as long as an entire request. */
-    private static final int MAX_NAME = 4 * 1024 * 1024;
+    private static final int MAX_NAME_LENGTH = 4 * 1024 * 1024;
 
-    private static final String TOO_DEEP =
+    private static final String TOO_DEEP_MESSAGE =
             "exceeded max depth: at most " + MAX_DEPTH + " levels of objects and lists can be read";
 
     private static final JsonMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
@@ -35,7 +35,7 @@ public final class Json {
                     .disable(TokenStreamFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
                     .streamReadConstraints(StreamReadConstraints.builder()
                             .maxNestingDepth(MAX_DEPTH)
-                            .maxNameLength(MAX_NAME)
+                            .maxNameLength(MAX_NAME_LENGTH)
                             .build())
                     // anything that could be read must be writable inside an envelope
                     .streamWriteConstraints(StreamWriteConstraints.builder()
@@ -79,7 +79,9 @@ public final class Json {
 
     /** The message for JSON that is nested too deeply or has numbers with too many digits. */
     static String limitMessage(StreamConstraintsException rejection) {
-        return rejection.getOriginalMessage().contains("nesting depth") ? TOO_DEEP : rejection.getOriginalMessage();
+        return rejection.getOriginalMessage().contains("nesting depth")
+                ? TOO_DEEP_MESSAGE
+                : rejection.getOriginalMessage();
     }
 
     public static JsonNode parse(String text) {
@@ -99,7 +101,7 @@ public final class Json {
      * does.
      */
     public static byte[] bytes(JsonNode node) {
-        return MarkupEscapes.in(MAPPER.writeValueAsBytes(node));
+        return HtmlEscapes.escapeJson(MAPPER.writeValueAsBytes(node));
     }
 
     public static String text(JsonNode node) {

@@ -43,9 +43,9 @@ public record JsonDocument(JsonNode root, List<String> duplicates) {
             if (parser.nextToken() == null) {
                 throw ApiException.badRequest(JsonSyntax.UNEXPECTED_END);
             }
-            JsonNode root = value(parser, null, duplicates);
+            JsonNode root = readValue(parser, null, duplicates);
             if (parser.nextToken() != null) {
-                throw ApiException.badRequest(JsonSyntax.problem(bytes, "more than one JSON value"));
+                throw ApiException.badRequest(JsonSyntax.firstError(bytes, "more than one JSON value"));
             }
             return new JsonDocument(root, new ArrayList<>(duplicates));
         } catch (JacksonException e) {
@@ -56,54 +56,54 @@ public record JsonDocument(JsonNode root, List<String> duplicates) {
             if (!Arrays.equals(text, bytes)) {
                 return read(text);
             }
-            throw ApiException.badRequest(JsonSyntax.problem(bytes, e.getOriginalMessage()));
+            throw ApiException.badRequest(JsonSyntax.firstError(bytes, e.getOriginalMessage()));
         }
     }
 
-    private static JsonNode value(JsonParser parser, @Nullable Step at, Set<String> duplicates) {
+    private static JsonNode readValue(JsonParser parser, @Nullable PathSegment at, Set<String> duplicates) {
         return switch (parser.currentToken()) {
-            case START_OBJECT -> object(parser, at, duplicates);
-            case START_ARRAY -> array(parser, at, duplicates);
+            case START_OBJECT -> readObject(parser, at, duplicates);
+            case START_ARRAY -> readArray(parser, at, duplicates);
             case VALUE_STRING -> StringNode.valueOf(parser.getString());
-            case VALUE_NUMBER_INT -> integer(parser);
-            case VALUE_NUMBER_FLOAT -> fraction(parser.getDoubleValue());
+            case VALUE_NUMBER_INT -> readInteger(parser);
+            case VALUE_NUMBER_FLOAT -> doubleNode(parser.getDoubleValue());
             case VALUE_TRUE -> BooleanNode.TRUE;
             case VALUE_FALSE -> BooleanNode.FALSE;
             default -> NullNode.getInstance();
         };
     }
 
-    private static ObjectNode object(JsonParser parser, @Nullable Step at, Set<String> duplicates) {
+    private static ObjectNode readObject(JsonParser parser, @Nullable PathSegment at, Set<String> duplicates) {
         ObjectNode object = Json.object();
         while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
             String name = parser.currentName();
-            Step step = new Step(at, name, -1);
+            PathSegment step = new PathSegment(at, name, -1);
             parser.nextToken();
             if (object.has(name) && duplicates.size() < MAX_DUPLICATES) {
                 duplicates.add(step.toString());
             }
-            object.set(name, value(parser, step, duplicates));
+            object.set(name, readValue(parser, step, duplicates));
         }
         return object;
     }
 
-    private static ArrayNode array(JsonParser parser, @Nullable Step at, Set<String> duplicates) {
+    private static ArrayNode readArray(JsonParser parser, @Nullable PathSegment at, Set<String> duplicates) {
         ArrayNode array = Json.array();
         while (parser.nextToken() != JsonToken.END_ARRAY) {
-            array.add(value(parser, new Step(at, "", array.size()), duplicates));
+            array.add(readValue(parser, new PathSegment(at, "", array.size()), duplicates));
         }
         return array;
     }
 
-    private static JsonNode integer(JsonParser parser) {
+    private static JsonNode readInteger(JsonParser parser) {
         return switch (parser.getNumberType()) {
             case INT -> JsonNodeFactory.instance.numberNode(parser.getIntValue());
             case LONG -> JsonNodeFactory.instance.numberNode(parser.getLongValue());
-            default -> fraction(parser.getBigIntegerValue().doubleValue());
+            default -> doubleNode(parser.getBigIntegerValue().doubleValue());
         };
     }
 
-    private static JsonNode fraction(double value) {
+    private static JsonNode doubleNode(double value) {
         if (!Double.isFinite(value)) {
             throw ApiException.badRequest("a number is too big for a double");
         }
@@ -111,7 +111,7 @@ public record JsonDocument(JsonNode root, List<String> duplicates) {
     }
 
     /** The parser's position, which is formatted as a path only for a duplicate. */
-    private record Step(@Nullable Step parent, String name, int index) {
+    private record PathSegment(@Nullable PathSegment parent, String name, int index) {
 
         @Override
         public String toString() {

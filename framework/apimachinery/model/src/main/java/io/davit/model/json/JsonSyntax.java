@@ -15,14 +15,14 @@ final class JsonSyntax {
     private static final int MAX_DEPTH = 10_000;
 
     private final byte[] text;
-    private int at;
+    private int position;
 
     private JsonSyntax(byte[] text) {
         this.text = text;
     }
 
     /** Returns the first syntax error in {@code text}, or {@code fallback} if there is none. */
-    static String problem(byte[] text, String fallback) {
+    static String firstError(byte[] text, String fallback) {
         try {
             new JsonSyntax(text).scanDocument();
             return fallback;
@@ -46,7 +46,7 @@ final class JsonSyntax {
                     inObject.set(depth++, c == '{');
                     skipSpace();
                     if (peek() == (c == '{' ? '}' : ']')) {
-                        at++;
+                        position++;
                         depth--;
                         needsValue = false;
                     } else if (c == '{') {
@@ -57,7 +57,7 @@ final class JsonSyntax {
                     needsValue = false;
                 }
             } else if (depth == 0) {
-                if (at < text.length) {
+                if (position < text.length) {
                     throw invalid(next(), "after top-level value");
                 }
                 return;
@@ -157,7 +157,7 @@ final class JsonSyntax {
             scanDigits();
         }
         if (peek() == '.') {
-            at++;
+            position++;
             int c = nextOrSpace();
             if (!isDigit(c)) {
                 throw invalid(c, "after decimal point in numeric literal");
@@ -165,9 +165,9 @@ final class JsonSyntax {
             scanDigits();
         }
         if (peek() == 'e' || peek() == 'E') {
-            at++;
+            position++;
             if (peek() == '+' || peek() == '-') {
-                at++;
+                position++;
             }
             int c = nextOrSpace();
             if (!isDigit(c)) {
@@ -179,30 +179,30 @@ final class JsonSyntax {
 
     private void scanDigits() {
         while (isDigit(peek())) {
-            at++;
+            position++;
         }
     }
 
     private void skipSpace() {
-        while (at < text.length && " \t\r\n".indexOf(text[at]) >= 0) {
-            at++;
+        while (position < text.length && " \t\r\n".indexOf(text[position]) >= 0) {
+            position++;
         }
     }
 
     private int next() throws SyntaxError {
-        if (at == text.length) {
+        if (position == text.length) {
             throw new SyntaxError(UNEXPECTED_END);
         }
-        return text[at++] & 0xff;
+        return text[position++] & 0xff;
     }
 
     /** Inside a number, word or escape, Go treats the end of the text as a space, and reports that. */
     private int nextOrSpace() {
-        return at == text.length ? ' ' : text[at++] & 0xff;
+        return position == text.length ? ' ' : text[position++] & 0xff;
     }
 
     private int peek() {
-        return at < text.length ? text[at] & 0xff : -1;
+        return position < text.length ? text[position] & 0xff : -1;
     }
 
     private static boolean isDigit(int c) {

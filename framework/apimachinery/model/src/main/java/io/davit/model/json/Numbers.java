@@ -13,7 +13,7 @@ final class Numbers extends JsonNodeFactory {
 
     private static final long serialVersionUID = 1L;
 
-    private static final double HUGE = 1e21;
+    private static final double EXPONENT_THRESHOLD = 1e21;
 
     @Override
     public NumericNode numberNode(double value) {
@@ -23,7 +23,7 @@ final class Numbers extends JsonNodeFactory {
     /** {@code value} must be finite. */
     static NumericNode of(double value) {
         BigDecimal exact = new BigDecimal(Double.toString(value)).stripTrailingZeros();
-        boolean plain = value == Math.rint(value) && Math.abs(value) < HUGE;
+        boolean plain = value == Math.rint(value) && Math.abs(value) < EXPONENT_THRESHOLD;
         return DecimalNode.valueOf(plain ? exact.setScale(0) : exact);
     }
 }

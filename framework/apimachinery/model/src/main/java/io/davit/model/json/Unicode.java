@@ -18,12 +18,13 @@ import java.util.Arrays;
 public final class Unicode {
 
     private static final char REPLACEMENT = '\uFFFD';
-    private static final byte[] REPLACED = {(byte) 0xEF, (byte) 0xBF, (byte) 0xBD};
+    private static final byte[] REPLACEMENT_BYTES = {(byte) 0xEF, (byte) 0xBF, (byte) 0xBD};
 
     /** The length of an escape: a backslash, {@code u} and four hexadecimal digits. */
     private static final int ESCAPE_LENGTH = 6;
 
-    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final VarHandle LONG_VIEW =
+            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long EACH_BYTE = 0x0101010101010101L;
 
     private Unicode() {}
@@ -49,22 +50,22 @@ public final class Unicode {
      * removed, and UTF-16 with one is decoded. Bytes outside strings are left for the parser to reject.
      */
     public static byte[] json(byte[] json) {
-        byte[] utf8 = withoutMark(json);
-        for (int at = skipPlain(utf8, 0); at < utf8.length; ) {
-            int width = width(utf8, at);
+        byte[] utf8 = stripBom(json);
+        for (int at = skipAscii(utf8, 0); at < utf8.length; ) {
+            int width = characterLength(utf8, at);
             if (width <= 0) {
                 return replaceInvalid(utf8);
             }
-            at = skipPlain(utf8, at + width);
+            at = skipAscii(utf8, at + width);
         }
         return utf8;
     }
 
     /** Skips ASCII up to the next backslash, eight bytes at a time. It may stop early near the end. */
-    private static int skipPlain(byte[] json, int from) {
+    private static int skipAscii(byte[] json, int from) {
         int at = from;
         for (; at + Long.BYTES <= json.length; at += Long.BYTES) {
-            long bytes = (long) LONGS.get(json, at);
+            long bytes = (long) LONG_VIEW.get(json, at);
             // For ASCII, the XOR yields zero only for a backslash, and subtracting one sets the high bit only for zero.
             long found = (bytes | ((bytes ^ (EACH_BYTE * '\\')) - EACH_BYTE)) & (EACH_BYTE << 7);
             if (found != 0) {
@@ -74,7 +75,7 @@ public final class Unicode {
         return at;
     }
 
-    private static byte[] withoutMark(byte[] json) {
+    private static byte[] stripBom(byte[] json) {
         int first = json.length < 2 ? 0 : (json[0] & 0xff) << 8 | (json[1] & 0xff);
         if (first == 0xFEFF || first == 0xFFFE) {
             return new String(json, StandardCharsets.UTF_16).getBytes(StandardCharsets.UTF_8);
@@ -87,13 +88,13 @@ public final class Unicode {
         ByteArrayOutputStream out = new ByteArrayOutputStream(json.length + 16);
         boolean inString = false;
         for (int at = 0; at < json.length; ) {
-            int width = width(json, at);
+            int width = characterLength(json, at);
             if (width > 0 || !inString) {
                 inString ^= json[at] == '"';
                 out.write(json, at, Math.max(width, 1));
                 at += Math.max(width, 1);
             } else {
-                out.writeBytes(REPLACED);
+                out.writeBytes(REPLACEMENT_BYTES);
                 at += width == 0 ? 1 : -width;
             }
         }
@@ -104,28 +105,29 @@ public final class Unicode {
      * Returns the byte length of the possibly escaped character at an offset: 0 for an invalid first byte, negative for
      * an unpaired surrogate.
      */
-    private static int width(byte[] json, int at) {
+    private static int characterLength(byte[] json, int at) {
         int first = json[at];
         if (first < 0) {
-            return encode(json, at, first & 0xff);
+            return utf8SequenceLength(json, at, first & 0xff);
         }
         if (first != '\\' || at + 1 >= json.length) {
             return 1;
         }
-        int escaped = json[at + 1] == 'u' ? unit(json, at) : -1;
+        int escaped = json[at + 1] == 'u' ? escapedCodeUnit(json, at) : -1;
         if (escaped < Character.MIN_SURROGATE || escaped > Character.MAX_SURROGATE) {
             return json[at + 1] < 0 ? 1 : 2;
         }
-        boolean pair = escaped <= Character.MAX_HIGH_SURROGATE && isLow(unit(json, at + ESCAPE_LENGTH));
+        boolean pair =
+                escaped <= Character.MAX_HIGH_SURROGATE && isLowSurrogate(escapedCodeUnit(json, at + ESCAPE_LENGTH));
         return pair ? 2 * ESCAPE_LENGTH : -ESCAPE_LENGTH;
     }
 
-    private static boolean isLow(int unit) {
+    private static boolean isLowSurrogate(int unit) {
         return unit >= Character.MIN_LOW_SURROGATE && unit <= Character.MAX_LOW_SURROGATE;
     }
 
     /** Returns the code unit of the Unicode escape at an offset, or -1 if there is none. */
-    private static int unit(byte[] json, int at) {
+    private static int escapedCodeUnit(byte[] json, int at) {
         if (at + ESCAPE_LENGTH > json.length || json[at] != '\\' || json[at + 1] != 'u') {
             return -1;
         }
@@ -141,7 +143,7 @@ public final class Unicode {
     }
 
     /** Returns the length of a multi-byte UTF-8 sequence, or 0 if it is invalid. */
-    private static int encode(byte[] json, int at, int first) {
+    private static int utf8SequenceLength(byte[] json, int at, int first) {
         int width = first < 0xC2 ? 0 : first < 0xE0 ? 2 : first < 0xF0 ? 3 : first < 0xF5 ? 4 : 0;
         if (at + width > json.length) {
             return 0;

@@ -10,7 +10,7 @@ public final class GeneratedName {
     private static final String ALPHABET = "bcdfghjklmnpqrstvwxz2456789";
 
     private static final int SUFFIX_LENGTH = 5;
-    private static final int PREFIX_MAX = 63 - SUFFIX_LENGTH;
+    private static final int MAX_PREFIX_LENGTH = 63 - SUFFIX_LENGTH;
     private static final RandomGenerator RANDOM = new SecureRandom();
 
     private GeneratedName() {}
@@ -22,7 +22,8 @@ public final class GeneratedName {
 
     /** Like {@link #from(String)}, with the caller's random generator. */
     public static String from(String prefix, RandomGenerator random) {
-        StringBuilder name = new StringBuilder(prefix.length() > PREFIX_MAX ? prefix.substring(0, PREFIX_MAX) : prefix);
+        StringBuilder name = new StringBuilder(
+                prefix.length() > MAX_PREFIX_LENGTH ? prefix.substring(0, MAX_PREFIX_LENGTH) : prefix);
         for (int i = 0; i < SUFFIX_LENGTH; i++) {
             name.append(ALPHABET.charAt(random.nextInt(ALPHABET.length())));
         }

@@ -28,18 +28,18 @@ public record Ip(byte[] bytes) {
 
     /** Parses an address, allowing leading zeros and IPv4-mapped addresses. Returns null if it is invalid. */
     public static @Nullable Ip lenient(String text) {
-        return IpFormat.read(text, true);
+        return IpFormat.parse(text, true);
     }
 
     /** Parses an address strictly: RFC 4291, or dotted decimal without leading zeros. Returns null if it is invalid. */
     public static @Nullable Ip strict(String text) {
-        Ip ip = IpFormat.read(text, false);
+        Ip ip = IpFormat.parse(text, false);
         return ip == null || ip.isV4() && text.indexOf(':') >= 0 ? null : ip;
     }
 
     /** Parses an address without leading zeros, allowing IPv4-mapped addresses. Returns null if it is invalid. */
     public static @Nullable Ip standard(String text) {
-        return IpFormat.read(text, false);
+        return IpFormat.parse(text, false);
     }
 
     /** Returns the errors for a string that {@link #lenient} cannot parse; otherwise an empty list. */
@@ -110,7 +110,7 @@ public record Ip(byte[] bytes) {
     /** Returns the canonical form (RFC 5952). */
     @Override
     public String toString() {
-        return IpFormat.write(bytes);
+        return IpFormat.format(bytes);
     }
 
     @Override

@@ -16,10 +16,10 @@ public final class IpFault {
         for (int i = 0; i < text.length(); i++) {
             switch (text.charAt(i)) {
                 case '.' -> {
-                    return v4Fault(text);
+                    return ipv4Error(text);
                 }
                 case ':' -> {
-                    return v6Fault(text);
+                    return ipv6Error(text);
                 }
                 case '%' -> {
                     return "missing IPv6 address";
@@ -32,7 +32,7 @@ public final class IpFault {
         return "unable to parse IP";
     }
 
-    private static String v4Fault(String text) {
+    private static String ipv4Error(String text) {
         int value = 0;
         int dots = 0;
         int digits = 0;
@@ -64,7 +64,7 @@ public final class IpFault {
         return dots < 3 ? "IPv4 address too short" : "unable to parse IP";
     }
 
-    private static String v6Fault(String text) {
+    private static String ipv6Error(String text) {
         String rest = text;
         boolean ellipsis = false;
         int filled = 0;
@@ -94,7 +94,7 @@ public final class IpFault {
                     return "too many hex fields to fit an embedded IPv4 at the end of the address (at "
                             + Quoted.of(rest) + ")";
                 }
-                return v4Fault(rest);
+                return ipv4Error(rest);
             }
             filled += 2;
             rest = rest.substring(digits);

@@ -12,23 +12,23 @@ final class IpFormat {
 
     private IpFormat() {}
 
-    static @Nullable Ip read(String text, boolean leadingZeros) {
-        byte @Nullable [] bytes = text.indexOf(':') >= 0 ? v6(text, leadingZeros) : v4(text, leadingZeros);
+    static @Nullable Ip parse(String text, boolean leadingZeros) {
+        byte @Nullable [] bytes = text.indexOf(':') >= 0 ? parseV6(text, leadingZeros) : parseV4(text, leadingZeros);
         return bytes == null ? null : new Ip(isMappedV4(bytes) ? Arrays.copyOfRange(bytes, 12, 16) : bytes);
     }
 
-    static String write(byte[] bytes) {
-        return bytes.length == 4 ? writeV4(bytes) : writeV6(bytes);
+    static String format(byte[] bytes) {
+        return bytes.length == 4 ? formatV4(bytes) : formatV6(bytes);
     }
 
-    private static byte @Nullable [] v4(String text, boolean leadingZeros) {
+    private static byte @Nullable [] parseV4(String text, boolean leadingZeros) {
         String[] parts = text.split("\\.", -1);
         if (parts.length != 4) {
             return null;
         }
         byte[] bytes = new byte[4];
         for (int i = 0; i < 4; i++) {
-            int number = decimal(parts[i], leadingZeros);
+            int number = parseDecimal(parts[i], leadingZeros);
             if (number < 0) {
                 return null;
             }
@@ -37,7 +37,7 @@ final class IpFormat {
         return bytes;
     }
 
-    private static int decimal(String digits, boolean leadingZeros) {
+    private static int parseDecimal(String digits, boolean leadingZeros) {
         boolean malformed = digits.isEmpty() || !digits.chars().allMatch(c -> c >= '0' && c <= '9');
         if (malformed || !leadingZeros && digits.length() > 1 && digits.charAt(0) == '0') {
             return -1;
@@ -49,13 +49,13 @@ final class IpFormat {
         return value > 255 ? -1 : value;
     }
 
-    private static byte @Nullable [] v6(String text, boolean leadingZeros) {
+    private static byte @Nullable [] parseV6(String text, boolean leadingZeros) {
         int gap = text.indexOf("::");
         if (gap != text.lastIndexOf("::") || text.contains(":::")) {
             return null;
         }
-        List<Integer> head = groups(gap < 0 ? text : text.substring(0, gap), leadingZeros, gap < 0);
-        List<Integer> tail = gap < 0 ? List.of() : groups(text.substring(gap + 2), leadingZeros, true);
+        List<Integer> head = parseGroups(gap < 0 ? text : text.substring(0, gap), leadingZeros, gap < 0);
+        List<Integer> tail = gap < 0 ? List.of() : parseGroups(text.substring(gap + 2), leadingZeros, true);
         if (head == null || tail == null) {
             return null;
         }
@@ -76,7 +76,7 @@ final class IpFormat {
         return bytes;
     }
 
-    private static @Nullable List<Integer> groups(String text, boolean leadingZeros, boolean last) {
+    private static @Nullable List<Integer> parseGroups(String text, boolean leadingZeros, boolean last) {
         List<Integer> all = new ArrayList<>();
         if (text.isEmpty()) {
             return all;
@@ -84,7 +84,7 @@ final class IpFormat {
         String[] parts = text.split(":", -1);
         for (int i = 0; i < parts.length; i++) {
             if (last && i == parts.length - 1 && parts[i].indexOf('.') >= 0) {
-                byte @Nullable [] v4 = v4(parts[i], leadingZeros);
+                byte @Nullable [] v4 = parseV4(parts[i], leadingZeros);
                 if (v4 == null) {
                     return null;
                 }
@@ -111,11 +111,11 @@ final class IpFormat {
         return true;
     }
 
-    private static String writeV4(byte[] bytes) {
+    private static String formatV4(byte[] bytes) {
         return (bytes[0] & 0xff) + "." + (bytes[1] & 0xff) + "." + (bytes[2] & 0xff) + "." + (bytes[3] & 0xff);
     }
 
-    private static String writeV6(byte[] bytes) {
+    private static String formatV6(byte[] bytes) {
         int[] groups = new int[V6_GROUPS];
         for (int i = 0; i < V6_GROUPS; i++) {
             groups[i] = (bytes[2 * i] & 0xff) << 8 | bytes[2 * i + 1] & 0xff;

@@ -13,17 +13,18 @@ import java.util.List;
  */
 public final class Labels {
 
-    private static final String NAME = "([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]";
-    private static final String NAME_TEXT =
+    private static final String NAME_REGEX = "([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]";
+    private static final String NAME_MESSAGE =
             "must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character";
     private static final String[] NAME_EXAMPLES = {"MyName", "my.name", "123-abc"};
 
-    private static final NamePattern NAME_PART = NamePattern.of(NAME_TEXT, NAME, NAME_EXAMPLES);
-    private static final NamePattern KEY = NamePattern.of("a valid label key " + NAME_TEXT, NAME, NAME_EXAMPLES);
+    private static final NamePattern NAME_PART = NamePattern.of(NAME_MESSAGE, NAME_REGEX, NAME_EXAMPLES);
+    private static final NamePattern KEY =
+            NamePattern.of("a valid label key " + NAME_MESSAGE, NAME_REGEX, NAME_EXAMPLES);
     private static final NamePattern VALUE = NamePattern.of(
             "a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must start and end"
                     + " with an alphanumeric character",
-            "(" + NAME + ")?",
+            "(" + NAME_REGEX + ")?",
             "MyValue",
             "my_value",
             "12345");
@@ -37,7 +38,7 @@ public final class Labels {
             return List.of(
                     KEY.message() + " with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')");
         }
-        List<String> problems = slash < 0 ? new ArrayList<>() : prefix(value.substring(0, slash));
+        List<String> problems = slash < 0 ? new ArrayList<>() : validatePrefix(value.substring(0, slash));
         problems.addAll(name(value.substring(slash + 1)));
         return problems;
     }
@@ -47,7 +48,7 @@ public final class Labels {
         return check(value, VALUE, "");
     }
 
-    private static List<String> prefix(String prefix) {
+    private static List<String> validatePrefix(String prefix) {
         if (prefix.isEmpty()) {
             return new ArrayList<>(List.of("prefix part must be non-empty"));
         }

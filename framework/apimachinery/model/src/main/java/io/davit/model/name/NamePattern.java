@@ -4,7 +4,8 @@ package io.davit.model.name;
 record NamePattern(java.util.regex.Pattern regex, boolean allowsDots, String message) {
 
     static NamePattern of(String description, String regex, String... examples) {
-        return new NamePattern(java.util.regex.Pattern.compile(regex), false, text(description, regex, examples));
+        return new NamePattern(
+                java.util.regex.Pattern.compile(regex), false, formatMessage(description, regex, examples));
     }
 
     /**
@@ -12,7 +13,8 @@ record NamePattern(java.util.regex.Pattern regex, boolean allowsDots, String mes
      */
     static NamePattern ofDotted(String description, String part, String... examples) {
         String regex = part + "(\\." + part + ")*";
-        return new NamePattern(java.util.regex.Pattern.compile(part), true, text(description, regex, examples));
+        return new NamePattern(
+                java.util.regex.Pattern.compile(part), true, formatMessage(description, regex, examples));
     }
 
     boolean matches(String value) {
@@ -29,7 +31,7 @@ record NamePattern(java.util.regex.Pattern regex, boolean allowsDots, String mes
         return regex.matcher(value.substring(start)).matches();
     }
 
-    private static String text(String description, String regex, String... examples) {
+    private static String formatMessage(String description, String regex, String... examples) {
         StringBuilder text = new StringBuilder(description).append(" (");
         for (int i = 0; i < examples.length; i++) {
             text.append(i == 0 ? "e.g. " : " or ")

@@ -14,16 +14,16 @@ public final class Names {
     public static final int LABEL_MAX = 63;
     public static final int SUBDOMAIN_MAX = 253;
 
-    private static final String LABEL = "[a-z0-9]([-a-z0-9]*[a-z0-9])?";
-    private static final String LABEL_TEXT =
+    private static final String LABEL_REGEX = "[a-z0-9]([-a-z0-9]*[a-z0-9])?";
+    private static final String LABEL_MESSAGE =
             "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with an"
                     + " alphanumeric character";
 
-    private static final NamePattern DNS_1123_LABEL = NamePattern.of(LABEL_TEXT, LABEL, "my-name", "123-abc");
+    private static final NamePattern DNS_1123_LABEL = NamePattern.of(LABEL_MESSAGE, LABEL_REGEX, "my-name", "123-abc");
     private static final NamePattern DNS_1123_SUBDOMAIN = NamePattern.ofDotted(
             "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end"
                     + " with an alphanumeric character",
-            LABEL,
+            LABEL_REGEX,
             "example.com");
     private static final NamePattern DNS_1123_SUBDOMAIN_WITH_UNDERSCORE = NamePattern.ofDotted(
             "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '_', '-' or '.', and must start"
@@ -33,7 +33,7 @@ public final class Names {
     private static final NamePattern WILDCARD_SUBDOMAIN = NamePattern.of(
             "a wildcard DNS-1123 subdomain must start with '*.', followed by a valid DNS subdomain, which must consist of lower"
                     + " case alphanumeric characters, '-' or '.' and end with an alphanumeric character",
-            "\\*\\." + LABEL + "(\\." + LABEL + ")*",
+            "\\*\\." + LABEL_REGEX + "(\\." + LABEL_REGEX + ")*",
             "*.example.com");
     private static final NamePattern DNS_1035_LABEL = NamePattern.of(
             "a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and"
@@ -67,13 +67,13 @@ public final class Names {
             "a valid percent string must be a numeric string followed by an ending '%'", "[0-9]+%", "1%", "93%");
 
     private static final java.util.regex.Pattern PORT_NAME = java.util.regex.Pattern.compile("[-a-z0-9]+");
-    private static final int PORT_NAME_MAX = 15;
+    private static final int MAX_PORT_NAME_LENGTH = 15;
 
     private Names() {}
 
     /** Validates a lowercase RFC 1123 label. */
     public static List<String> dns1123Label(String value) {
-        List<String> problems = tooLong(value, LABEL_MAX);
+        List<String> problems = validateLength(value, LABEL_MAX);
         if (!DNS_1123_LABEL.matches(value)) {
             // A valid subdomain gets a specific message about its dots.
             problems.add(DNS_1123_SUBDOMAIN.matches(value) ? "must not contain dots" : DNS_1123_LABEL.message());
@@ -105,7 +105,7 @@ public final class Names {
 
     /** Validates a subdomain that is prefixed with {@code *.}. */
     public static List<String> wildcardSubdomain(String value) {
-        List<String> problems = tooLong(value, SUBDOMAIN_MAX);
+        List<String> problems = validateLength(value, SUBDOMAIN_MAX);
         if (!value.startsWith("*.") || !DNS_1123_SUBDOMAIN.matches(value.substring(2))) {
             problems.add(WILDCARD_SUBDOMAIN.message());
         }
@@ -127,7 +127,7 @@ public final class Names {
      */
     public static List<String> envVarName(String value) {
         List<String> problems = check(value, Integer.MAX_VALUE, ENV_VAR_NAME);
-        problems.addAll(dotNames(value));
+        problems.addAll(validateDotSegments(value));
         return problems;
     }
 
@@ -148,7 +148,7 @@ public final class Names {
     /** Validates a key of a ConfigMap or Secret. */
     public static List<String> configMapKey(String value) {
         List<String> problems = check(value, SUBDOMAIN_MAX, CONFIG_KEY);
-        problems.addAll(dotNames(value));
+        problems.addAll(validateDotSegments(value));
         return problems;
     }
 
@@ -164,8 +164,8 @@ public final class Names {
     /** Validates the name of a container port (RFC 6335). */
     public static List<String> portName(String value) {
         List<String> problems = new ArrayList<>();
-        if (value.length() > PORT_NAME_MAX) {
-            problems.add(maxLengthMessage(PORT_NAME_MAX));
+        if (value.length() > MAX_PORT_NAME_LENGTH) {
+            problems.add(maxLengthMessage(MAX_PORT_NAME_LENGTH));
         }
         if (!PORT_NAME.matcher(value).matches()) {
             problems.add("must contain only alpha-numeric characters (a-z, 0-9), and hyphens (-)");
@@ -207,7 +207,7 @@ public final class Names {
 
     /** Checks the length in bytes, although the message says characters. The message in {@link Labels} says bytes. */
     private static List<String> check(String value, int max, NamePattern pattern) {
-        List<String> problems = tooLong(value, max);
+        List<String> problems = validateLength(value, max);
         if (!pattern.matches(value)) {
             problems.add(pattern.message());
         }
@@ -215,7 +215,7 @@ public final class Names {
     }
 
     /** Returns a mutable list, which is empty if the value is short enough. */
-    private static List<String> tooLong(String value, int max) {
+    private static List<String> validateLength(String value, int max) {
         List<String> problems = new ArrayList<>();
         if (value.length() > max || value.getBytes(StandardCharsets.UTF_8).length > max) {
             problems.add(maxLengthMessage(max));
@@ -227,7 +227,7 @@ public final class Names {
         return "must be no more than " + max + " characters";
     }
 
-    private static List<String> dotNames(String value) {
+    private static List<String> validateDotSegments(String value) {
         if (value.equals(".") || value.equals("..")) {
             return List.of("must not be '" + value + "'");
         }

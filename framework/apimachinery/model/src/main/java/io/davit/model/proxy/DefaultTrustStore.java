@@ -22,7 +22,7 @@ import javax.net.ssl.X509TrustManager;
  */
 public final class DefaultTrustStore {
 
-    private static final String VARIABLE = "DAVIT_TRUSTED_CA_FILE";
+    private static final String CA_FILE_VARIABLE = "DAVIT_TRUSTED_CA_FILE";
 
     /** The JDK's default. The store has only public certificates. */
     private static final String PASSWORD = "changeit";
@@ -35,7 +35,7 @@ public final class DefaultTrustStore {
      * @throws IllegalArgumentException if the file cannot be read or has no certificate
      */
     public static void extendFromEnvironment() {
-        String file = System.getenv(VARIABLE);
+        String file = System.getenv(CA_FILE_VARIABLE);
         if (file == null || file.isEmpty()) {
             return;
         }
@@ -44,17 +44,17 @@ public final class DefaultTrustStore {
             if (added.isEmpty()) {
                 throw new CertificateException("the file is empty");
             }
-            Set<Certificate> trusted = trusted();
+            Set<Certificate> trusted = trustedCertificates();
             if (trusted.addAll(added)) {
                 replace(trusted);
             }
         } catch (IOException | GeneralSecurityException e) {
             throw new IllegalArgumentException(
-                    "%s: cannot add the PEM certificates of %s: %s".formatted(VARIABLE, file, e), e);
+                    "%s: cannot add the PEM certificates of %s: %s".formatted(CA_FILE_VARIABLE, file, e), e);
         }
     }
 
-    private static Set<Certificate> trusted() throws GeneralSecurityException {
+    private static Set<Certificate> trustedCertificates() throws GeneralSecurityException {
         TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         factory.init((KeyStore) null);
         return new LinkedHashSet<>(List.of(((X509TrustManager) factory.getTrustManagers()[0]).getAcceptedIssuers()));

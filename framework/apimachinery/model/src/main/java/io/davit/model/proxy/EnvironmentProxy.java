@@ -39,7 +39,7 @@ public final class EnvironmentProxy extends ProxySelector {
     private final Authenticator credentials = new ProxyCredentials();
 
     /** The JVM's selector, once this one has replaced it. */
-    private volatile @Nullable ProxySelector replaced;
+    private volatile @Nullable ProxySelector previousSelector;
 
     EnvironmentProxy(Map<String, String> environment) {
         this.environment = environment;
@@ -51,12 +51,12 @@ public final class EnvironmentProxy extends ProxySelector {
      * @throws IllegalArgumentException if a variable is not an HTTP URL
      */
     public synchronized void setAsDefault() {
-        if (replaced == null
+        if (previousSelector == null
                 && !Stream.of("http", "https")
                         .flatMap(scheme -> forScheme(scheme).stream())
                         .toList()
                         .isEmpty()) {
-            replaced = ProxySelector.getDefault();
+            previousSelector = ProxySelector.getDefault();
             ProxySelector.setDefault(this);
             authenticator().ifPresent(Authenticator::setDefault);
         }
@@ -96,7 +96,7 @@ public final class EnvironmentProxy extends ProxySelector {
                 .map(url -> List.of(new Proxy(
                         Proxy.Type.HTTP,
                         InetSocketAddress.createUnresolved(url.getHost(), url.getPort() < 0 ? 80 : url.getPort()))))
-                .orElseGet(() -> Objects.requireNonNullElseGet(replaced, ProxySelector::getDefault)
+                .orElseGet(() -> Objects.requireNonNullElseGet(previousSelector, ProxySelector::getDefault)
                         .select(target));
     }
 

@@ -37,22 +37,22 @@ public final class Quantity implements Comparable<Quantity> {
     private final Format format;
 
     /** Whether the digits fit in 64 bits as written. Larger amounts and fractions of binary units are rounded differently. */
-    private final boolean small;
+    private final boolean fitsInt64;
 
     private @Nullable String text;
 
-    private Quantity(BigDecimal amount, Format format, boolean small, @Nullable String text) {
+    private Quantity(BigDecimal amount, Format format, boolean fitsInt64, @Nullable String text) {
         this.amount = amount;
         this.format = format;
-        this.small = small;
+        this.fitsInt64 = fitsInt64;
         this.text = text;
     }
 
     private Quantity(BigDecimal amount, Format format, @Nullable String text) {
-        this(amount, format, fits(amount), text);
+        this(amount, format, fitsInLong(amount), text);
     }
 
-    private static boolean fits(BigDecimal amount) {
+    private static boolean fitsInLong(BigDecimal amount) {
         return amount.unscaledValue().bitLength() < Long.SIZE;
     }
 
@@ -64,18 +64,18 @@ public final class Quantity implements Comparable<Quantity> {
     public static Quantity parse(String text) {
         String trimmed = text.strip();
         if (trimmed.isEmpty()) {
-            throw new QuantityFormatException(QuantityFormatException.SHAPE);
+            throw new QuantityFormatException(QuantityFormatException.INVALID_FORMAT);
         }
         if (trimmed.equals("0")) {
             return ZERO;
         }
         if (trimmed.length() > MAX_TEXT_LENGTH) {
-            throw new QuantityFormatException(QuantityFormatException.NUMBER);
+            throw new QuantityFormatException(QuantityFormatException.INVALID_NUMBER);
         }
         QuantityParts parts = QuantityParts.split(trimmed);
         Suffix suffix = Suffix.of(parts.suffix());
         if (suffix == null) {
-            throw new QuantityFormatException(QuantityFormatException.SUFFIX);
+            throw new QuantityFormatException(QuantityFormatException.INVALID_SUFFIX);
         }
         return looksCanonical(parts, suffix) ? read(parts, suffix, trimmed) : read(parts, suffix, null);
     }
@@ -91,7 +91,7 @@ public final class Quantity implements Comparable<Quantity> {
 
     private static Quantity read(QuantityParts parts, Suffix suffix, @Nullable String text) {
         if (Math.abs((long) suffix.exponent()) > MAX_SCALE) {
-            throw new QuantityFormatException(QuantityFormatException.NUMBER);
+            throw new QuantityFormatException(QuantityFormatException.INVALID_NUMBER);
         }
         BigDecimal number = new BigDecimal(
                 new BigInteger(parts.integerPart() + parts.fraction()),
@@ -100,7 +100,7 @@ public final class Quantity implements Comparable<Quantity> {
                 ? number.multiply(new BigDecimal(BigInteger.TWO.pow(suffix.exponent())))
                 : number.scaleByPowerOfTen(suffix.exponent());
         Format format = suffix.format();
-        boolean small = isSmall(parts, suffix) && fits(size) && size.scale() <= NANO_SCALE;
+        boolean small = isSmall(parts, suffix) && fitsInLong(size) && size.scale() <= NANO_SCALE;
         if (size.scale() > NANO_SCALE) {
             size = size.setScale(NANO_SCALE, RoundingMode.UP);
         }
@@ -160,11 +160,11 @@ public final class Quantity implements Comparable<Quantity> {
      * {@code 1.0}, {@code 1000m} or anything that overflows 64 bits.
      */
     public OptionalLong wholeNumber() {
-        if (!small || amount.scale() > 0) {
+        if (!fitsInt64 || amount.scale() > 0) {
             return OptionalLong.empty();
         }
         BigDecimal integral = amount.signum() == 0 ? BigDecimal.ZERO : amount.setScale(0);
-        return fits(integral) ? OptionalLong.of(integral.longValueExact()) : OptionalLong.empty();
+        return fitsInLong(integral) ? OptionalLong.of(integral.longValueExact()) : OptionalLong.empty();
     }
 
     /** Returns the value rounded away from zero, and clamped to the range of a long. */
@@ -180,7 +180,7 @@ public final class Quantity implements Comparable<Quantity> {
     /** Returns the sum in this quantity's notation, or in the other's if this one is zero. */
     public Quantity plus(Quantity other) {
         Format retained = isZero() ? other.format : format;
-        if (!small || !other.small) {
+        if (!fitsInt64 || !other.fitsInt64) {
             return new Quantity(amount.add(other.amount), retained, false, null);
         }
         if (other.isZero() || isZero()) {
@@ -188,7 +188,7 @@ public final class Quantity implements Comparable<Quantity> {
         }
         int scale = Math.max(amount.scale(), other.amount.scale());
         BigDecimal sum = amount.add(other.amount);
-        boolean fit = fits(amount.setScale(scale)) && fits(other.amount.setScale(scale)) && fits(sum);
+        boolean fit = fitsInLong(amount.setScale(scale)) && fitsInLong(other.amount.setScale(scale)) && fitsInLong(sum);
         return new Quantity(sum, retained, fit, null);
     }
 
@@ -201,7 +201,7 @@ public final class Quantity implements Comparable<Quantity> {
     }
 
     public Quantity negate() {
-        return new Quantity(amount.negate(), format, small, null);
+        return new Quantity(amount.negate(), format, fitsInt64, null);
     }
 
     public Quantity max(Quantity other) {
@@ -251,7 +251,7 @@ public final class Quantity implements Comparable<Quantity> {
         BigDecimal stripped = amount.stripTrailingZeros();
         BigInteger digits = stripped.unscaledValue();
         int exponent = -stripped.scale();
-        int max = format == Format.EXPONENT ? Integer.MAX_VALUE : Suffix.MAX_DECIMAL;
+        int max = format == Format.EXPONENT ? Integer.MAX_VALUE : Suffix.MAX_DECIMAL_EXPONENT;
         while (exponent % 3 != 0 || exponent > max) {
             digits = digits.multiply(BigInteger.TEN);
             exponent--;

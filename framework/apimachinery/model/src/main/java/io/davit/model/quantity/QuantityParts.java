@@ -21,12 +21,12 @@ record QuantityParts(boolean negative, String integerPart, String fraction, Stri
             at++;
         }
         int integerStart = at;
-        at = afterDigits(text, at);
+        at = skipDigits(text, at);
         String before = integerStart == at ? "0" : text.substring(integerStart, at);
         String after = "";
         if (at < end && text.charAt(at) == '.') {
             int fraction = at + 1;
-            at = afterDigits(text, fraction);
+            at = skipDigits(text, fraction);
             after = text.substring(fraction, at);
         }
         int suffix = at;
@@ -36,13 +36,13 @@ record QuantityParts(boolean negative, String integerPart, String fraction, Stri
         if (at < end && (text.charAt(at) == '-' || text.charAt(at) == '+')) {
             at++;
         }
-        if (afterDigits(text, at) < end) {
-            throw new QuantityFormatException(QuantityFormatException.SHAPE);
+        if (skipDigits(text, at) < end) {
+            throw new QuantityFormatException(QuantityFormatException.INVALID_FORMAT);
         }
         return new QuantityParts(negative, before, after, text.substring(suffix));
     }
 
-    private static int afterDigits(String text, int from) {
+    private static int skipDigits(String text, int from) {
         int at = from;
         while (at < text.length() && text.charAt(at) >= '0' && text.charAt(at) <= '9') {
             at++;

@@ -6,23 +6,23 @@ import org.jspecify.annotations.Nullable;
 /** The suffix of a quantity: a power of 10 or 2, and its notation. */
 record Suffix(Format format, int exponent) {
 
-    private static final Map<String, Integer> DECIMAL =
+    private static final Map<String, Integer> DECIMAL_EXPONENTS =
             Map.of("n", -9, "u", -6, "m", -3, "", 0, "k", 3, "M", 6, "G", 9, "T", 12, "P", 15, "E", 18);
-    private static final Map<String, Integer> BINARY =
+    private static final Map<String, Integer> BINARY_EXPONENTS =
             Map.of("Ki", 10, "Mi", 20, "Gi", 30, "Ti", 40, "Pi", 50, "Ei", 60);
-    private static final String[] DECIMAL_BY_THREE = {"n", "u", "m", "", "k", "M", "G", "T", "P", "E"};
-    private static final String[] BINARY_BY_TEN = {"", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei"};
+    private static final String[] DECIMAL_SUFFIXES = {"n", "u", "m", "", "k", "M", "G", "T", "P", "E"};
+    private static final String[] BINARY_SUFFIXES = {"", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei"};
 
     /** The greatest exponent that {@link #decimal} can write. */
-    static final int MAX_DECIMAL = 18;
+    static final int MAX_DECIMAL_EXPONENT = 18;
 
     /** Parses a suffix; returns null if it is unknown. */
     static @Nullable Suffix of(String text) {
-        Integer decimal = DECIMAL.get(text);
+        Integer decimal = DECIMAL_EXPONENTS.get(text);
         if (decimal != null) {
             return new Suffix(Format.DECIMAL, decimal);
         }
-        Integer binary = BINARY.get(text);
+        Integer binary = BINARY_EXPONENTS.get(text);
         if (binary != null) {
             return new Suffix(Format.BINARY, binary);
         }
@@ -41,7 +41,7 @@ record Suffix(Format format, int exponent) {
     }
 
     static String decimal(int exponent) {
-        return DECIMAL_BY_THREE[exponent / 3 + 3];
+        return DECIMAL_SUFFIXES[exponent / 3 + 3];
     }
 
     static String exponentText(int exponent) {
@@ -49,6 +49,6 @@ record Suffix(Format format, int exponent) {
     }
 
     static String binary(int exponent) {
-        return BINARY_BY_TEN[exponent / 10];
+        return BINARY_SUFFIXES[exponent / 10];
     }
 }

@@ -55,12 +55,12 @@ public final class FieldSelector {
      */
     public static FieldSelector parse(String text) {
         // Sorted as in Kubernetes, which determines which of two errors is reported.
-        List<String> parts = new ArrayList<>(parts(text));
+        List<String> parts = new ArrayList<>(splitTerms(text));
         parts.sort(null);
         List<Term> terms = new ArrayList<>();
         for (String part : parts) {
             if (!part.isEmpty()) {
-                Term term = term(part, text);
+                Term term = parseTerm(part, text);
                 if (!term.isEmpty()) {
                     terms.add(term);
                 }
@@ -93,7 +93,7 @@ public final class FieldSelector {
         return String.join(",", terms.stream().map(Term::toString).toList());
     }
 
-    private static List<String> parts(String text) {
+    private static List<String> splitTerms(String text) {
         List<String> all = new ArrayList<>();
         int start = 0;
         for (int i = 0; i < text.length(); i++) {
@@ -108,7 +108,7 @@ public final class FieldSelector {
         return all;
     }
 
-    private static Term term(String part, String selector) {
+    private static Term parseTerm(String part, String selector) {
         for (int i = 0; i < part.length(); i++) {
             for (String operator : List.of("!=", "==", "=")) {
                 if (part.startsWith(operator, i)) {

@@ -27,14 +27,14 @@ final class LabelSelectorLexer {
     record Token(Kind kind, String text) {}
 
     private final String text;
-    private int at;
+    private int position;
 
     private LabelSelectorLexer(String text) {
         this.text = text;
     }
 
     /** Returns the tokens, ending with {@link Kind#END}. */
-    static List<Token> tokens(String text) {
+    static List<Token> tokenize(String text) {
         LabelSelectorLexer lexer = new LabelSelectorLexer(text);
         List<Token> all = new ArrayList<>();
         Token token;
@@ -46,44 +46,46 @@ final class LabelSelectorLexer {
     }
 
     private Token next() {
-        while (at < text.length() && isBlank(text.charAt(at))) {
-            at++;
+        while (position < text.length() && isBlank(text.charAt(position))) {
+            position++;
         }
-        if (at == text.length()) {
+        if (position == text.length()) {
             return new Token(Kind.END, "");
         }
-        return SYMBOLS.indexOf(text.charAt(at)) >= 0 ? symbol() : scanIdentifier();
+        return SYMBOLS.indexOf(text.charAt(position)) >= 0 ? scanSymbol() : scanIdentifier();
     }
 
-    private Token symbol() {
-        if (text.startsWith("==", at)) {
-            return symbol(Kind.DOUBLE_EQUALS, 2);
+    private Token scanSymbol() {
+        if (text.startsWith("==", position)) {
+            return scanSymbol(Kind.DOUBLE_EQUALS, 2);
         }
-        if (text.startsWith("!=", at)) {
-            return symbol(Kind.NOT_EQUALS, 2);
+        if (text.startsWith("!=", position)) {
+            return scanSymbol(Kind.NOT_EQUALS, 2);
         }
-        return switch (text.charAt(at)) {
-            case '=' -> symbol(Kind.EQUALS, 1);
-            case '!' -> symbol(Kind.NOT, 1);
-            case '(' -> symbol(Kind.OPEN, 1);
-            case ')' -> symbol(Kind.CLOSE, 1);
-            case ',' -> symbol(Kind.COMMA, 1);
-            case '>' -> symbol(Kind.GREATER, 1);
-            default -> symbol(Kind.LESS, 1);
+        return switch (text.charAt(position)) {
+            case '=' -> scanSymbol(Kind.EQUALS, 1);
+            case '!' -> scanSymbol(Kind.NOT, 1);
+            case '(' -> scanSymbol(Kind.OPEN, 1);
+            case ')' -> scanSymbol(Kind.CLOSE, 1);
+            case ',' -> scanSymbol(Kind.COMMA, 1);
+            case '>' -> scanSymbol(Kind.GREATER, 1);
+            default -> scanSymbol(Kind.LESS, 1);
         };
     }
 
-    private Token symbol(Kind kind, int length) {
-        at += length;
-        return new Token(kind, text.substring(at - length, at));
+    private Token scanSymbol(Kind kind, int length) {
+        position += length;
+        return new Token(kind, text.substring(position - length, position));
     }
 
     private Token scanIdentifier() {
-        int start = at;
-        while (at < text.length() && !isBlank(text.charAt(at)) && SYMBOLS.indexOf(text.charAt(at)) < 0) {
-            at++;
+        int start = position;
+        while (position < text.length()
+                && !isBlank(text.charAt(position))
+                && SYMBOLS.indexOf(text.charAt(position)) < 0) {
+            position++;
         }
-        String word = text.substring(start, at);
+        String word = text.substring(start, position);
         return switch (word) {
             case "in" -> new Token(Kind.IN, word);
             case "notin" -> new Token(Kind.NOT_IN, word);

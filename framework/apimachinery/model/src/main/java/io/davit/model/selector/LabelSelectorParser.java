@@ -15,10 +15,10 @@ import java.util.TreeSet;
 final class LabelSelectorParser {
 
     private final List<Token> tokens;
-    private int at;
+    private int position;
 
     LabelSelectorParser(String text) {
-        this.tokens = LabelSelectorLexer.tokens(text);
+        this.tokens = LabelSelectorLexer.tokenize(text);
     }
 
     List<Requirement> parse() {
@@ -27,32 +27,32 @@ final class LabelSelectorParser {
             return all;
         }
         if (!beginsRequirement()) {
-            throw rejected("found '" + next().text() + "', expected: !, identifier, or 'end of string'");
+            throw syntaxError("found '" + next().text() + "', expected: !, identifier, or 'end of string'");
         }
         while (true) {
-            all.add(requirement());
+            all.add(parseRequirement());
             Token token = next();
             if (token.kind() == Kind.END) {
                 return all;
             }
             if (token.kind() != Kind.COMMA) {
-                throw rejected("found '" + token.text() + "', expected: ',' or 'end of string'");
+                throw syntaxError("found '" + token.text() + "', expected: ',' or 'end of string'");
             }
             if (!beginsRequirement()) {
-                throw rejected("found '" + next().text() + "', expected: identifier after ','");
+                throw syntaxError("found '" + next().text() + "', expected: identifier after ','");
             }
         }
     }
 
-    private Requirement requirement() {
+    private Requirement parseRequirement() {
         try {
-            return checkedRequirement();
+            return doParseRequirement();
         } catch (ApiException e) {
-            throw rejected("unable to parse requirement: " + e.message());
+            throw syntaxError("unable to parse requirement: " + e.message());
         }
     }
 
-    private Requirement checkedRequirement() {
+    private Requirement doParseRequirement() {
         boolean not = peek() == Kind.NOT;
         if (not) {
             next();
@@ -60,12 +60,12 @@ final class LabelSelectorParser {
         Kind kind = peek();
         Token key = next();
         if (kind != Kind.WORD) {
-            throw rejected("found '" + key.text() + "', expected: identifier");
+            throw syntaxError("found '" + key.text() + "', expected: identifier");
         }
         FieldErrors errors = new FieldErrors();
         RequirementRules.checkKey(key.text(), FieldPath.root(), errors);
         if (!errors.isEmpty()) {
-            throw rejected(RequirementRules.join(errors.causes()));
+            throw syntaxError(RequirementRules.join(errors.causes()));
         }
         if (not) {
             return LabelSelector.requirement(key.text(), Operator.DOES_NOT_EXIST, List.of());
@@ -73,12 +73,12 @@ final class LabelSelectorParser {
         if (peek() == Kind.END || peek() == Kind.COMMA) {
             return LabelSelector.requirement(key.text(), Operator.EXISTS, List.of());
         }
-        Operator operator = operator();
+        Operator operator = parseOperator();
         boolean isSet = operator == Operator.IN || operator == Operator.NOT_IN;
-        return LabelSelector.requirement(key.text(), operator, isSet ? set() : List.of(value()));
+        return LabelSelector.requirement(key.text(), operator, isSet ? parseValueSet() : List.of(parseValue()));
     }
 
-    private Operator operator() {
+    private Operator parseOperator() {
         Token token = next();
         return switch (token.kind()) {
             case IN -> Operator.IN;
@@ -89,43 +89,43 @@ final class LabelSelectorParser {
             case GREATER -> Operator.GREATER;
             case LESS -> Operator.LESS;
             case WORD, NOT, OPEN, CLOSE, COMMA, END ->
-                throw rejected("found '" + token.text() + "', expected: in, notin, =, ==, !=, gt, lt");
+                throw syntaxError("found '" + token.text() + "', expected: in, notin, =, ==, !=, gt, lt");
         };
     }
 
     /** Reads a value. A missing value is the empty string. */
-    private String value() {
+    private String parseValue() {
         if (peek() == Kind.END || peek() == Kind.COMMA) {
             return "";
         }
         Kind kind = peek();
         Token token = next();
         if (kind != Kind.WORD) {
-            throw rejected("found '" + token.text() + "', expected: identifier");
+            throw syntaxError("found '" + token.text() + "', expected: identifier");
         }
         return token.text();
     }
 
-    private List<String> set() {
+    private List<String> parseValueSet() {
         Token open = next();
         if (open.kind() != Kind.OPEN) {
-            throw rejected("found '" + open.text() + "' expected: '('");
+            throw syntaxError("found '" + open.text() + "' expected: '('");
         }
         if (peek() == Kind.CLOSE) {
             next();
             return List.of("");
         }
         if (peek() != Kind.WORD && peek() != Kind.COMMA) {
-            throw rejected("found '" + next().text() + "', expected: ',', ')' or identifier");
+            throw syntaxError("found '" + next().text() + "', expected: ',', ')' or identifier");
         }
         SortedSet<String> values = new TreeSet<>();
-        members(values);
+        parseValues(values);
         next();
         return List.copyOf(values);
     }
 
     /** Reads values up to the closing bracket, which is not consumed. Two commas in a row enclose an empty value. */
-    private void members(SortedSet<String> values) {
+    private void parseValues(SortedSet<String> values) {
         while (true) {
             Kind kind = peek();
             Token token = next();
@@ -135,7 +135,7 @@ final class LabelSelectorParser {
                     return;
                 }
                 if (peek() != Kind.COMMA) {
-                    throw rejected("found '" + next().text() + "', expected: ',' or ')'");
+                    throw syntaxError("found '" + next().text() + "', expected: ',' or ')'");
                 }
             } else if (kind == Kind.COMMA) {
                 if (values.isEmpty()) {
@@ -150,7 +150,7 @@ final class LabelSelectorParser {
                     values.add("");
                 }
             } else {
-                throw rejected("found '" + token.text() + "', expected: ',', or identifier");
+                throw syntaxError("found '" + token.text() + "', expected: ',', or identifier");
             }
         }
     }
@@ -164,19 +164,19 @@ final class LabelSelectorParser {
      * identifiers.
      */
     private Kind peek() {
-        Kind kind = tokens.get(at).kind();
+        Kind kind = tokens.get(position).kind();
         return kind == Kind.IN || kind == Kind.NOT_IN ? Kind.WORD : kind;
     }
 
     private Token next() {
-        Token token = tokens.get(at);
+        Token token = tokens.get(position);
         if (token.kind() != Kind.END) {
-            at++;
+            position++;
         }
         return token;
     }
 
-    private static ApiException rejected(String message) {
+    private static ApiException syntaxError(String message) {
         return ApiException.badRequest(message);
     }
 }

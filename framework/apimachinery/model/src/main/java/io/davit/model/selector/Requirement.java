@@ -41,13 +41,13 @@ public record Requirement(String key, Operator operator, List<String> values) {
             case NOT_IN, NOT_EQUALS -> label == null || !values.contains(label);
             case EXISTS -> label != null;
             case DOES_NOT_EXIST -> label == null;
-            case GREATER -> compares(label, 1);
-            case LESS -> compares(label, -1);
+            case GREATER -> matchesComparison(label, 1);
+            case LESS -> matchesComparison(label, -1);
         };
     }
 
     /** A label value that is not an integer is neither greater nor less. */
-    private boolean compares(@Nullable String label, int sign) {
+    private boolean matchesComparison(@Nullable String label, int sign) {
         if (label == null) {
             return false;
         }

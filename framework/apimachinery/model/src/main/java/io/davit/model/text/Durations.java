@@ -36,28 +36,28 @@ public final class Durations {
             HOUR);
 
     /** The unit names of the lenient syntax. The last name of each unit also matches as a prefix. */
-    private static final List<Word> UNIT_NAMES = List.of(
-            new Word(1L, List.of("ns", "nano")),
-            new Word(1_000L, List.of("us", "µs", "micro")),
-            new Word(1_000_000L, List.of("ms", "milli")),
-            new Word(SECOND, List.of("s", "sec")),
-            new Word(60 * SECOND, List.of("m", "min")),
-            new Word(HOUR, List.of("h", "hr", "hour")),
-            new Word(24 * HOUR, List.of("d", "day")),
-            new Word(7 * 24 * HOUR, List.of("w", "wk", "week")));
+    private static final List<NamedUnit> UNIT_NAMES = List.of(
+            new NamedUnit(1L, List.of("ns", "nano")),
+            new NamedUnit(1_000L, List.of("us", "µs", "micro")),
+            new NamedUnit(1_000_000L, List.of("ms", "milli")),
+            new NamedUnit(SECOND, List.of("s", "sec")),
+            new NamedUnit(60 * SECOND, List.of("m", "min")),
+            new NamedUnit(HOUR, List.of("h", "hr", "hour")),
+            new NamedUnit(24 * HOUR, List.of("d", "day")),
+            new NamedUnit(7 * 24 * HOUR, List.of("w", "wk", "week")));
 
-    private static final Pattern NUMBER_AND_WORD = Pattern.compile("([0-9]++)[\\t\\n\\f\\r ]*+([A-Za-zµ]++)");
+    private static final Pattern NUMBER_AND_UNIT = Pattern.compile("([0-9]++)[\\t\\n\\f\\r ]*+([A-Za-zµ]++)");
 
     private final String input;
-    private int at;
+    private int position;
 
     private Durations(String input) {
         this.input = input;
     }
 
-    private record Word(long nanos, List<String> names) {
+    private record NamedUnit(long nanos, List<String> names) {
 
-        boolean means(String unit) {
+        boolean matches(String unit) {
             for (String name : names) {
                 if (name.equalsIgnoreCase(unit)) {
                     return true;
@@ -80,19 +80,19 @@ public final class Durations {
         try {
             return parse(text);
         } catch (UnreadableException strict) {
-            return words(text);
+            return parseWithUnitNames(text);
         }
     }
 
-    private static Duration words(String text) throws UnreadableException {
+    private static Duration parseWithUnitNames(String text) throws UnreadableException {
         long nanos = 0;
         boolean found = false;
-        Matcher matcher = NUMBER_AND_WORD.matcher(text);
+        Matcher matcher = NUMBER_AND_UNIT.matcher(text);
         while (matcher.find()) {
-            long factor = factor(matcher.group(1));
+            long factor = parseLong(matcher.group(1));
             String unit = matcher.group(2).toLowerCase(Locale.ROOT);
-            for (Word word : UNIT_NAMES) {
-                if (word.means(unit)) {
+            for (NamedUnit word : UNIT_NAMES) {
+                if (word.matches(unit)) {
                     found = true;
                     nanos += factor * word.nanos();
                 }
@@ -104,7 +104,7 @@ public final class Durations {
         return Duration.ofNanos(nanos);
     }
 
-    private static long factor(String digits) throws UnreadableException {
+    private static long parseLong(String digits) throws UnreadableException {
         try {
             return Long.parseLong(digits);
         } catch (NumberFormatException e) {
@@ -114,16 +114,16 @@ public final class Durations {
 
     private Duration read() throws UnreadableException {
         boolean negative = input.startsWith("-");
-        at = negative || input.startsWith("+") ? 1 : 0;
-        if (input.substring(at).equals("0")) {
+        position = negative || input.startsWith("+") ? 1 : 0;
+        if (input.substring(position).equals("0")) {
             return Duration.ZERO;
         }
-        if (at == input.length()) {
+        if (position == input.length()) {
             throw invalid();
         }
         long sum = 0;
-        while (at < input.length()) {
-            sum += part();
+        while (position < input.length()) {
+            sum += parseComponent();
             // Compared as unsigned, because only a negative duration can have the magnitude 2^63.
             if (Long.compareUnsigned(sum, Long.MIN_VALUE) > 0) {
                 throw invalid();
@@ -136,34 +136,34 @@ public final class Durations {
     }
 
     /** Parses one number with its unit, and returns at most 2^63 nanoseconds. */
-    private long part() throws UnreadableException {
-        if (!isDigit() && input.charAt(at) != '.') {
+    private long parseComponent() throws UnreadableException {
+        if (!isDigit() && input.charAt(position) != '.') {
             throw invalid();
         }
-        int start = at;
+        int start = position;
         long value = parseInteger();
-        int digits = at - start;
+        int digits = position - start;
         double fraction = 0;
         double scale = 1;
-        if (at < input.length() && input.charAt(at) == '.') {
-            int point = ++at;
+        if (position < input.length() && input.charAt(position) == '.') {
+            int point = ++position;
             long read = 0;
             boolean full = false;
-            for (; isDigit(); at++) {
+            for (; isDigit(); position++) {
                 // Digits beyond 63 bits of precision are ignored.
                 full |= read > (Long.MAX_VALUE - 9) / 10;
                 if (!full) {
-                    read = read * 10 + input.charAt(at) - '0';
+                    read = read * 10 + input.charAt(position) - '0';
                     scale *= 10;
                 }
             }
             fraction = read;
-            digits += at - point;
+            digits += position - point;
         }
         if (digits == 0) {
             throw invalid();
         }
-        long unit = unit();
+        long unit = parseUnit();
         if (Long.compareUnsigned(value, Long.divideUnsigned(Long.MIN_VALUE, unit)) > 0) {
             throw invalid();
         }
@@ -177,9 +177,9 @@ public final class Durations {
     /** Parses an unsigned integer of at most 2^63. */
     private long parseInteger() throws UnreadableException {
         long value = 0;
-        for (; isDigit(); at++) {
+        for (; isDigit(); position++) {
             boolean tooLong = Long.compareUnsigned(value, Long.MAX_VALUE / 10) > 0;
-            value = value * 10 + input.charAt(at) - '0';
+            value = value * 10 + input.charAt(position) - '0';
             if (tooLong || Long.compareUnsigned(value, Long.MIN_VALUE) > 0) {
                 throw invalid();
             }
@@ -187,15 +187,15 @@ public final class Durations {
         return value;
     }
 
-    private long unit() throws UnreadableException {
-        int start = at;
-        while (at < input.length() && input.charAt(at) != '.' && !isDigit()) {
-            at++;
+    private long parseUnit() throws UnreadableException {
+        int start = position;
+        while (position < input.length() && input.charAt(position) != '.' && !isDigit()) {
+            position++;
         }
-        if (at == start) {
+        if (position == start) {
             throw new UnreadableException("time: missing unit in duration " + Timestamp.quote(input));
         }
-        String name = input.substring(start, at);
+        String name = input.substring(start, position);
         Long unit = UNITS.get(name);
         if (unit == null) {
             throw new UnreadableException(
@@ -205,7 +205,7 @@ public final class Durations {
     }
 
     private boolean isDigit() {
-        return at < input.length() && input.charAt(at) >= '0' && input.charAt(at) <= '9';
+        return position < input.length() && input.charAt(position) >= '0' && input.charAt(position) <= '9';
     }
 
     private UnreadableException invalid() {

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  */
 public final class MailAddress {
 
-    private static final String SPECIAL = "()<>[]:;@\\,\"";
+    private static final String SPECIAL_CHARACTERS = "()<>[]:;@\\,\"";
     private static final Pattern ENCODED_WORD = Pattern.compile("=\\?([^?]+)\\?([bBqQ])\\?([^?]*)\\?=");
     private static final Pattern BASE64 =
             Pattern.compile("(?:[A-Za-z0-9+/]{4})*+(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?");
@@ -22,7 +22,7 @@ public final class MailAddress {
     private static final Set<String> CHARSETS = Set.of("utf-8", "iso-8859-1", "us-ascii");
 
     private final String text;
-    private int at;
+    private int position;
 
     private MailAddress(String text) {
         this.text = text;
@@ -30,37 +30,37 @@ public final class MailAddress {
 
     public static boolean isOne(String text) {
         MailAddress reader = new MailAddress(text);
-        return reader.address(true) == 1 && reader.skipComments() && reader.isAtEnd();
+        return reader.consumeAddress(true) == 1 && reader.skipComments() && reader.isAtEnd();
     }
 
     /** Parses an address or a group, and returns the number of addresses; negative if the syntax is invalid. */
-    private int address(boolean groups) {
+    private int consumeAddress(boolean groups) {
         skipBlanks();
         if (isAtEnd()) {
             return -1;
         }
-        if (specification()) {
+        if (consumeAddrSpec()) {
             skipBlanks();
-            return !next('(') || nameInComment() ? 1 : -1;
+            return !isNext('(') || consumeDisplayNameComment() ? 1 : -1;
         }
-        if (!next('<') && !phrase()) {
+        if (!isNext('<') && !consumePhrase()) {
             return -1;
         }
         skipBlanks();
         if (groups && consume(':')) {
-            return group();
+            return consumeGroup();
         }
-        return consume('<') && specification() && consume('>') ? 1 : -1;
+        return consume('<') && consumeAddrSpec() && consume('>') ? 1 : -1;
     }
 
-    private int group() {
+    private int consumeGroup() {
         skipBlanks();
         if (consume(';')) {
             return skipComments() ? 0 : -1;
         }
         int all = 0;
         while (true) {
-            int found = address(false);
+            int found = consumeAddress(false);
             if (found < 0 || !skipComments()) {
                 return -1;
             }
@@ -75,29 +75,30 @@ public final class MailAddress {
     }
 
     /** Consumes {@code name@host}, or leaves the position unchanged. */
-    private boolean specification() {
-        int start = at;
+    private boolean consumeAddrSpec() {
+        int start = position;
         skipBlanks();
-        boolean found = (next('"') ? consumeQuotedString() > 0 : atom(false)) && consume('@') && domain();
-        at = found ? at : start;
+        boolean found =
+                (isNext('"') ? consumeQuotedString() > 0 : consumeAtom(false)) && consume('@') && consumeDomain();
+        position = found ? position : start;
         return found;
     }
 
-    private boolean domain() {
+    private boolean consumeDomain() {
         skipBlanks();
         if (!consume('[')) {
-            return atom(false);
+            return consumeAtom(false);
         }
-        int end = text.indexOf(']', at);
-        if (end < 0 || Ip.standard(text.substring(at, end)) == null) {
+        int end = text.indexOf(']', position);
+        if (end < 0 || Ip.standard(text.substring(position, end)) == null) {
             return false;
         }
-        at = end + 1;
+        position = end + 1;
         return true;
     }
 
     /** Consumes one or more words. */
-    private boolean phrase() {
+    private boolean consumePhrase() {
         for (int words = 0; ; words++) {
             if (words > 0 && !skipComments()) {
                 return false;
@@ -106,8 +107,10 @@ public final class MailAddress {
             if (isAtEnd()) {
                 return true;
             }
-            int start = at;
-            boolean word = next('"') ? consumeQuotedString() >= 0 : atom(true) && isReadable(text.substring(start, at));
+            int start = position;
+            boolean word = isNext('"')
+                    ? consumeQuotedString() >= 0
+                    : consumeAtom(true) && isDecodable(text.substring(start, position));
             if (!word) {
                 return words > 0;
             }
@@ -119,10 +122,10 @@ public final class MailAddress {
      */
     private int consumeQuotedString() {
         int length = 0;
-        for (int i = at + 1; i < text.length(); i++) {
+        for (int i = position + 1; i < text.length(); i++) {
             char c = text.charAt(i);
             if (c == '"') {
-                at = i + 1;
+                position = i + 1;
                 return length;
             }
             if (c == '\\') {
@@ -139,22 +142,24 @@ public final class MailAddress {
     /**
      * @param free whether dots are allowed at any position
      */
-    private boolean atom(boolean free) {
-        int start = at;
-        while (!isAtEnd() && isVisible(text.charAt(at)) && SPECIAL.indexOf(text.charAt(at)) < 0) {
-            at++;
+    private boolean consumeAtom(boolean free) {
+        int start = position;
+        while (!isAtEnd()
+                && isVisible(text.charAt(position))
+                && SPECIAL_CHARACTERS.indexOf(text.charAt(position)) < 0) {
+            position++;
         }
-        String atom = text.substring(start, at);
+        String atom = text.substring(start, position);
         return !atom.isEmpty() && (free || !(atom.startsWith(".") || atom.endsWith(".") || atom.contains("..")));
     }
 
-    private boolean nameInComment() {
-        int start = at + 1;
-        if (!comment()) {
+    private boolean consumeDisplayNameComment() {
+        int start = position + 1;
+        if (!consumeComment()) {
             return false;
         }
-        for (String word : text.substring(start, at - 1).split("[ \\t]+")) {
-            if (!isReadable(word)) {
+        for (String word : text.substring(start, position - 1).split("[ \\t]+")) {
+            if (!isDecodable(word)) {
                 return false;
             }
         }
@@ -162,26 +167,26 @@ public final class MailAddress {
     }
 
     /** Skips a comment, which may be nested. */
-    private boolean comment() {
+    private boolean consumeComment() {
         int depth = 0;
         do {
-            char c = text.charAt(at);
-            if (c == '\\' && at + 1 < text.length()) {
-                at++;
+            char c = text.charAt(position);
+            if (c == '\\' && position + 1 < text.length()) {
+                position++;
             } else if (c == '(') {
                 depth++;
             } else if (c == ')') {
                 depth--;
             }
-            at++;
+            position++;
         } while (!isAtEnd() && depth > 0);
         return depth == 0;
     }
 
     private boolean skipComments() {
         skipBlanks();
-        while (next('(')) {
-            if (!comment()) {
+        while (isNext('(')) {
+            if (!consumeComment()) {
                 return false;
             }
             skipBlanks();
@@ -190,7 +195,7 @@ public final class MailAddress {
     }
 
     /** Returns whether a word is plain, or is encoded (RFC 2047) in a known character set. */
-    private static boolean isReadable(String word) {
+    private static boolean isDecodable(String word) {
         Matcher encoded = ENCODED_WORD.matcher(word);
         if (!encoded.matches()) {
             return true;
@@ -201,23 +206,23 @@ public final class MailAddress {
     }
 
     private void skipBlanks() {
-        while (!isAtEnd() && isBlank(text.charAt(at))) {
-            at++;
+        while (!isAtEnd() && isBlank(text.charAt(position))) {
+            position++;
         }
     }
 
     private boolean consume(char expected) {
-        boolean exists = next(expected);
-        at += exists ? 1 : 0;
+        boolean exists = isNext(expected);
+        position += exists ? 1 : 0;
         return exists;
     }
 
-    private boolean next(char expected) {
-        return !isAtEnd() && text.charAt(at) == expected;
+    private boolean isNext(char expected) {
+        return !isAtEnd() && text.charAt(position) == expected;
     }
 
     private boolean isAtEnd() {
-        return at >= text.length();
+        return position >= text.length();
     }
 
     private static boolean isBlank(char c) {

@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
 /** Formats text in aligned columns. All rows must have the same number of cells. */
 public final class TextTable {
 
-    private static final String GAP = "   ";
+    private static final String COLUMN_SEPARATOR = "   ";
 
     private final List<List<String>> lines = new ArrayList<>();
 
@@ -26,7 +26,7 @@ public final class TextTable {
                 String cell = line.get(column);
                 row.append(cell)
                         .append(" ".repeat(widths[column] - cell.length()))
-                        .append(GAP);
+                        .append(COLUMN_SEPARATOR);
             }
             text.append(row.toString().stripTrailing()).append('\n');
         }

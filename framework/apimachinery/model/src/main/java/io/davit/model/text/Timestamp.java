@@ -37,7 +37,7 @@ public record Timestamp(LocalDateTime local, int offset) {
     }
 
     /** The layouts that the {@code date-time} format accepts. */
-    private static final List<Form> DATE_TIMES = List.of(Form.SECONDS, Form.LOCAL);
+    private static final List<Form> DATE_TIME_LAYOUTS = List.of(Form.SECONDS, Form.LOCAL);
 
     private static final DateTimeFormatter MICROS =
             DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSSSS'Z'").withZone(ZoneOffset.UTC);
@@ -56,11 +56,11 @@ public record Timestamp(LocalDateTime local, int offset) {
         if (text.isEmpty()) {
             return new Timestamp(LocalDateTime.of(1970, 1, 1, 0, 0), 0);
         }
-        for (Form form : DATE_TIMES) {
+        for (Form form : DATE_TIME_LAYOUTS) {
             try {
                 return parse(text, form);
             } catch (UnreadableException e) {
-                if (form.equals(DATE_TIMES.getLast())) {
+                if (form.equals(DATE_TIME_LAYOUTS.getLast())) {
                     throw e;
                 }
             }
@@ -102,7 +102,7 @@ public record Timestamp(LocalDateTime local, int offset) {
         private final String text;
         private final String layout;
         private final Form form;
-        private int at;
+        private int position;
 
         Reader(String text, Form form) {
             this.text = text;
@@ -111,11 +111,11 @@ public record Timestamp(LocalDateTime local, int offset) {
         }
 
         Timestamp read() throws UnreadableException {
-            int year = year();
+            int year = parseYear();
             expect('-', "-");
-            int month = inRange(number(true, "01"), 1, 12, "month");
+            int month = requireInRange(parseNumber(true, "01"), 1, 12, "month");
             expect('-', "-");
-            int day = number(true, "02");
+            int day = parseNumber(true, "02");
             int hour = 0;
             int minute = 0;
             int second = 0;
@@ -123,68 +123,68 @@ public record Timestamp(LocalDateTime local, int offset) {
             int offset = 0;
             if (form != Form.DATE) {
                 expect('T', "T");
-                hour = inRange(number(false, "15"), 0, 23, "hour");
+                hour = requireInRange(parseNumber(false, "15"), 0, 23, "hour");
                 expect(':', ":");
-                minute = inRange(number(true, "04"), 0, 59, "minute");
+                minute = requireInRange(parseNumber(true, "04"), 0, 59, "minute");
                 expect(':', ":");
-                second = inRange(number(true, "05"), 0, 59, "second");
-                nanos = form == Form.MICROS ? sixDigits() : fraction();
-                offset = form == Form.LOCAL ? 0 : zone();
+                second = requireInRange(parseNumber(true, "05"), 0, 59, "second");
+                nanos = form == Form.MICROS ? parseMicros() : parseFraction();
+                offset = form == Form.LOCAL ? 0 : parseZoneOffset();
             }
-            if (at < text.length()) {
-                throw rejected(": extra text: " + quote(text.substring(at)));
+            if (position < text.length()) {
+                throw parseError(": extra text: " + quote(text.substring(position)));
             }
-            inRange(day, 1, YearMonth.of(year, month).lengthOfMonth(), "day");
+            requireInRange(day, 1, YearMonth.of(year, month).lengthOfMonth(), "day");
             return new Timestamp(LocalDateTime.of(year, month, day, hour, minute, second, nanos), offset);
         }
 
-        private int year() throws UnreadableException {
-            if (!isDigit(at) || !isDigit(at + 1) || !isDigit(at + 2) || !isDigit(at + 3)) {
-                throw cannot("2006", at);
+        private int parseYear() throws UnreadableException {
+            if (!isDigit(position) || !isDigit(position + 1) || !isDigit(position + 2) || !isDigit(position + 3)) {
+                throw cannotParse("2006", position);
             }
-            at += 4;
+            position += 4;
             return Integer.parseInt(text, 0, 4, 10);
         }
 
-        private int number(boolean two, String element) throws UnreadableException {
-            if (!isDigit(at) || (two && !isDigit(at + 1))) {
-                throw cannot(element, at);
+        private int parseNumber(boolean two, String element) throws UnreadableException {
+            if (!isDigit(position) || (two && !isDigit(position + 1))) {
+                throw cannotParse(element, position);
             }
-            int digits = isDigit(at + 1) ? 2 : 1;
-            at += digits;
-            return Integer.parseInt(text, at - digits, at, 10);
+            int digits = isDigit(position + 1) ? 2 : 1;
+            position += digits;
+            return Integer.parseInt(text, position - digits, position, 10);
         }
 
         private void expect(char desired, String element) throws UnreadableException {
-            if (at >= text.length() || text.charAt(at) != desired) {
-                throw cannot(element, at);
+            if (position >= text.length() || text.charAt(position) != desired) {
+                throw cannotParse(element, position);
             }
-            at++;
+            position++;
         }
 
         /** Parses fractional seconds after a point or comma, truncating them to nanoseconds. */
-        private int fraction() {
-            if (!isPoint() || !isDigit(at + 1)) {
+        private int parseFraction() {
+            if (!isDecimalSeparator() || !isDigit(position + 1)) {
                 return 0;
             }
-            int start = ++at;
-            while (isDigit(at)) {
-                at++;
+            int start = ++position;
+            while (isDigit(position)) {
+                position++;
             }
-            return nanos(start, at);
+            return nanos(start, position);
         }
 
-        private int sixDigits() throws UnreadableException {
-            int start = at + 1;
-            boolean digits = isPoint();
+        private int parseMicros() throws UnreadableException {
+            int start = position + 1;
+            boolean digits = isDecimalSeparator();
             for (int i = start; i < start + 6; i++) {
                 digits &= isDigit(i);
             }
             if (!digits) {
-                throw cannot(".000000", at);
+                throw cannotParse(".000000", position);
             }
-            at = start + 6;
-            return nanos(start, at);
+            position = start + 6;
+            return nanos(start, position);
         }
 
         private int nanos(int start, int end) {
@@ -192,10 +192,10 @@ public record Timestamp(LocalDateTime local, int offset) {
             return Integer.parseInt(digits + "0".repeat(9 - digits.length()));
         }
 
-        private int zone() throws UnreadableException {
-            int start = at;
+        private int parseZoneOffset() throws UnreadableException {
+            int start = position;
             if (start < text.length() && text.charAt(start) == 'Z') {
-                at++;
+                position++;
                 return 0;
             }
             boolean shaped = start + 6 <= text.length()
@@ -205,41 +205,41 @@ public record Timestamp(LocalDateTime local, int offset) {
                     && isDigit(start + 4)
                     && isDigit(start + 5);
             if (!shaped) {
-                throw cannot("Z07:00", start);
+                throw cannotParse("Z07:00", start);
             }
-            at = start + 6;
+            position = start + 6;
             int hours = Integer.parseInt(text, start + 1, start + 3, 10);
             int minutes = Integer.parseInt(text, start + 4, start + 6, 10);
-            inRange(minutes, 0, 60, "time zone offset minute");
-            inRange(hours, 0, 24, "time zone offset hour");
+            requireInRange(minutes, 0, 60, "time zone offset minute");
+            requireInRange(hours, 0, 24, "time zone offset hour");
             char sign = text.charAt(start);
             if (sign != '+' && sign != '-') {
-                throw cannot("Z07:00", start);
+                throw cannotParse("Z07:00", start);
             }
             int seconds = (hours * 60 + minutes) * 60;
             return sign == '-' ? -seconds : seconds;
         }
 
-        private boolean isPoint() {
-            return at < text.length() && (text.charAt(at) == '.' || text.charAt(at) == ',');
+        private boolean isDecimalSeparator() {
+            return position < text.length() && (text.charAt(position) == '.' || text.charAt(position) == ',');
         }
 
         private boolean isDigit(int index) {
             return index < text.length() && text.charAt(index) >= '0' && text.charAt(index) <= '9';
         }
 
-        private int inRange(int value, int min, int max, String description) throws UnreadableException {
+        private int requireInRange(int value, int min, int max, String description) throws UnreadableException {
             if (value < min || value > max) {
-                throw rejected(": " + description + " out of range");
+                throw parseError(": " + description + " out of range");
             }
             return value;
         }
 
-        private UnreadableException rejected(String reason) {
+        private UnreadableException parseError(String reason) {
             return new UnreadableException("parsing time " + quote(text) + reason);
         }
 
-        private UnreadableException cannot(String element, int from) {
+        private UnreadableException cannotParse(String element, int from) {
             return new UnreadableException("parsing time " + quote(text) + " as " + quote(layout) + ": cannot parse "
                     + quote(text.substring(from)) + " as " + quote(element));
         }

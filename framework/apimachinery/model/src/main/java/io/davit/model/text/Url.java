@@ -46,7 +46,7 @@ public record Url(
         try {
             fragment = UrlEscapes.unescape(written, UrlEscapes.Part.FRAGMENT);
         } catch (UnreadableException e) {
-            throw UrlParser.fault(text, e.message());
+            throw UrlParser.parseError(text, e.message());
         }
         return new Url(
                 url.scheme,
@@ -80,17 +80,17 @@ public record Url(
     }
 
     public String hostname() {
-        int end = portColon();
+        int end = portSeparatorIndex();
         String name = end < 0 ? host : host.substring(0, end);
         return name.startsWith("[") && name.endsWith("]") ? name.substring(1, name.length() - 1) : name;
     }
 
     public String port() {
-        int colon = portColon();
+        int colon = portSeparatorIndex();
         return colon < 0 ? "" : host.substring(colon + 1);
     }
 
-    private int portColon() {
+    private int portSeparatorIndex() {
         int colon = host.lastIndexOf(':');
         return colon >= 0 && UrlParser.isPort(host.substring(colon)) ? colon : -1;
     }

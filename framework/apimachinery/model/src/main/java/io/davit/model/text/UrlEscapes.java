@@ -25,7 +25,7 @@ final class UrlEscapes {
             this.unreserved = unreserved;
         }
 
-        private boolean escapes(int c) {
+        private boolean shouldEscape(int c) {
             return !isLetterOrDigit(c) && unreserved.indexOf(c) < 0;
         }
     }
@@ -44,7 +44,7 @@ final class UrlEscapes {
         StringBuilder escaped = new StringBuilder(text.length());
         for (byte each : text.getBytes(StandardCharsets.UTF_8)) {
             int c = each & 0xff;
-            if (part.escapes(c)) {
+            if (part.shouldEscape(c)) {
                 escaped.append('%').append(HEX.toHexDigits(each));
             } else {
                 escaped.append((char) c);
@@ -55,7 +55,7 @@ final class UrlEscapes {
 
     /** Returns whether a path or fragment is already validly escaped. */
     static boolean isEscaped(String text) {
-        return text.chars().allMatch(c -> "!$&'()*+,;=:@[]%".indexOf(c) >= 0 || !Part.PATH.escapes(c));
+        return text.chars().allMatch(c -> "!$&'()*+,;=:@[]%".indexOf(c) >= 0 || !Part.PATH.shouldEscape(c));
     }
 
     static String unescape(String text, Part part) throws UnreadableException {
@@ -67,7 +67,7 @@ final class UrlEscapes {
             if (c == '%') {
                 bytes.write(decodeEscape(utf8, i, part));
                 i += 2;
-            } else if (host && c < 0x80 && part.escapes(c)) {
+            } else if (host && c < 0x80 && part.shouldEscape(c)) {
                 throw new UnreadableException(
                         "invalid character " + Quoted.of(String.valueOf((char) c)) + " in host name");
             } else {
@@ -79,14 +79,14 @@ final class UrlEscapes {
 
     /** Decodes one escape. In a host, only non-ASCII bytes and the percent sign before a zone may be escaped. */
     private static int decodeEscape(byte[] text, int at, Part part) throws UnreadableException {
-        int high = digit(text, at + 1);
-        int low = digit(text, at + 2);
+        int high = hexDigit(text, at + 1);
+        int low = hexDigit(text, at + 2);
         int value = high << 4 | low;
         boolean allowed = high >= 0
                 && low >= 0
                 && switch (part) {
                     case HOST -> value >= 0x80 || value == '%';
-                    case ZONE -> value == '%' || value == ' ' || !Part.HOST.escapes(value);
+                    case ZONE -> value == '%' || value == ' ' || !Part.HOST.shouldEscape(value);
                     case PATH, USER, QUERY, FRAGMENT -> true;
                 };
         if (!allowed) {
@@ -97,7 +97,7 @@ final class UrlEscapes {
         return value;
     }
 
-    private static int digit(byte[] text, int at) {
+    private static int hexDigit(byte[] text, int at) {
         return at < text.length && text[at] > 0 ? Character.digit(text[at], 16) : -1;
     }
 }

@@ -15,7 +15,7 @@ final class UrlParser {
         this.input = input;
     }
 
-    static UnreadableException fault(String text, String description) {
+    static UnreadableException parseError(String text, String description) {
         return new UnreadableException("parse " + Quoted.of(text) + ": " + description);
     }
 
@@ -24,13 +24,13 @@ final class UrlParser {
      */
     Url read(boolean request) throws UnreadableException {
         try {
-            return url(request);
+            return parseUrl(request);
         } catch (UnreadableException e) {
-            throw fault(input, e.message());
+            throw parseError(input, e.message());
         }
     }
 
-    private Url url(boolean request) throws UnreadableException {
+    private Url parseUrl(boolean request) throws UnreadableException {
         if (input.chars().anyMatch(c -> c < ' ' || c == 0x7f)) {
             throw new UnreadableException("net/url: invalid control character in URL");
         }
@@ -63,8 +63,8 @@ final class UrlParser {
             String authority = slash < 0 ? rest.substring(2) : rest.substring(2, slash);
             rest = slash < 0 ? "" : rest.substring(slash);
             int at = authority.lastIndexOf('@');
-            host = host(scheme, authority.substring(at + 1));
-            user = at < 0 ? null : user(authority.substring(0, at));
+            host = parseHost(scheme, authority.substring(at + 1));
+            user = at < 0 ? null : parseUserInfo(authority.substring(0, at));
         } else {
             omitsHost = !scheme.isEmpty() && rest.startsWith("/");
         }
@@ -93,7 +93,7 @@ final class UrlParser {
         return -1;
     }
 
-    private static String user(String written) throws UnreadableException {
+    private static String parseUserInfo(String written) throws UnreadableException {
         boolean valid =
                 written.chars().allMatch(c -> UrlEscapes.isLetterOrDigit(c) || "-._:~!$&'()*+,;=%@".indexOf(c) >= 0);
         if (!valid) {
@@ -108,13 +108,13 @@ final class UrlParser {
         return UrlEscapes.escape(UrlEscapes.unescape(written, Part.USER), Part.USER);
     }
 
-    private static String host(String scheme, String written) throws UnreadableException {
+    private static String parseHost(String scheme, String written) throws UnreadableException {
         int bracket = written.lastIndexOf('[');
         if (bracket > 0) {
             throw new UnreadableException("invalid IP-literal");
         }
         if (bracket == 0) {
-            return literal(written);
+            return parseIpLiteral(written);
         }
         int colon = written.indexOf(':');
         if (colon >= 0) {
@@ -125,7 +125,7 @@ final class UrlParser {
     }
 
     /** Parses a bracketed IPv6 address with an optional zone. */
-    private static String literal(String written) throws UnreadableException {
+    private static String parseIpLiteral(String written) throws UnreadableException {
         int end = written.lastIndexOf(']');
         if (end < 0) {
             throw new UnreadableException("missing ']' in host");

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class ConcurrentlyTest {
 
     @Test
-    void keepsTheOrderAndTheLimit() {
+    void preservesOrderAndLimitsConcurrency() {
         Phaser pairs = new Phaser(2);
         AtomicInteger running = new AtomicInteger();
 

@@ -61,7 +61,7 @@ class SectionTest {
     }
 
     @Test
-    void reportsAnotherKind() {
+    void reportsAnUnexpectedKind() {
         assertThat(errorsOf("{\"kind\": \"Pod\"}", root -> root.requireKind("Policy", "a/v1")))
                 .isEqualTo("apiVersion: Unsupported value: \"\": supported values: \"a/v1\";"
                         + " kind: Unsupported value: \"Pod\": supported values: \"Policy\"");

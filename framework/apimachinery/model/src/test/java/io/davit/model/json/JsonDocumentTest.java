@@ -62,7 +62,7 @@ class JsonDocumentTest {
         "1e21, 1E+21",
         "1.25e-7, 1.25E-7",
     })
-    void writesNumbersTheWayTheApiDoes(String sent, String written) {
+    void formatsNumbersLikeKubernetes(String sent, String written) {
         assertThat(Json.text(read(sent).root())).isEqualTo(written);
         assertThat(Json.text(Json.parse(written))).isEqualTo(written);
     }

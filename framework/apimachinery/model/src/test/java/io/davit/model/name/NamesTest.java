@@ -25,7 +25,7 @@ class NamesTest {
     }
 
     @Test
-    void checksPartsOfKeys() {
+    void validatesThePrefixAndNameOfLabelKeys() {
         assertThat(Labels.key("example.com/MyName")).isEmpty();
         assertThat(Labels.key("/b")).containsExactly("prefix part must be non-empty");
         assertThat(Labels.key("")).hasSize(2).first().isEqualTo("name part must be non-empty");
@@ -40,7 +40,7 @@ class NamesTest {
     }
 
     @Test
-    void readsAddressesAsWritten() {
+    void parsesIpAddresses() {
         assertThat(Ip.lenient("010.0.0.1")).hasToString("10.0.0.1");
         assertThat(Ip.strict("010.0.0.1")).isNull();
         assertThat(Ip.lenient("::ffff:10.0.0.1")).hasToString("10.0.0.1");

@@ -47,7 +47,7 @@ class EnvironmentProxyTest {
     }
 
     @Test
-    void asTheDefaultItLeavesOtherSchemesToTheJvm() {
+    void delegatesOtherSchemesToTheJvmProxySelector() {
         ProxySelector original = ProxySelector.getDefault();
         try {
             EnvironmentProxy proxy = new EnvironmentProxy(Map.of("HTTPS_PROXY", "http://proxy.example.com:3128"));

@@ -91,14 +91,14 @@ class QuantityTest {
     }
 
     @Test
-    void keepsTheNotationOfTheFirstSummand() {
+    void additionKeepsTheFormatOfTheFirstOperand() {
         assertThat(Quantity.parse("1Gi").plus(Quantity.parse("1G"))).hasToString("2073741824");
         assertThat(Quantity.ZERO.plus(Quantity.parse("1Gi"))).hasToString("1Gi");
         assertThat(Quantity.parse("100m").plus(Quantity.parse("1"))).hasToString("1100m");
     }
 
     @Test
-    void roundsUpToThousandths() {
+    void roundsUpToMilliUnits() {
         assertThat(Quantity.parse("1e-12").roundedUpToMilli()).hasToString("1e-3");
         assertThat(Quantity.parse("5.").roundedUpToMilli()).hasToString("5.");
     }

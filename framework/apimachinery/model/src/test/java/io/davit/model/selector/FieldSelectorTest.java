@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FieldSelectorTest {
 
     @Test
-    void readsTerms() {
+    void parsesTerms() {
         assertThat(FieldSelector.parse("spec.nodeName!=y,metadata.name==x,").terms())
                 .containsExactly(
                         new FieldSelector.Term("metadata.name", true, "x"),

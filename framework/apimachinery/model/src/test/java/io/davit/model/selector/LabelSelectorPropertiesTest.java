@@ -68,7 +68,7 @@ class LabelSelectorPropertiesTest {
         int read = 0;
         for (int i = 0; i < 200_000; i++) {
             String text = text(random.nextInt(12));
-            LabelSelector selector = readOrRejected(text);
+            LabelSelector selector = tryParse(text);
             if (selector != null) {
                 read++;
                 assertThat(LabelSelector.parse(selector.toString())).as(text).hasToString(selector.toString());
@@ -81,9 +81,9 @@ class LabelSelectorPropertiesTest {
     void formattingRoundTrips() {
         for (int i = 0; i < 100_000; i++) {
             String text = text(random.nextInt(8));
-            LabelSelector selector = readOrRejected(text);
+            LabelSelector selector = tryParse(text);
             if (selector != null) {
-                Map<String, String> labels = labels();
+                Map<String, String> labels = randomLabels();
                 assertThat(LabelSelector.parse(selector.toString()).matches(labels))
                         .as("%s as %s on %s", text, selector, labels)
                         .isEqualTo(selector.matches(labels));
@@ -97,10 +97,10 @@ class LabelSelectorPropertiesTest {
             List<String> parts = new ArrayList<>();
             Predicate<Map<String, String>> meant = labels -> true;
             for (int part = 0; part < 1 + random.nextInt(3); part++) {
-                meant = meant.and(requirement(parts));
+                meant = meant.and(addRandomRequirement(parts));
             }
-            String text = String.join(blanks() + "," + blanks(), parts);
-            Map<String, String> labels = labels();
+            String text = String.join(randomWhitespace() + "," + randomWhitespace(), parts);
+            Map<String, String> labels = randomLabels();
             assertThat(LabelSelector.parse(text).matches(labels))
                     .as("%s on %s", text, labels)
                     .isEqualTo(meant.test(labels));
@@ -127,12 +127,12 @@ class LabelSelectorPropertiesTest {
             })
     @Tag("slow")
     void parsesHugeInputInLinearTime(String part) {
-        readOrRejected(part.repeat(1_000_000 / part.length()));
-        readOrRejected("a in (" + part.repeat(1_000_000 / part.length()) + ")");
+        tryParse(part.repeat(1_000_000 / part.length()));
+        tryParse("a in (" + part.repeat(1_000_000 / part.length()) + ")");
     }
 
     /** Null when it was refused. */
-    private static @Nullable LabelSelector readOrRejected(String text) {
+    private static @Nullable LabelSelector tryParse(String text) {
         try {
             return LabelSelector.parse(text);
         } catch (ApiException rejection) {
@@ -143,7 +143,7 @@ class LabelSelectorPropertiesTest {
     }
 
     /** Adds a requirement's text; answers what it means. */
-    private Predicate<Map<String, String>> requirement(List<String> parts) {
+    private Predicate<Map<String, String>> addRandomRequirement(List<String> parts) {
         String key = KEYS.get(random.nextInt(KEYS.size()));
         String value = VALUES.get(random.nextInt(VALUES.size()));
         String other = VALUES.get(random.nextInt(VALUES.size()));
@@ -153,33 +153,34 @@ class LabelSelectorPropertiesTest {
                 return labels -> labels.containsKey(key);
             }
             case 1 -> {
-                parts.add("!" + blanks() + key);
+                parts.add("!" + randomWhitespace() + key);
                 return labels -> !labels.containsKey(key);
             }
             case 2 -> {
-                parts.add(key + blanks() + (random.nextBoolean() ? "=" : "==") + blanks() + value);
+                parts.add(key + randomWhitespace() + (random.nextBoolean() ? "=" : "==") + randomWhitespace() + value);
                 return labels -> value.equals(labels.get(key));
             }
             case 3 -> {
-                parts.add(key + blanks() + "!=" + blanks() + value);
+                parts.add(key + randomWhitespace() + "!=" + randomWhitespace() + value);
                 return labels -> !value.equals(labels.get(key));
             }
             case 4 -> {
-                parts.add(key + " in " + blanks() + "(" + blanks() + value + blanks() + "," + other + ")");
+                parts.add(key + " in " + randomWhitespace() + "(" + randomWhitespace() + value + randomWhitespace()
+                        + "," + other + ")");
                 return labels -> value.equals(labels.get(key)) || other.equals(labels.get(key));
             }
             case 5 -> {
-                parts.add(key + " notin(" + value + "," + blanks() + other + blanks() + ")");
+                parts.add(key + " notin(" + value + "," + randomWhitespace() + other + randomWhitespace() + ")");
                 return labels -> !value.equals(labels.get(key)) && !other.equals(labels.get(key));
             }
             default -> {
-                parts.add(key + blanks() + ">" + blanks() + "1");
+                parts.add(key + randomWhitespace() + ">" + randomWhitespace() + "1");
                 return labels -> "2".equals(labels.get(key));
             }
         }
     }
 
-    private Map<String, String> labels() {
+    private Map<String, String> randomLabels() {
         Map<String, String> labels = new HashMap<>();
         for (String key : KEYS) {
             if (random.nextBoolean()) {
@@ -197,7 +198,7 @@ class LabelSelectorPropertiesTest {
         return text.toString();
     }
 
-    private String blanks() {
+    private String randomWhitespace() {
         return " ".repeat(random.nextInt(3));
     }
 }

@@ -39,7 +39,7 @@ class LabelSelectorTest {
                 "tier=back,size=4|false",
                 "' tier = back , size == 3 '|true",
             })
-    void matches(String text, boolean expected) {
+    void matchesLabels(String text, boolean expected) {
         assertThat(LabelSelector.parse(text).matches(LABELS)).isEqualTo(expected);
     }
 
@@ -59,7 +59,7 @@ class LabelSelectorTest {
                 "a in (b,|unable to parse requirement: found '', expected: ',', or identifier",
                 "a IN (b)|unable to parse requirement: found 'IN', expected: in, notin, =, ==, !=, gt, lt",
             })
-    void reportsWhatWasFoundAndExpected(String text, String message) {
+    void reportsTheActualAndExpectedTokens(String text, String message) {
         assertThatThrownBy(() -> LabelSelector.parse(text))
                 .isInstanceOf(ApiException.class)
                 .hasMessage(message);
@@ -77,12 +77,12 @@ class LabelSelectorTest {
     }
 
     @Test
-    void writesTheCanonicalText() {
+    void formatsCanonically() {
         assertThat(LabelSelector.parse("z,b in (y,x), a==1,!c")).hasToString("a==1,b in (x,y),!c,z");
     }
 
     @Test
-    void readsTheObjectForm() {
+    void parsesMatchLabelsAndMatchExpressions() {
         LabelSelector selector = LabelSelector.of(Json.parse("""
                 {"matchLabels": {"tier": "back"},
                  "matchExpressions": [{"key": "size", "operator": "In", "values": ["3"]}, {"key": "gone", "operator": "DoesNotExist"}]}

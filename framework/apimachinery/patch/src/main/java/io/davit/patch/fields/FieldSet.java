@@ -26,7 +26,7 @@ public final class FieldSet {
     public static @Nullable FieldSet parse(JsonNode fieldsV1) {
         FieldSet set = new FieldSet();
         for (Map.Entry<String, JsonNode> field : fieldsV1.properties()) {
-            if (field.getKey().equals(".") || PathElement.isOfTheFuture(field.getKey())) {
+            if (field.getKey().equals(".") || PathElement.hasUnknownPrefix(field.getKey())) {
                 continue;
             }
             PathElement element = PathElement.parse(field.getKey());
@@ -118,13 +118,13 @@ public final class FieldSet {
      */
     public List<String> paths() {
         List<String> paths = new ArrayList<>();
-        paths("", paths);
+        collectPaths("", paths);
         return paths;
     }
 
-    private void paths(String prefix, List<String> paths) {
+    private void collectPaths(String prefix, List<String> paths) {
         members.forEach(element -> paths.add(prefix + element.readable()));
-        children.forEach((element, below) -> below.paths(prefix + element.readable(), paths));
+        children.forEach((element, below) -> below.collectPaths(prefix + element.readable(), paths));
     }
 
     public FieldSet union(FieldSet other) {

@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class PathElement implements Comparable<PathElement> {
 
-    private static final String KINDS = "fkvi";
+    private static final String KNOWN_PREFIXES = "fkvi";
 
     private final String text;
     private final @Nullable JsonNode content;
@@ -58,8 +58,8 @@ public final class PathElement implements Comparable<PathElement> {
     /**
      * Returns whether the string has an unknown prefix, which a later version may define. Such elements are dropped.
      */
-    static boolean isOfTheFuture(String text) {
-        return text.length() >= 2 && text.charAt(1) == ':' && KINDS.indexOf(text.charAt(0)) < 0;
+    static boolean hasUnknownPrefix(String text) {
+        return text.length() >= 2 && text.charAt(1) == ':' && KNOWN_PREFIXES.indexOf(text.charAt(0)) < 0;
     }
 
     /** Parses an element, or returns null if it is malformed. */
@@ -123,7 +123,7 @@ public final class PathElement implements Comparable<PathElement> {
         }
         char kind = text.charAt(0);
         if (kind != other.text.charAt(0)) {
-            return Integer.compare(KINDS.indexOf(kind), KINDS.indexOf(other.text.charAt(0)));
+            return Integer.compare(KNOWN_PREFIXES.indexOf(kind), KNOWN_PREFIXES.indexOf(other.text.charAt(0)));
         }
         return switch (kind) {
             case 'k' -> compareKeys(keys, other.keys);

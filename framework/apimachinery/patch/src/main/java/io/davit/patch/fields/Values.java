@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class Values {
 
     /** The sort order of types: numbers, strings, booleans, nulls, then containers. */
-    private static final List<Class<?>> ORDER = List.of(Number.class, String.class, Boolean.class);
+    private static final List<Class<?>> TYPE_ORDER = List.of(Number.class, String.class, Boolean.class);
 
     private Values() {}
 
@@ -104,7 +104,7 @@ public final class Values {
         Class<?> kind = value.isNumber()
                 ? Number.class
                 : value.isString() ? String.class : value.isBoolean() ? Boolean.class : Void.class;
-        int rank = ORDER.indexOf(kind);
-        return rank >= 0 ? rank : value.isNull() ? ORDER.size() : ORDER.size() + 1;
+        int rank = TYPE_ORDER.indexOf(kind);
+        return rank >= 0 ? rank : value.isNull() ? TYPE_ORDER.size() : TYPE_ORDER.size() + 1;
     }
 }

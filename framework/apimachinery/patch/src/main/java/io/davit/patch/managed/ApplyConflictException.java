@@ -40,13 +40,13 @@ final class ApplyConflictException extends Exception {
     }
 
     /** Returns the 409 error, with one cause per field and owner. */
-    ApiException rejection() {
+    ApiException toApiException() {
         List<Cause> causes = new ArrayList<>();
         List<String> lines = new ArrayList<>();
         for (Manager owner : owners.values()) {
-            lines.add("conflicts with " + owner.readable() + ":");
+            lines.add("conflicts with " + owner.describe() + ":");
             for (String path : owner.fields().paths()) {
-                causes.add(new Cause("FieldManagerConflict", "conflict with " + owner.readable(), path));
+                causes.add(new Cause("FieldManagerConflict", "conflict with " + owner.describe(), path));
                 lines.add("- " + path);
             }
         }

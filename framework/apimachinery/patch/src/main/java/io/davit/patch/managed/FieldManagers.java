@@ -36,11 +36,11 @@ final class FieldManagers {
     }
 
     /** Serializes the managers as {@code managedFields}. */
-    ArrayNode json() {
+    ArrayNode toJson() {
         List<Manager> managers = new ArrayList<>(all.values());
         managers.sort(Manager.ENTRY_ORDER);
         ArrayNode list = Json.array();
-        managers.forEach(manager -> list.add(manager.json()));
+        managers.forEach(manager -> list.add(manager.toJson()));
         return list;
     }
 

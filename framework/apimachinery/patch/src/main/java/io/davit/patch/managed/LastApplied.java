@@ -22,7 +22,7 @@ final class LastApplied {
 
     private static final String ANNOTATION = "kubectl.kubernetes.io/last-applied-configuration";
     private static final String KUBECTL = "kubectl";
-    private static final int MAX_ANNOTATIONS = 256 * 1024;
+    private static final int MAX_ANNOTATION_BYTES = 256 * 1024;
 
     private LastApplied() {}
 
@@ -57,7 +57,7 @@ final class LastApplied {
      * Updates an existing annotation with the configuration that kubectl applies, or removes it if it would be too
      * long.
      */
-    static void keepUpToDate(ObjectNode object, ObjectNode applied, Manager applier) {
+    static void updateAnnotation(ObjectNode object, ObjectNode applied, Manager applier) {
         if (!applier.name().equals(KUBECTL) || annotation(object).isEmpty()) {
             return;
         }
@@ -67,7 +67,7 @@ final class LastApplied {
         }
         if (object.path("metadata").path("annotations") instanceof ObjectNode annotations) {
             annotations.put(ANNOTATION, Values.text(sorted(configuration)) + "\n");
-            if (size(annotations) > MAX_ANNOTATIONS) {
+            if (size(annotations) > MAX_ANNOTATION_BYTES) {
                 annotations.remove(ANNOTATION);
             }
         }

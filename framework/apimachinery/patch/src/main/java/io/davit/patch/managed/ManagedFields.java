@@ -27,7 +27,7 @@ public final class ManagedFields {
     private static final String BEFORE_FIRST_APPLY = "before-first-apply";
 
     /** Fields without an owner: those that the server sets, and those that identify the object. */
-    private static final FieldSet NOBODYS = FieldSet.ofFields(
+    private static final FieldSet UNOWNED_FIELDS = FieldSet.ofFields(
             "apiVersion",
             "kind",
             "metadata",
@@ -75,14 +75,14 @@ public final class ManagedFields {
             return;
         }
         try {
-            write(after, UpdateEntryLimit.cap(updated(before, after, versions, writer, now, existing)));
+            write(after, UpdateEntryLimit.cap(managersAfterUpdate(before, after, versions, writer, now, existing)));
         } catch (ApiException e) {
             // entries in an unreadable version would block every write, so an update resets them
             metadata(after).remove(FIELD);
         }
     }
 
-    private static FieldManagers updated(
+    private static FieldManagers managersAfterUpdate(
             ObjectNode before,
             ObjectNode after,
             Versions versions,
@@ -90,18 +90,18 @@ public final class ManagedFields {
             String now,
             FieldManagers existing) {
         Type type = type(versions, writer.apiVersion());
-        OwnershipUpdater.Updated updated = new OwnershipUpdater(versions)
+        OwnershipUpdater.UpdateResult updated = new OwnershipUpdater(versions)
                 .update(
                         new Typed(before, type, writer.apiVersion()),
                         new Typed(after, type, writer.apiVersion()),
                         existing);
-        FieldSet written = updated.changedFields().difference(NOBODYS);
+        FieldSet written = updated.changedFields().difference(UNOWNED_FIELDS);
         if (written.isEmpty()) {
             return updated.otherManagers();
         }
         Manager previous = updated.otherManagers().get(writer.id());
         FieldSet all = previous == null ? written : written.union(previous.fields());
-        return updated.otherManagers().with(writer.withFields(all).at(now));
+        return updated.otherManagers().with(writer.withFields(all).withTime(now));
     }
 
     /**
@@ -128,21 +128,21 @@ public final class ManagedFields {
         }
         if (current.isEmpty()) {
             Manager before = Manager.updater(BEFORE_FIRST_APPLY, applier.apiVersion(), applier.subresource());
-            current = updated(empty, live, versions, before, now, current);
+            current = managersAfterUpdate(empty, live, versions, before, now, current);
         }
         checkApplied(applied, type, applier.apiVersion());
         Typed from = new Typed(live, type, applier.apiVersion());
-        OwnershipUpdater.Applied outcome =
-                outcome(from, new Typed(applied, type, applier.apiVersion()), versions, current, applier, force);
+        OwnershipUpdater.ApplyResult outcome =
+                applyResult(from, new Typed(applied, type, applier.apiVersion()), versions, current, applier, force);
         Typed merged = outcome.object();
         ObjectNode result = (merged == null ? live : merged.object()).deepCopy();
-        FieldManagers managers = outcome.managers().mapOne(applier.id(), fields -> fields.difference(NOBODYS));
+        FieldManagers managers = outcome.managers().mapOne(applier.id(), fields -> fields.difference(UNOWNED_FIELDS));
         Manager existing = managers.get(applier.id());
         if (merged != null && existing != null) {
-            managers = managers.with(existing.at(now));
+            managers = managers.with(existing.withTime(now));
         }
         write(result, managers);
-        LastApplied.keepUpToDate(result, applied, applier);
+        LastApplied.updateAnnotation(result, applied, applier);
         return result;
     }
 
@@ -171,7 +171,7 @@ public final class ManagedFields {
                 + object.path("kind").asString("");
     }
 
-    private static OwnershipUpdater.Applied outcome(
+    private static OwnershipUpdater.ApplyResult applyResult(
             Typed live, Typed applied, Versions versions, FieldManagers existing, Manager applier, boolean force) {
         OwnershipUpdater ownership = new OwnershipUpdater(versions);
         try {
@@ -179,7 +179,7 @@ public final class ManagedFields {
         } catch (ApplyConflictException conflicts) {
             ApplyConflictException left = conflicts.without(LastApplied.transferableFields(live, applier));
             if (left != null) {
-                throw left.rejection();
+                throw left.toApiException();
             }
         }
         try {
@@ -238,7 +238,7 @@ public final class ManagedFields {
         if (managers.isEmpty()) {
             metadata(object).remove(FIELD);
         } else {
-            metadata(object).set(FIELD, managers.json());
+            metadata(object).set(FIELD, managers.toJson());
         }
     }
 

@@ -81,7 +81,7 @@ public record Manager(
         return entry.path(field).asString("");
     }
 
-    ObjectNode json() {
+    ObjectNode toJson() {
         ObjectNode json = Json.object();
         put(json, "manager", name);
         put(json, "operation", operation);
@@ -100,10 +100,10 @@ public record Manager(
     }
 
     Id id() {
-        return new Id(name, operation, applies() ? "" : apiVersion, subresource);
+        return new Id(name, operation, isApplier() ? "" : apiVersion, subresource);
     }
 
-    boolean applies() {
+    boolean isApplier() {
         return operation.equals(APPLY);
     }
 
@@ -111,14 +111,14 @@ public record Manager(
         return new Manager(name, operation, apiVersion, subresource, time, others);
     }
 
-    Manager at(String now) {
+    Manager withTime(String now) {
         return new Manager(name, operation, apiVersion, subresource, now, fields);
     }
 
     /** Describes the manager for a conflict message. */
-    String readable() {
+    String describe() {
         String quoted = Json.quote(name);
         String location = subresource.isEmpty() ? quoted : quoted + " with subresource " + Json.quote(subresource);
-        return applies() ? location : location + " using " + apiVersion;
+        return isApplier() ? location : location + " using " + apiVersion;
     }
 }

@@ -32,7 +32,7 @@ final class OwnershipUpdater {
      *
      * @param object the merged object; null when it is the live one
      */
-    record Applied(@Nullable Typed object, FieldManagers managers) {}
+    record ApplyResult(@Nullable Typed object, FieldManagers managers) {}
 
     /**
      * The outcome of an update.
@@ -40,13 +40,13 @@ final class OwnershipUpdater {
      * @param otherManagers the existing managers without the changed fields
      * @param changedFields the changed fields, which the writer now owns
      */
-    record Updated(FieldManagers otherManagers, FieldSet changedFields) {}
+    record UpdateResult(FieldManagers otherManagers, FieldSet changedFields) {}
 
     /**
      * Handles an update, which takes the fields that it changes from all managers, including the writer's own earlier
      * entry.
      */
-    Updated update(Typed live, Typed next, FieldManagers existing) {
+    UpdateResult update(Typed live, Typed next, FieldManagers existing) {
         FieldManagers managers = reconcileWithSchema(live, existing);
         Comparison changes = live.compare(next).ignoring(versions.reset(next.apiVersion()));
         FieldManagers otherManagers = managers.map(manager -> {
@@ -55,7 +55,7 @@ final class OwnershipUpdater {
                     ? null
                     : manager.fields().difference(theirs.written()).difference(theirs.removed());
         });
-        return new Updated(otherManagers, changes.written());
+        return new UpdateResult(otherManagers, changes.written());
     }
 
     /**
@@ -63,20 +63,20 @@ final class OwnershipUpdater {
      *
      * @throws ApplyConflictException if it would change fields that other managers own, and is not forced
      */
-    Applied apply(Typed live, Typed applied, FieldManagers existing, Manager applier, boolean force)
+    ApplyResult apply(Typed live, Typed applied, FieldManagers existing, Manager applier, boolean force)
             throws ApplyConflictException {
         FieldManagers managers = reconcileWithSchema(live, existing);
         Manager before = managers.get(applier.id());
         FieldSet mentioned = applied.fields().recursiveDifference(versions.reset(applied.apiVersion()));
         Manager previous = existing.get(applier.id());
-        Manager now = (previous == null ? applier : applier.at(previous.time())).withFields(mentioned);
+        Manager now = (previous == null ? applier : applier.withTime(previous.time())).withFields(mentioned);
         managers = managers.with(now);
         Typed merged = live.merge(applied);
         if (before != null && !before.fields().isEmpty()) {
             merged = pruneAbandoned(merged, before, managers);
         }
         managers = transferOwnership(live, merged, managers, applier.id(), force);
-        return new Applied(merged.sameAs(live) ? null : merged, managers);
+        return new ApplyResult(merged.sameAs(live) ? null : merged, managers);
     }
 
     /** Returns the managers after the applier has taken over the fields that it changes. */
@@ -113,8 +113,8 @@ final class OwnershipUpdater {
         if (version.equals(next.apiVersion())) {
             return changes;
         }
-        Typed old = in(live, version);
-        Typed now = in(next, version);
+        Typed old = toVersion(live, version);
+        Typed now = toVersion(next, version);
         return old == null || now == null ? null : old.compare(now).ignoring(versions.reset(version));
     }
 
@@ -123,38 +123,38 @@ final class OwnershipUpdater {
      * kept, even inside maps and lists that it did own.
      */
     private Typed pruneAbandoned(Typed merged, Manager before, FieldManagers managers) {
-        Typed all = in(merged, before.apiVersion());
+        Typed all = toVersion(merged, before.apiVersion());
         if (all == null) {
             return merged;
         }
         FieldSet left = all.withNamedFields(before.fields());
-        Typed pruned = withOwned(all, all.without(left), before.apiVersion(), managers);
-        Typed compared = in(pruned, before.apiVersion());
+        Typed pruned = addBackOwnedFields(all, all.without(left), before.apiVersion(), managers);
+        Typed compared = toVersion(pruned, before.apiVersion());
         if (compared == null) {
             return merged;
         }
         FieldSet removed = all.withNamedFields(all.fields()).difference(all.withNamedFields(compared.fields()));
-        Typed result = in(all.without(removed.intersection(left)), merged.apiVersion());
+        Typed result = toVersion(all.without(removed.intersection(left)), merged.apiVersion());
         return result == null ? merged : result;
     }
 
     /** Adds back to the pruned object all fields that any manager owns in any version. */
-    private Typed withOwned(Typed all, Typed pruned, String firstVersion, FieldManagers managers) {
+    private Typed addBackOwnedFields(Typed all, Typed pruned, String firstVersion, FieldManagers managers) {
         TreeMap<String, FieldSet> owned = new TreeMap<>();
         managers.all().forEach(manager -> owned.merge(manager.apiVersion(), manager.fields(), FieldSet::union));
         FieldSet first = owned.remove(firstVersion);
-        Typed result = first == null ? pruned : withOwned(all, pruned, first);
+        Typed result = first == null ? pruned : addBackOwnedFields(all, pruned, first);
         for (Map.Entry<String, FieldSet> other : owned.entrySet()) {
-            Typed existing = in(all, other.getKey());
-            Typed retained = in(result, other.getKey());
+            Typed existing = toVersion(all, other.getKey());
+            Typed retained = toVersion(result, other.getKey());
             if (existing != null && retained != null) {
-                result = withOwned(existing, retained, other.getValue());
+                result = addBackOwnedFields(existing, retained, other.getValue());
             }
         }
         return result;
     }
 
-    private static Typed withOwned(Typed all, Typed pruned, FieldSet owned) {
+    private static Typed addBackOwnedFields(Typed all, Typed pruned, FieldSet owned) {
         FieldSet retained = all.withNamedFields(pruned.fields()).union(all.withNamedFields(owned));
         return all.without(all.withNamedFields(all.fields()).difference(retained));
     }
@@ -162,12 +162,12 @@ final class OwnershipUpdater {
     /** Reconciles the managers with schema changes, and drops those whose version no longer exists. */
     private FieldManagers reconcileWithSchema(Typed live, FieldManagers managers) {
         return managers.map(manager -> {
-            Typed existing = in(live, manager.apiVersion());
+            Typed existing = toVersion(live, manager.apiVersion());
             return existing == null ? null : existing.reconciled(manager.fields());
         });
     }
 
-    private @Nullable Typed in(Typed object, String version) {
+    private @Nullable Typed toVersion(Typed object, String version) {
         if (object.apiVersion().equals(version)) {
             return object;
         }

@@ -46,7 +46,7 @@ public final class ScaleOwnership {
                         owner.name(), owner.operation(), API_VERSION, owner.subresource(), owner.time(), REPLICAS));
             }
         }
-        return scalers.json();
+        return scalers.toJson();
     }
 
     /**
@@ -78,7 +78,7 @@ public final class ScaleOwnership {
                                 : previous.withFields(previous.fields().union(path)));
             }
         }
-        return result.json();
+        return result.toJson();
     }
 
     private boolean ownsReplicas(Manager owner) {

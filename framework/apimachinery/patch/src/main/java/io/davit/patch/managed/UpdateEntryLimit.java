@@ -13,7 +13,7 @@ import java.util.Map;
 final class UpdateEntryLimit {
 
     private static final int MAX_UPDATERS = 10;
-    private static final String NAME = "ancient-changes";
+    private static final String ANCIENT_CHANGES_MANAGER = "ancient-changes";
 
     private UpdateEntryLimit() {}
 
@@ -22,7 +22,7 @@ final class UpdateEntryLimit {
             return managers;
         }
         List<Manager> updaters = managers.all().stream()
-                .filter(manager -> !manager.applies())
+                .filter(manager -> !manager.isApplier())
                 .sorted(Comparator.comparing(Manager::time).thenComparing(Manager::id))
                 .toList();
         int excess = updaters.size() - MAX_UPDATERS;
@@ -34,9 +34,9 @@ final class UpdateEntryLimit {
             }
             Manager oldest = first.putIfAbsent(updater.apiVersion(), updater);
             if (oldest != null) {
-                Manager merged = Manager.updater(NAME, updater.apiVersion(), "")
+                Manager merged = Manager.updater(ANCIENT_CHANGES_MANAGER, updater.apiVersion(), "")
                         .withFields(oldest.fields().union(updater.fields()))
-                        .at(updater.time());
+                        .withTime(updater.time());
                 result = result.without(oldest.id()).without(updater.id()).with(merged);
                 first.put(updater.apiVersion(), merged);
                 excess--;

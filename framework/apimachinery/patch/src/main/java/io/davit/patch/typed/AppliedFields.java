@@ -17,7 +17,7 @@ final class AppliedFields {
 
     private AppliedFields() {}
 
-    static FieldSet in(ObjectNode object, Type type) {
+    static FieldSet collect(ObjectNode object, Type type) {
         FieldSet set = new FieldSet();
         collectFields(object, type, set);
         return set;
@@ -42,14 +42,14 @@ final class AppliedFields {
     private static void collectElements(ArrayNode list, Type type, FieldSet into) {
         Map<PathElement, Integer> counts = new HashMap<>();
         for (JsonNode item : list) {
-            PathElement element = type.element(item);
+            PathElement element = type.pathElement(item);
             if (element != null) {
                 counts.merge(element, 1, Integer::sum);
             }
         }
         int index = 0;
         for (JsonNode item : list) {
-            PathElement element = Objects.requireNonNullElse(type.element(item), PathElement.index(index++));
+            PathElement element = Objects.requireNonNullElse(type.pathElement(item), PathElement.index(index++));
             into.add(element);
             if (counts.getOrDefault(element, 1) == 1) {
                 collectChild(element, item, type.items(), into);

@@ -17,10 +17,10 @@ final class ApplyErrors {
 
     private final List<String> errors = new ArrayList<>();
 
-    private final boolean nulls;
+    private final boolean reportNulls;
 
-    private ApplyErrors(boolean nulls) {
-        this.nulls = nulls;
+    private ApplyErrors(boolean reportNulls) {
+        this.reportNulls = reportNulls;
     }
 
     /**
@@ -37,7 +37,7 @@ final class ApplyErrors {
     }
 
     private void validateValue(String path, JsonNode value, Type type) {
-        if (value.isNull() && !nulls) {
+        if (value.isNull() && !reportNulls) {
             return;
         }
         switch (type.mergeMode(value)) {
@@ -84,7 +84,7 @@ final class ApplyErrors {
                 validateValue(path + "[" + i + "]", item, type.items());
                 continue;
             }
-            PathElement element = type.element(item);
+            PathElement element = type.pathElement(item);
             if (element == null) {
                 add(path, "element " + i + ": " + missingKeyError(item, type));
                 return;

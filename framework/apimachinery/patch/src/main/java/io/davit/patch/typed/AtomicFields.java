@@ -14,7 +14,7 @@ final class AtomicFields {
 
     private AtomicFields() {}
 
-    static List<String> in(ObjectNode object, Type type) {
+    static List<String> find(ObjectNode object, Type type) {
         AtomicFields atomics = new AtomicFields();
         atomics.visit("", object, type);
         return atomics.paths;

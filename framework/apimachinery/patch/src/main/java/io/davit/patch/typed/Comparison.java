@@ -88,7 +88,7 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
             leaf = compare(element, before, after, type, now);
         }
         if (!leaf) {
-            mark(element, before, after);
+            recordChange(element, before, after);
         }
     }
 
@@ -101,7 +101,7 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
             case LIST -> type.isAtomicList() || (isEmpty(asList(before)) && isEmpty(asList(after)));
         };
         if (leaf) {
-            mark(element, before, after);
+            recordChange(element, before, after);
             if (before != null && after != null && !Values.same(before, after)) {
                 modified.add(element);
             }
@@ -165,7 +165,7 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
         return true;
     }
 
-    private void mark(PathElement element, @Nullable JsonNode before, @Nullable JsonNode after) {
+    private void recordChange(PathElement element, @Nullable JsonNode before, @Nullable JsonNode after) {
         if (before == null) {
             added.add(element);
         } else if (after == null) {
@@ -192,7 +192,7 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
         }
         int index = 0;
         for (JsonNode item : list) {
-            PathElement key = type.element(item);
+            PathElement key = type.pathElement(item);
             if (key == null && item.isObject() && !type.isSet()) {
                 throw ApiException.badRequest(
                         "associative list with keys has an element that omits key field " + type.keys());

@@ -17,29 +17,29 @@ final class FieldRemoval {
     private FieldRemoval() {}
 
     static ObjectNode of(ObjectNode object, FieldSet fields, Type type) {
-        return map(object, fields, type);
+        return removeFromMap(object, fields, type);
     }
 
-    private static JsonNode value(JsonNode value, FieldSet fields, @Nullable Type type) {
+    private static JsonNode removeFromValue(JsonNode value, FieldSet fields, @Nullable Type type) {
         if (type == null) {
             return value;
         }
         return switch (value) {
             case ObjectNode map
             when type.mergeMode(value) == MergeMode.MAP ->
-                type.isAtomicMap() ? NullNode.getInstance() : orNull(map(map, fields, type));
+                type.isAtomicMap() ? NullNode.getInstance() : nullIfEmpty(removeFromMap(map, fields, type));
             case ArrayNode list
             when type.mergeMode(value) == MergeMode.LIST ->
-                type.isAtomicList() ? NullNode.getInstance() : orNull(list(list, fields, type));
+                type.isAtomicList() ? NullNode.getInstance() : nullIfEmpty(removeFromList(list, fields, type));
             default -> value;
         };
     }
 
-    private static JsonNode orNull(JsonNode container) {
+    private static JsonNode nullIfEmpty(JsonNode container) {
         return container.isEmpty() ? NullNode.getInstance() : container;
     }
 
-    private static ObjectNode map(ObjectNode map, FieldSet fields, Type type) {
+    private static ObjectNode removeFromMap(ObjectNode map, FieldSet fields, Type type) {
         ObjectNode left = Json.object();
         for (Map.Entry<String, JsonNode> member : map.properties()) {
             PathElement element = PathElement.field(member.getKey());
@@ -49,20 +49,20 @@ final class FieldRemoval {
                         member.getKey(),
                         below == null
                                 ? member.getValue()
-                                : value(member.getValue(), below, type.field(member.getKey())));
+                                : removeFromValue(member.getValue(), below, type.field(member.getKey())));
             }
         }
         return left;
     }
 
-    private static ArrayNode list(ArrayNode list, FieldSet fields, Type type) {
+    private static ArrayNode removeFromList(ArrayNode list, FieldSet fields, Type type) {
         ArrayNode left = Json.array();
         int index = 0;
         for (JsonNode item : list) {
-            PathElement element = Objects.requireNonNullElse(type.element(item), PathElement.index(index++));
+            PathElement element = Objects.requireNonNullElse(type.pathElement(item), PathElement.index(index++));
             if (!fields.has(element)) {
                 FieldSet below = fields.below(element);
-                left.add(below == null ? item : value(item, below, type.items()));
+                left.add(below == null ? item : removeFromValue(item, below, type.items()));
             }
         }
         return left;

@@ -21,12 +21,12 @@ final class GoValue {
     }
 
     /** Formats a value like {@code &value.valueUnstructured{Value:5}}. */
-    static String source(JsonNode value) {
+    static String formatGoSyntax(JsonNode value) {
         return "&value.valueUnstructured{Value:" + (value.isNull() ? "0" : format(value)) + "}";
     }
 
     /** Returns the Go type, such as {@code map[string]interface {}}. */
-    static String type(JsonNode value) {
+    static String typeName(JsonNode value) {
         return switch (value.getNodeType()) {
             case OBJECT -> "map[string]interface {}";
             case ARRAY -> "[]interface {}";
@@ -39,7 +39,7 @@ final class GoValue {
 
     private static String print(JsonNode value) {
         return switch (value) {
-            case ObjectNode object -> members(object, " ", "map[", "]", name -> name, GoValue::print);
+            case ObjectNode object -> formatMembers(object, " ", "map[", "]", name -> name, GoValue::print);
             case ArrayNode list -> list.valueStream().map(GoValue::print).collect(Collectors.joining(" ", "[", "]"));
             default -> value.isNull() ? "<nil>" : value.isNumber() ? GoNumber.text(value) : value.asString("");
         };
@@ -48,7 +48,7 @@ final class GoValue {
     private static String format(JsonNode value) {
         return switch (value) {
             case ObjectNode object ->
-                members(object, ", ", "map[string]interface {}{", "}", Json::quote, GoValue::format);
+                formatMembers(object, ", ", "map[string]interface {}{", "}", Json::quote, GoValue::format);
             case ArrayNode list ->
                 list.valueStream().map(GoValue::format).collect(Collectors.joining(", ", "[]interface {}{", "}"));
             default ->
@@ -60,7 +60,7 @@ final class GoValue {
         };
     }
 
-    private static String members(
+    private static String formatMembers(
             ObjectNode object,
             String between,
             String before,

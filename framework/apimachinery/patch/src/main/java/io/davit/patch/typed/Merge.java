@@ -26,10 +26,10 @@ final class Merge {
     private Merge() {}
 
     static ObjectNode of(ObjectNode live, ObjectNode applied, Type type) {
-        return maps(live, applied, type);
+        return mergeMaps(live, applied, type);
     }
 
-    private static JsonNode values(@Nullable JsonNode live, @Nullable JsonNode applied, Type type) {
+    private static JsonNode mergeValues(@Nullable JsonNode live, @Nullable JsonNode applied, Type type) {
         if (applied == null) {
             return Objects.requireNonNull(live);
         }
@@ -41,33 +41,33 @@ final class Merge {
             case MAP ->
                 type.isAtomicMap() || (live.isEmpty() && applied.isEmpty())
                         ? applied
-                        : maps(
+                        : mergeMaps(
                                 live instanceof ObjectNode map ? map : Json.object(),
                                 applied instanceof ObjectNode map ? map : Json.object(),
                                 type);
             case LIST ->
                 type.isAtomicList() || (live.isEmpty() && applied.isEmpty())
                         ? applied
-                        : lists(
+                        : mergeLists(
                                 live instanceof ArrayNode list ? list : Json.array(),
                                 applied instanceof ArrayNode list ? list : Json.array(),
                                 type);
         };
     }
 
-    private static ObjectNode maps(ObjectNode live, ObjectNode applied, Type type) {
+    private static ObjectNode mergeMaps(ObjectNode live, ObjectNode applied, Type type) {
         ObjectNode merged = Json.object();
         for (Map.Entry<String, JsonNode> member : live.properties()) {
             String name = member.getKey();
             JsonNode other = applied.get(name);
             Type field = other == null ? null : type.field(name);
-            merged.set(name, field == null ? member.getValue() : values(member.getValue(), other, field));
+            merged.set(name, field == null ? member.getValue() : mergeValues(member.getValue(), other, field));
         }
         applied.properties().forEach(member -> merged.putIfAbsent(member.getKey(), member.getValue()));
         return merged;
     }
 
-    private static ArrayNode lists(ArrayNode live, ArrayNode applied, Type type) {
+    private static ArrayNode mergeLists(ArrayNode live, ArrayNode applied, Type type) {
         List<PathElement> liveElements = elements(live, type);
         List<PathElement> existing = elements(applied, type);
         Map<PathElement, JsonNode> liveByElement = byElement(live, liveElements);
@@ -88,7 +88,7 @@ final class Merge {
                     break;
                 }
             }
-            merged.add(values(liveByElement.get(element), applied.get(i), type.items()));
+            merged.add(mergeValues(liveByElement.get(element), applied.get(i), type.items()));
             if (at < liveElements.size() && liveElements.get(at).equals(element)) {
                 at++;
             }
@@ -127,7 +127,7 @@ final class Merge {
     private static List<PathElement> elements(ArrayNode list, Type type) {
         List<PathElement> elements = new ArrayList<>();
         for (int i = 0; i < list.size(); i++) {
-            elements.add(Objects.requireNonNullElse(type.element(list.get(i)), PathElement.index(i)));
+            elements.add(Objects.requireNonNullElse(type.pathElement(list.get(i)), PathElement.index(i)));
         }
         return elements;
     }

@@ -9,7 +9,7 @@ final class NamedFields {
 
     private NamedFields() {}
 
-    static FieldSet added(FieldSet fields, @Nullable Type type) {
+    static FieldSet ensureMembers(FieldSet fields, @Nullable Type type) {
         FieldSet result = new FieldSet();
         for (PathElement element : fields.elements()) {
             FieldSet below = fields.below(element);
@@ -19,7 +19,7 @@ final class NamedFields {
             }
             if (below != null) {
                 Type inner = type == null ? null : name == null ? type.items() : type.field(name);
-                result.fill(element).addAll(added(below, inner));
+                result.fill(element).addAll(ensureMembers(below, inner));
             }
         }
         return result;

@@ -18,16 +18,16 @@ import tools.jackson.databind.JsonNode;
 public final class Type {
 
     static final Type ANY = new Type(Schema.builder().build(), true, false, null);
-    private static final Type TEXT = new Type(Schema.builder().type("string").build(), false, false, null);
+    private static final Type STRING = new Type(Schema.builder().type("string").build(), false, false, null);
 
     private final Schema schema;
-    private final boolean keepsUnknown;
+    private final boolean preservesUnknownFields;
     private final boolean resource;
     private final @Nullable Schema metadata;
 
-    private Type(Schema schema, boolean keepsUnknown, boolean resource, @Nullable Schema metadata) {
+    private Type(Schema schema, boolean preservesUnknownFields, boolean resource, @Nullable Schema metadata) {
         this.schema = schema;
-        this.keepsUnknown = keepsUnknown || schema.preservesUnknownFields();
+        this.preservesUnknownFields = preservesUnknownFields || schema.preservesUnknownFields();
         this.resource = resource;
         this.metadata = metadata;
     }
@@ -87,18 +87,18 @@ public final class Type {
 
     /** Returns whether the name is a declared field rather than a map key. */
     boolean declares(String name) {
-        return schema.property(name) != null || (resource && isOfEveryResource(name));
+        return schema.property(name) != null || (resource && isMetaField(name));
     }
 
-    private static boolean isOfEveryResource(String name) {
+    private static boolean isMetaField(String name) {
         return name.equals("apiVersion") || name.equals("kind") || name.equals("metadata");
     }
 
     /** Returns the type of a field, or null if the field is not allowed. */
     @Nullable
     Type field(String name) {
-        if (resource && isOfEveryResource(name)) {
-            return name.equals("metadata") && metadata != null ? builtIn(metadata) : TEXT;
+        if (resource && isMetaField(name)) {
+            return name.equals("metadata") && metadata != null ? builtIn(metadata) : STRING;
         }
         Schema property = schema.property(name);
         Schema values = property != null ? property : schema.additionalProperties();
@@ -106,8 +106,9 @@ public final class Type {
             return childType(values);
         }
         Boolean others = schema.additionalPropertiesAllowed();
-        boolean allowed =
-                others != null ? others : keepsUnknown || schema.properties().isEmpty();
+        boolean allowed = others != null
+                ? others
+                : preservesUnknownFields || schema.properties().isEmpty();
         return allowed ? ANY : null;
     }
 
@@ -118,7 +119,7 @@ public final class Type {
     }
 
     private Type childType(Schema other) {
-        return new Type(other, keepsUnknown, other.embeddedResource(), metadata);
+        return new Type(other, preservesUnknownFields, other.embeddedResource(), metadata);
     }
 
     /**
@@ -126,7 +127,7 @@ public final class Type {
      * the wrong type.
      */
     @Nullable
-    PathElement element(JsonNode item) {
+    PathElement pathElement(JsonNode item) {
         if (schema.listType() == ListType.SET) {
             return item.isContainer() || item.isNull() ? null : PathElement.value(item);
         }
@@ -160,13 +161,13 @@ public final class Type {
         boolean container = value.isContainer() || value.isNull();
         return switch (schema.type()) {
             case "integer", "number" ->
-                value.isNumber() ? null : "expected numeric (int or float), got " + GoValue.type(value);
+                value.isNumber() ? null : "expected numeric (int or float), got " + GoValue.typeName(value);
             case "boolean" -> value.isBoolean() ? null : "expected boolean, got " + GoValue.formatPointer(value);
             case "string" -> {
                 boolean strict = !schema.reference().endsWith(".Quantity")
                         && (schema.format().isEmpty() || schema.format().equals("byte"));
                 if (strict) {
-                    yield value.isString() ? null : "expected string, got " + GoValue.source(value);
+                    yield value.isString() ? null : "expected string, got " + GoValue.formatGoSyntax(value);
                 }
                 yield container ? "expected any scalar, got " + GoValue.formatPointer(value) : null;
             }

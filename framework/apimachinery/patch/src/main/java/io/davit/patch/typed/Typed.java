@@ -12,7 +12,7 @@ public record Typed(ObjectNode object, Type type, String apiVersion) {
 
     /** Returns all fields and list elements that the object sets. */
     public FieldSet fields() {
-        return AppliedFields.in(object, type);
+        return AppliedFields.collect(object, type);
     }
 
     /** Returns the fields that another state of the object adds, removes or modifies. */
@@ -32,7 +32,7 @@ public record Typed(ObjectNode object, Type type, String apiVersion) {
 
     /** Returns the set extended by all ancestors of its members that are declared fields. */
     public FieldSet withNamedFields(FieldSet fields) {
-        return NamedFields.added(fields, type);
+        return NamedFields.ensureMembers(fields, type);
     }
 
     /** Adapts a set to changes between atomic and granular in the schema. */
@@ -56,7 +56,7 @@ public record Typed(ObjectNode object, Type type, String apiVersion) {
 
     /** Returns the paths of the atomic maps and lists that this object sets. */
     public List<String> atomics() {
-        return AtomicFields.in(object, type);
+        return AtomicFields.find(object, type);
     }
 
     private Typed with(ObjectNode other) {

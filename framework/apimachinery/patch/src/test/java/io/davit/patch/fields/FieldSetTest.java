@@ -13,7 +13,7 @@ import tools.jackson.databind.JsonNode;
 class FieldSetTest {
 
     @Test
-    void readsAndWritesWhatUpstreamWrites() {
+    void roundTripsUpstreamFieldsV1() {
         String text = "{'f:metadata':{'f:labels':{'.':{},'f:a':{}}},'f:spec':{'f:ports':{'.':{},"
                 + "'k:{\"port\":80,\"protocol\":\"TCP\"}':{'.':{},'f:port':{}}},'f:set':{'v:\"x\"':{},'v:1':{}},'i:3':{}}}";
 
@@ -64,7 +64,7 @@ class FieldSetTest {
     }
 
     @RepeatedTest(200)
-    void obeysTheLawsOfSets(RepetitionInfo info) {
+    void satisfiesSetAlgebraLaws(RepetitionInfo info) {
         Random random = new Random(info.getCurrentRepetition());
         FieldSet a = random(random, 3);
         FieldSet b = random(random, 3);

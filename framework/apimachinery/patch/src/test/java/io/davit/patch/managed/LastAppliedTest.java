@@ -22,7 +22,7 @@ class LastAppliedTest {
 
         ObjectNode applied = apply(live, "{'a':'2'}", "kubectl");
 
-        assertThat(applied.path("data")).isEqualTo(Story.json("{'a':'2','b':'1'}"));
+        assertThat(applied.path("data")).isEqualTo(ApplyScenario.json("{'a':'2','b':'1'}"));
         assertThat(annotation(applied))
                 .isEqualTo(
                         "{\"apiVersion\":\"v1\",\"data\":{\"a\":\"2\"},\"kind\":\"Thing\",\"metadata\":{\"name\":\"t\"}}\n");
@@ -81,7 +81,7 @@ class LastAppliedTest {
     private static ObjectNode object(String data) {
         ObjectNode object = Json.object().put("apiVersion", "v1").put("kind", "Thing");
         object.putObject("metadata").put("name", "t");
-        object.set("data", Story.json(data));
+        object.set("data", ApplyScenario.json(data));
         return object;
     }
 
@@ -91,8 +91,9 @@ class LastAppliedTest {
 
     private static Type type() {
         String texts = "{'type':'object','additionalProperties':{'type':'string'}}";
-        return Type.builtIn(Schema.read(Story.object("{'type':'object','properties':{'apiVersion':{'type':'string'},"
-                + "'kind':{'type':'string'},'metadata':{'type':'object','properties':{'name':{'type':'string'},"
-                + "'uid':{'type':'string'},'annotations':" + texts + "}},'data':" + texts + "}}")));
+        return Type.builtIn(
+                Schema.read(ApplyScenario.object("{'type':'object','properties':{'apiVersion':{'type':'string'},"
+                        + "'kind':{'type':'string'},'metadata':{'type':'object','properties':{'name':{'type':'string'},"
+                        + "'uid':{'type':'string'},'annotations':" + texts + "}},'data':" + texts + "}}")));
     }
 }

@@ -22,18 +22,18 @@ import tools.jackson.databind.node.ObjectNode;
  */
 class OwnershipModelTest {
 
-    private static final String TEXT = "{'type':'string'}";
-    private static final String SCHEMA = "{'type':'object','properties':{'a':" + TEXT + ",'b':" + TEXT
-            + ",'map':{'type':'object','additionalProperties':" + TEXT + "},"
-            + "'deep':{'type':'object','properties':{'x':" + TEXT + ",'y':" + TEXT + "}},"
-            + "'set':{'type':'array','x-kubernetes-list-type':'set','items':" + TEXT + "},"
+    private static final String STRING_SCHEMA = "{'type':'string'}";
+    private static final String SCHEMA = "{'type':'object','properties':{'a':" + STRING_SCHEMA + ",'b':" + STRING_SCHEMA
+            + ",'map':{'type':'object','additionalProperties':" + STRING_SCHEMA + "},"
+            + "'deep':{'type':'object','properties':{'x':" + STRING_SCHEMA + ",'y':" + STRING_SCHEMA + "}},"
+            + "'set':{'type':'array','x-kubernetes-list-type':'set','items':" + STRING_SCHEMA + "},"
             + "'keyed':{'type':'array','x-kubernetes-list-type':'map','x-kubernetes-list-map-keys':['id'],"
-            + "'items':{'type':'object','properties':{'id':" + TEXT + ",'v':" + TEXT + "}}},"
-            + "'whole':{'type':'array','items':" + TEXT + "}}}";
+            + "'items':{'type':'object','properties':{'id':" + STRING_SCHEMA + ",'v':" + STRING_SCHEMA + "}}},"
+            + "'whole':{'type':'array','items':" + STRING_SCHEMA + "}}}";
 
     private static final List<String> LEAVES =
             List.of("a", "b", "map.p", "map.q", "deep.x", "deep.y", "set[=\"s\"]", "set[=\"t\"]", "whole");
-    private static final List<String> WRITERS = List.of("one", "two", "three");
+    private static final List<String> MANAGERS = List.of("one", "two", "three");
 
     /** The model: what is there, and who owns what. */
     private final TreeMap<String, String> leaves = new TreeMap<>();
@@ -43,23 +43,23 @@ class OwnershipModelTest {
     @RepeatedTest(150)
     void objectAndOwnersMatchTheModel(RepetitionInfo info) {
         Random random = new Random(info.getCurrentRepetition());
-        Story story = Story.of(SCHEMA);
+        ApplyScenario story = ApplyScenario.of(SCHEMA);
         for (int step = 0; step < 25; step++) {
-            String writer = WRITERS.get(random.nextInt(WRITERS.size()));
+            String writer = MANAGERS.get(random.nextInt(MANAGERS.size()));
             TreeMap<String, String> said = randomEntries(random);
             if (random.nextInt(3) == 0) {
                 TreeMap<String, String> next = new TreeMap<>(leaves);
                 next.keySet().removeIf(leaf -> random.nextInt(6) == 0);
                 next.putAll(said);
                 story.updates(writer, spec(next));
-                modelUpdates(writer, next);
+                updateModel(writer, next);
             } else {
                 boolean force = random.nextInt(3) == 0;
                 if (!force && modelConflicts(writer, said)) {
                     assertThatThrownBy(() -> story.applies(writer, spec(said))).isInstanceOf(ApiException.class);
                 } else {
                     story.apply(writer, "v1", spec(said), force);
-                    modelApplies(writer, said);
+                    applyToModel(writer, said);
                     assertIdempotent(story, writer, said);
                 }
             }
@@ -68,7 +68,7 @@ class OwnershipModelTest {
         }
     }
 
-    private static void assertIdempotent(Story story, String writer, TreeMap<String, String> said) {
+    private static void assertIdempotent(ApplyScenario story, String writer, TreeMap<String, String> said) {
         ObjectNode before = story.object().deepCopy();
         story.applies(writer, spec(said));
         assertThat(story.object()).isEqualTo(before);
@@ -82,7 +82,7 @@ class OwnershipModelTest {
                                         && owner.getValue().contains(leaf.getKey())));
     }
 
-    private void modelApplies(String writer, Map<String, String> said) {
+    private void applyToModel(String writer, Map<String, String> said) {
         String applier = writer + " Apply";
         Set<String> left = new TreeSet<>(owners.getOrDefault(applier, new TreeSet<>()));
         left.removeAll(said.keySet());
@@ -97,7 +97,7 @@ class OwnershipModelTest {
         owners.values().removeIf(Set::isEmpty);
     }
 
-    private void modelUpdates(String writer, Map<String, String> next) {
+    private void updateModel(String writer, Map<String, String> next) {
         String updater = writer + " Update";
         Set<String> all = new TreeSet<>(leaves.keySet());
         all.addAll(next.keySet());
@@ -151,7 +151,7 @@ class OwnershipModelTest {
         return Json.text(spec).replace("\"", "'");
     }
 
-    private static Map<String, String> leavesOf(Story story) {
+    private static Map<String, String> leavesOf(ApplyScenario story) {
         TreeMap<String, String> all = new TreeMap<>();
         for (Map.Entry<String, JsonNode> field : story.object().path("spec").properties()) {
             switch (field.getKey()) {
@@ -170,7 +170,7 @@ class OwnershipModelTest {
     }
 
     /** Owners of leaves: that a map or list is there is not the model's concern. */
-    private static Map<String, TreeSet<String>> ownersOf(Story story) {
+    private static Map<String, TreeSet<String>> ownersOf(ApplyScenario story) {
         TreeMap<String, TreeSet<String>> all = new TreeMap<>();
         for (String manager : story.managers()) {
             String[] words = manager.split(" ");

@@ -69,7 +69,7 @@ class ScaleOwnershipTest {
     }
 
     private static JsonNode list(String... entries) {
-        return Story.json("[" + String.join(",", entries) + "]");
+        return ApplyScenario.json("[" + String.join(",", entries) + "]");
     }
 
     private static String entry(

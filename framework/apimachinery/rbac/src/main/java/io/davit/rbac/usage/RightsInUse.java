@@ -15,9 +15,9 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class RightsInUse {
 
     /** Bounds the cache, because clients can request anything. Evicted entries are recomputed. */
-    private static final int MAX_KNOWN = 50_000;
+    private static final int MAX_CACHE_SIZE = 50_000;
 
-    private final List<Part> parts = new ArrayList<>();
+    private final List<Permission> permissions = new ArrayList<>();
     private final Set<String> names = new HashSet<>();
     private final Map<Action, Boolean> cache = new ConcurrentHashMap<>();
 
@@ -26,14 +26,14 @@ public final class RightsInUse {
     }
 
     /** One verb on one resource, or on one path. */
-    private static final class Part {
+    private static final class Permission {
 
-        private final HeldRule held;
+        private final HeldRule heldRule;
         private final Rule rule;
         private volatile boolean used;
 
-        Part(HeldRule held, Rule rule) {
-            this.held = held;
+        Permission(HeldRule heldRule, Rule rule) {
+            this.heldRule = heldRule;
             this.rule = rule;
         }
     }
@@ -44,26 +44,27 @@ public final class RightsInUse {
         for (String verb : rule.verbs()) {
             for (String group : rule.groups()) {
                 for (String resource : rule.resources()) {
-                    parts.add(new Part(
+                    permissions.add(new Permission(
                             held, new Rule(List.of(verb), List.of(group), List.of(resource), rule.names(), List.of())));
                 }
             }
             for (String path : rule.paths()) {
-                parts.add(new Part(held, new Rule(List.of(verb), List.of(), List.of(), List.of(), List.of(path))));
+                permissions.add(
+                        new Permission(held, new Rule(List.of(verb), List.of(), List.of(), List.of(), List.of(path))));
             }
         }
     }
 
     /** Records a request and marks every rule that allows it as used. Returns false if none does. */
     public boolean use(Action action) {
-        if (cache.size() > MAX_KNOWN) {
+        if (cache.size() > MAX_CACHE_SIZE) {
             cache.clear();
         }
-        return cache.computeIfAbsent(withoutDetails(action), this::mark);
+        return cache.computeIfAbsent(normalize(action), this::markUsed);
     }
 
     /** Drops the attributes that no rule distinguishes. */
-    private Action withoutDetails(Action action) {
+    private Action normalize(Action action) {
         return switch (action) {
             case Action.OnPath path -> path;
             case Action.OnResource on ->
@@ -77,12 +78,12 @@ public final class RightsInUse {
         };
     }
 
-    private boolean mark(Action action) {
+    private boolean markUsed(Action action) {
         Rule desired = Rule.allowing(action);
         String namespace = action instanceof Action.OnResource on ? on.namespace() : "";
         boolean allowed = false;
-        for (Part part : parts) {
-            if (part.held.appliesIn(namespace) && part.rule.covers(desired)) {
+        for (Permission part : permissions) {
+            if (part.heldRule.appliesIn(namespace) && part.rule.covers(desired)) {
                 part.used = true;
                 allowed = true;
             }
@@ -93,14 +94,14 @@ public final class RightsInUse {
     /** Returns the unused permissions, in rule order. */
     public List<UnusedRight> unused() {
         Map<List<Object>, List<String>> verbs = new LinkedHashMap<>();
-        for (Part part : parts) {
+        for (Permission part : permissions) {
             if (!part.used) {
                 String group =
                         part.rule.groups().isEmpty() ? "" : part.rule.groups().getFirst();
                 String target = part.rule.resources().isEmpty()
                         ? part.rule.paths().getFirst()
                         : part.rule.resources().getFirst();
-                verbs.computeIfAbsent(List.of(part.held, group, target), any -> new ArrayList<>())
+                verbs.computeIfAbsent(List.of(part.heldRule, group, target), any -> new ArrayList<>())
                         .addAll(part.rule.verbs());
             }
         }

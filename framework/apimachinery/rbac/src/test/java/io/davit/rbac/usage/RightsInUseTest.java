@@ -9,12 +9,12 @@ import org.junit.jupiter.api.Test;
 
 class RightsInUseTest {
 
-    private static HeldRule held(String namespace, String resource, String... verbs) {
+    private static HeldRule rule(String namespace, String resource, String... verbs) {
         return new HeldRule(
                 new Rule(List.of(verbs), List.of(""), List.of(resource), List.of(), List.of()), namespace, resource);
     }
 
-    private static Action on(String verb, String resource, String subresource, String namespace, String name) {
+    private static Action action(String verb, String resource, String subresource, String namespace, String name) {
         return new Action.OnResource(verb, "", resource, subresource, namespace, name);
     }
 
@@ -27,29 +27,29 @@ class RightsInUseTest {
     @Test
     void reportsUnusedVerbs() {
         RightsInUse permissions = new RightsInUse(
-                List.of(held("shop", "pods", "get", "list", "delete"), held("", "nodes", "get", "watch")));
+                List.of(rule("shop", "pods", "get", "list", "delete"), rule("", "nodes", "get", "watch")));
 
-        assertThat(permissions.use(on("get", "pods", "", "shop", "web"))).isTrue();
-        assertThat(permissions.use(on("get", "pods", "", "shop", "db"))).isTrue();
-        assertThat(permissions.use(on("watch", "nodes", "", "", ""))).isTrue();
+        assertThat(permissions.use(action("get", "pods", "", "shop", "web"))).isTrue();
+        assertThat(permissions.use(action("get", "pods", "", "shop", "db"))).isTrue();
+        assertThat(permissions.use(action("watch", "nodes", "", "", ""))).isTrue();
 
         assertThat(unused(permissions)).containsExactly("pods [list, delete]", "nodes [get]");
     }
 
     @Test
     void rulesApplyOnlyInTheirNamespace() {
-        RightsInUse permissions = new RightsInUse(List.of(held("shop", "pods", "list")));
+        RightsInUse permissions = new RightsInUse(List.of(rule("shop", "pods", "list")));
 
-        assertThat(permissions.use(on("list", "pods", "", "stock", ""))).isFalse();
-        assertThat(permissions.use(on("list", "pods", "", "", ""))).isFalse();
+        assertThat(permissions.use(action("list", "pods", "", "stock", ""))).isFalse();
+        assertThat(permissions.use(action("list", "pods", "", "", ""))).isFalse();
         assertThat(unused(permissions)).containsExactly("pods [list]");
     }
 
     @Test
     void tracksSubresourcesSeparately() {
-        RightsInUse permissions = new RightsInUse(List.of(held("", "pods", "get"), held("", "*/log", "get")));
+        RightsInUse permissions = new RightsInUse(List.of(rule("", "pods", "get"), rule("", "*/log", "get")));
 
-        assertThat(permissions.use(on("get", "pods", "log", "shop", "web"))).isTrue();
+        assertThat(permissions.use(action("get", "pods", "log", "shop", "web"))).isTrue();
         assertThat(unused(permissions)).containsExactly("pods [get]");
     }
 
@@ -58,8 +58,10 @@ class RightsInUseTest {
         Rule lease = new Rule(List.of("get"), List.of(""), List.of("secrets"), List.of("login"), List.of());
         RightsInUse permissions = new RightsInUse(List.of(new HeldRule(lease, "", "")));
 
-        assertThat(permissions.use(on("get", "secrets", "", "shop", "other"))).isFalse();
-        assertThat(permissions.use(on("get", "secrets", "", "shop", "login"))).isTrue();
+        assertThat(permissions.use(action("get", "secrets", "", "shop", "other")))
+                .isFalse();
+        assertThat(permissions.use(action("get", "secrets", "", "shop", "login")))
+                .isTrue();
         assertThat(permissions.unused()).isEmpty();
     }
 

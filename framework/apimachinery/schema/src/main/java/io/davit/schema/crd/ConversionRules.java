@@ -36,7 +36,7 @@ final class ConversionRules {
             errors.notSupported(path.child("strategy"), strategy, List.of("None", "Webhook"));
         }
         if (strategy.equals("Webhook")) {
-            validateClient(path.child("webhookClientConfig"), client, badCaBundleAllowed, errors);
+            validateClientConfig(path.child("webhookClientConfig"), client, badCaBundleAllowed, errors);
             validateReviewVersions(path.child("conversionReviewVersions"), reviewVersions, errors);
         } else {
             if (client.isObject()) {
@@ -55,10 +55,10 @@ final class ConversionRules {
     static boolean hasBadCaBundle(JsonNode conversion) {
         String bundle =
                 conversion.path("webhook").path("clientConfig").path("caBundle").asString("");
-        return !bundle.isEmpty() && caProblem(bundle) != null;
+        return !bundle.isEmpty() && caBundleError(bundle) != null;
     }
 
-    private static void validateClient(
+    private static void validateClientConfig(
             FieldPath path, JsonNode client, boolean badCaBundleAllowed, FieldErrors errors) {
         if (!client.isObject()) {
             errors.required(path, "required when strategy is set to Webhook");
@@ -75,7 +75,7 @@ final class ConversionRules {
         }
         String bundle = client.path("caBundle").asString("");
         if (!bundle.isEmpty() && !badCaBundleAllowed) {
-            String problem = caProblem(bundle);
+            String problem = caBundleError(bundle);
             if (problem != null) {
                 errors.invalid(path.child("caBundle"), bundle, "unable to load root certificates: " + problem);
             }
@@ -142,7 +142,7 @@ final class ConversionRules {
         }
     }
 
-    private static @Nullable String caProblem(String base64) {
+    private static @Nullable String caBundleError(String base64) {
         byte[] bytes;
         try {
             bytes = Base64.getDecoder().decode(base64);

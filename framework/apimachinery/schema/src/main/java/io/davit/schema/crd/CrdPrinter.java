@@ -18,7 +18,7 @@ import tools.jackson.databind.node.StringNode;
  */
 final class CrdPrinter {
 
-    private static final String X = "x-kubernetes-";
+    private static final String EXTENSION_PREFIX = "x-kubernetes-";
 
     private CrdPrinter() {}
 
@@ -57,25 +57,25 @@ final class CrdPrinter {
         to.set("AnyOf", list(from.path("anyOf"), CrdPrinter::schema));
         to.set("Not", schema(from.path("not")));
         to.set("Properties", map(from.path("properties"), CrdPrinter::schema));
-        to.set("AdditionalProperties", orBoolean(from.path("additionalProperties")));
+        to.set("AdditionalProperties", schemaOrBoolean(from.path("additionalProperties")));
         to.set("PatternProperties", map(from.path("patternProperties"), CrdPrinter::schema));
         to.set("Dependencies", map(from.path("dependencies"), CrdPrinter::dependency));
-        to.set("AdditionalItems", orBoolean(from.path("additionalItems")));
+        to.set("AdditionalItems", schemaOrBoolean(from.path("additionalItems")));
         to.set("Definitions", map(from.path("definitions"), CrdPrinter::schema));
-        to.set("ExternalDocs", documents(from.path("externalDocs")));
+        to.set("ExternalDocs", externalDocs(from.path("externalDocs")));
         to.set("Example", sortedField(from, "example"));
-        to.set("XPreserveUnknownFields", sortedField(from, X + "preserve-unknown-fields"));
-        to.set("XEmbeddedResource", flag(from, X + "embedded-resource"));
-        to.set("XIntOrString", flag(from, X + "int-or-string"));
-        to.set("XListMapKeys", sortedField(from, X + "list-map-keys"));
-        to.set("XListType", sortedField(from, X + "list-type"));
-        to.set("XMapType", sortedField(from, X + "map-type"));
-        to.set("XValidations", list(from.path(X + "validations"), CrdPrinter::rule));
+        to.set("XPreserveUnknownFields", sortedField(from, EXTENSION_PREFIX + "preserve-unknown-fields"));
+        to.set("XEmbeddedResource", flag(from, EXTENSION_PREFIX + "embedded-resource"));
+        to.set("XIntOrString", flag(from, EXTENSION_PREFIX + "int-or-string"));
+        to.set("XListMapKeys", sortedField(from, EXTENSION_PREFIX + "list-map-keys"));
+        to.set("XListType", sortedField(from, EXTENSION_PREFIX + "list-type"));
+        to.set("XMapType", sortedField(from, EXTENSION_PREFIX + "map-type"));
+        to.set("XValidations", list(from.path(EXTENSION_PREFIX + "validations"), CrdPrinter::rule));
         return to;
     }
 
     /** Formats the value of a per-version field; null if it is absent. */
-    static JsonNode ofVersion(String field, @Nullable JsonNode value) {
+    static JsonNode versionField(String field, @Nullable JsonNode value) {
         if (value == null || value.isNull()) {
             return NullNode.getInstance();
         }
@@ -133,7 +133,7 @@ final class CrdPrinter {
         return union;
     }
 
-    private static JsonNode orBoolean(JsonNode value) {
+    private static JsonNode schemaOrBoolean(JsonNode value) {
         if (!value.isObject() && !value.isBoolean()) {
             return NullNode.getInstance();
         }
@@ -150,7 +150,7 @@ final class CrdPrinter {
         return union;
     }
 
-    private static JsonNode documents(JsonNode from) {
+    private static JsonNode externalDocs(JsonNode from) {
         if (!from.isObject()) {
             return NullNode.getInstance();
         }

@@ -141,24 +141,24 @@ public final class CrdRules {
     public static List<String> warnings(ObjectNode crd) {
         Set<String> warnings = new LinkedHashSet<>();
         for (JsonNode version : crd.path("spec").path("versions")) {
-            formats(version.path("schema").path("openAPIV3Schema"), warnings);
+            collectFormatWarnings(version.path("schema").path("openAPIV3Schema"), warnings);
         }
         return new ArrayList<>(warnings);
     }
 
-    private static void formats(JsonNode schema, Set<String> warnings) {
+    private static void collectFormatWarnings(JsonNode schema, Set<String> warnings) {
         String format = schema.path("format").asString("");
         if (!format.isEmpty() && !Formats.supported(format, schema.path("type").asString(""))) {
             warnings.add("unrecognized format " + Json.quote(format));
         }
-        schema.path("properties").forEach(each -> formats(each, warnings));
+        schema.path("properties").forEach(each -> collectFormatWarnings(each, warnings));
         for (String below : List.of("items", "additionalProperties", "not")) {
             if (schema.path(below).isObject()) {
-                formats(schema.path(below), warnings);
+                collectFormatWarnings(schema.path(below), warnings);
             }
         }
         for (String below : List.of("allOf", "anyOf", "oneOf")) {
-            schema.path(below).forEach(each -> formats(each, warnings));
+            schema.path(below).forEach(each -> collectFormatWarnings(each, warnings));
         }
     }
 
@@ -177,14 +177,14 @@ public final class CrdRules {
             }
         }
         NameRules.validate(SPEC.child("names"), spec.names(), errors);
-        JsonNode schema = spec.shared("schema");
+        JsonNode schema = spec.sharedField("schema");
         if (schema != null) {
             validateSchema(SPEC.child("validation"), schema, spec.hasStatus(), context.rules(), false, errors);
         }
-        SubresourceRules.validate(SPEC.child("subresources"), spec.shared("subresources"), errors);
+        SubresourceRules.validate(SPEC.child("subresources"), spec.sharedField("subresources"), errors);
         SubresourceRules.validateColumns(
-                SPEC.child("additionalPrinterColumns"), spec.shared("additionalPrinterColumns"), errors);
-        JsonNode fields = spec.shared("selectableFields");
+                SPEC.child("additionalPrinterColumns"), spec.sharedField("additionalPrinterColumns"), errors);
+        JsonNode fields = spec.sharedField("selectableFields");
         if (fields != null && schema == null) {
             errors.invalid(SPEC.child("selectableFields"), "", "may only be set when validations.schema is included");
         } else if (fields != null) {
@@ -258,7 +258,7 @@ public final class CrdRules {
             for (String field : List.of("schema", "subresources", "additionalPrinterColumns", "selectableFields")) {
                 one.set(
                         field.substring(0, 1).toUpperCase(Locale.ROOT) + field.substring(1),
-                        CrdPrinter.ofVersion(field, spec.versionField(version, field)));
+                        CrdPrinter.versionField(field, spec.versionField(version, field)));
             }
         }
         return all;
@@ -266,7 +266,7 @@ public final class CrdRules {
 
     private static void validateVersion(
             FieldPath path, JsonNode version, CrdSpec spec, Context context, FieldErrors errors) {
-        deprecation(path.child("deprecationWarning"), version, errors);
+        validateDeprecationWarning(path.child("deprecationWarning"), version, errors);
         JsonNode schema = spec.versionField(version, "schema");
         if (schema != null) {
             boolean unchanged =
@@ -287,7 +287,7 @@ public final class CrdRules {
         }
     }
 
-    private static void deprecation(FieldPath path, JsonNode version, FieldErrors errors) {
+    private static void validateDeprecationWarning(FieldPath path, JsonNode version, FieldErrors errors) {
         JsonNode warning = version.path("deprecationWarning");
         if (!warning.isString()) {
             return;
@@ -343,7 +343,7 @@ public final class CrdRules {
             errors.forbidden(at.child("nullable"), "nullable cannot be true at the root");
         }
         boolean structural = false;
-        boolean readable = StructuralRules.isStructure(schema);
+        boolean readable = StructuralRules.usesOnlyStructuralKeywords(schema);
         if (readable) {
             List<Cause> causes = StructuralRules.validate(at, schema);
             List<Cause> defaults = causes.isEmpty() ? DefaultRules.validate(at, schema, rules) : causes;
@@ -358,11 +358,11 @@ public final class CrdRules {
             errors.invalid(at, "", "OpenAPIV3Schema 'schema' is not supported");
         }
         if (structural) {
-            errors.addAll(rules.rules(at, schema, unchanged, node -> isInOrder(node, schemaErrors)));
+            errors.addAll(rules.rules(at, schema, unchanged, node -> hasNoErrorsUnder(node, schemaErrors)));
         }
     }
 
-    private static boolean isInOrder(FieldPath node, FieldErrors schemaErrors) {
+    private static boolean hasNoErrorsUnder(FieldPath node, FieldErrors schemaErrors) {
         String path = node.toString();
         return schemaErrors.causes().stream()
                 .noneMatch(cause -> cause.field().startsWith(path)

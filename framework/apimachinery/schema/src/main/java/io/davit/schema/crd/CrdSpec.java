@@ -12,8 +12,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class CrdSpec {
 
-    private static final List<String> NESTED = List.of("items", "additionalProperties", "not");
-    private static final List<String> LISTS = List.of("allOf", "anyOf", "oneOf");
+    private static final List<String> SUBSCHEMA_KEYWORDS = List.of("items", "additionalProperties", "not");
+    private static final List<String> SUBSCHEMA_LIST_KEYWORDS = List.of("allOf", "anyOf", "oneOf");
 
     private final JsonNode spec;
     private final List<JsonNode> versions = new ArrayList<>();
@@ -49,7 +49,7 @@ final class CrdSpec {
 
     /** Returns a field's value if all versions have the same one; otherwise null. */
     @Nullable
-    JsonNode shared(String field) {
+    JsonNode sharedField(String field) {
         JsonNode first = null;
         for (JsonNode version : versions) {
             JsonNode value = version.path(field);
@@ -65,7 +65,7 @@ final class CrdSpec {
     @Nullable
     JsonNode versionField(JsonNode version, String field) {
         JsonNode value = version.path(field);
-        return isAbsent(value) || shared(field) != null ? null : value;
+        return isAbsent(value) || sharedField(field) != null ? null : value;
     }
 
     boolean hasStatus() {
@@ -81,8 +81,8 @@ final class CrdSpec {
         return schema.isObject()
                 && (schema.hasNonNull("default")
                         || schema.path("properties").valueStream().anyMatch(CrdSpec::hasDefaults)
-                        || NESTED.stream().anyMatch(name -> hasDefaults(schema.path(name)))
-                        || LISTS.stream()
+                        || SUBSCHEMA_KEYWORDS.stream().anyMatch(name -> hasDefaults(schema.path(name)))
+                        || SUBSCHEMA_LIST_KEYWORDS.stream()
                                 .anyMatch(
                                         name -> schema.path(name).valueStream().anyMatch(CrdSpec::hasDefaults)));
     }

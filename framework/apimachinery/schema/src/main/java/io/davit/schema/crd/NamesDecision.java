@@ -30,27 +30,27 @@ public record NamesDecision(ObjectNode acceptedNames, Condition namesAccepted, C
                 JsonNode names = other.path("status").path("acceptedNames");
                 resources.add(text(names, "plural"));
                 resources.add(text(names, "singular"));
-                resources.addAll(texts(names.path("shortNames")));
+                resources.addAll(strings(names.path("shortNames")));
                 kinds.add(text(names, "kind"));
                 kinds.add(text(names, "listKind"));
             }
         }
-        return new Finding(crd, resources, kinds).decide();
+        return new NameResolver(crd, resources, kinds).decide();
     }
 
-    private static final class Finding {
+    private static final class NameResolver {
 
         private final ObjectNode crd;
-        private final Set<String> resources;
-        private final Set<String> kinds;
+        private final Set<String> usedResources;
+        private final Set<String> usedKinds;
         private final JsonNode requested;
         private final ObjectNode accepted;
         private @Nullable Condition conflict;
 
-        Finding(ObjectNode crd, Set<String> resources, Set<String> kinds) {
+        NameResolver(ObjectNode crd, Set<String> usedResources, Set<String> usedKinds) {
             this.crd = crd;
-            this.resources = resources;
-            this.kinds = kinds;
+            this.usedResources = usedResources;
+            this.usedKinds = usedKinds;
             this.requested = crd.path("spec").path("names");
             this.accepted = crd.path("status").path("acceptedNames") instanceof ObjectNode names
                     ? names.deepCopy()
@@ -58,11 +58,11 @@ public record NamesDecision(ObjectNode acceptedNames, Condition namesAccepted, C
         }
 
         NamesDecision decide() {
-            accept("plural", resources, "PluralConflict");
-            accept("singular", resources, "SingularConflict");
+            accept("plural", usedResources, "PluralConflict");
+            accept("singular", usedResources, "SingularConflict");
             acceptShortNames();
-            accept("kind", kinds, "KindConflict");
-            accept("listKind", kinds, "ListKindConflict");
+            accept("kind", usedKinds, "KindConflict");
+            accept("listKind", usedKinds, "ListKindConflict");
             JsonNode categories = requested.path("categories");
             if (categories.isEmpty()) {
                 accepted.remove("categories");
@@ -78,10 +78,10 @@ public record NamesDecision(ObjectNode acceptedNames, Condition namesAccepted, C
             Condition names = conflict == null
                     ? new Condition(CrdConditions.NAMES_ACCEPTED, "True", "NoConflicts", "no conflicts found")
                     : conflict;
-            return new NamesDecision(accepted, names, established(names));
+            return new NamesDecision(accepted, names, establishedCondition(names));
         }
 
-        private Condition established(Condition names) {
+        private Condition establishedCondition(Condition names) {
             if (CrdConditions.isTrue(crd, CrdConditions.ESTABLISHED)
                     || names.status().equals("True")) {
                 boolean badBundle = !CrdConditions.isTrue(crd, CrdConditions.ESTABLISHED)
@@ -113,10 +113,10 @@ public record NamesDecision(ObjectNode acceptedNames, Condition namesAccepted, C
         }
 
         private void acceptShortNames() {
-            List<String> acceptedShortNames = texts(accepted.path("shortNames"));
+            List<String> acceptedShortNames = strings(accepted.path("shortNames"));
             Set<String> rejected = new LinkedHashSet<>();
-            for (String name : texts(requested.path("shortNames"))) {
-                if (!acceptedShortNames.contains(name) && resources.contains(name)) {
+            for (String name : strings(requested.path("shortNames"))) {
+                if (!acceptedShortNames.contains(name) && usedResources.contains(name)) {
                     rejected.add(inUseMessage(name));
                 }
             }
@@ -147,7 +147,7 @@ public record NamesDecision(ObjectNode acceptedNames, Condition namesAccepted, C
         return names.path(field).asString("");
     }
 
-    private static List<String> texts(JsonNode list) {
+    private static List<String> strings(JsonNode list) {
         List<String> texts = new ArrayList<>();
         list.forEach(each -> texts.add(each.asString("")));
         return texts;

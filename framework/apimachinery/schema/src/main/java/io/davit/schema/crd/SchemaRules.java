@@ -15,15 +15,16 @@ import tools.jackson.databind.node.ObjectNode;
 /** Validates the keywords of a schema and its declarations of lists, maps and rules. */
 final class SchemaRules {
 
-    private static final String X = "x-kubernetes-";
+    private static final String EXTENSION_PREFIX = "x-kubernetes-";
     private static final List<String> TYPES = List.of("array", "boolean", "integer", "number", "object", "string");
     private static final List<String> REASONS =
             List.of("FieldValueDuplicate", "FieldValueForbidden", "FieldValueInvalid", "FieldValueRequired");
-    private static final Set<String> POINTERS = Set.of("$ref", "x-kubernetes-list-type", "x-kubernetes-map-type");
-    private static final Set<String> META = Set.of("metadata", "kind", "apiVersion");
+    private static final Set<String> POINTER_KEYWORDS =
+            Set.of("$ref", "x-kubernetes-list-type", "x-kubernetes-map-type");
+    private static final Set<String> META_FIELDS = Set.of("metadata", "kind", "apiVersion");
 
     /** The keywords allowed at the root if the status subresource is enabled, as named in messages. */
-    private static final List<String> ROOT_WITH_STATUS = List.of(
+    private static final List<String> ROOT_KEYWORDS_WITH_STATUS = List.of(
             "Description",
             "Type",
             "Format",
@@ -48,7 +49,7 @@ final class SchemaRules {
             "XValidations");
 
     /** The reason why defaults are forbidden here, if they are, and whether this is the schema of metadata. */
-    private record Context(@Nullable String noDefaults, boolean meta) {}
+    private record Context(@Nullable String defaultsForbiddenReason, boolean insideResourceMeta) {}
 
     private final FieldErrors errors;
 
@@ -65,7 +66,7 @@ final class SchemaRules {
             String name = keyword.getKey();
             // An empty list or map, like any value of a pointer field, counts as set. Earlier releases stored some.
             boolean set = keyword.getValue().isContainer()
-                    || (POINTERS.contains(name) && !keyword.getValue().isNull());
+                    || (POINTER_KEYWORDS.contains(name) && !keyword.getValue().isNull());
             if (isEmpty(keyword.getValue()) && (unchanged || !set)) {
                 continue;
             }
@@ -76,11 +77,11 @@ final class SchemaRules {
                         "only \"object\" is allowed as the type at the root of the schema if the status subresource is enabled");
                 return;
             }
-            if (!ROOT_WITH_STATUS.contains(goName(name))) {
+            if (!ROOT_KEYWORDS_WITH_STATUS.contains(goName(name))) {
                 errors.invalid(
                         path,
                         CrdPrinter.schema(schema),
-                        "only [" + String.join(" ", ROOT_WITH_STATUS)
+                        "only [" + String.join(" ", ROOT_KEYWORDS_WITH_STATUS)
                                 + "] fields are allowed at the root of the schema if the status subresource is enabled");
                 return;
             }
@@ -108,8 +109,10 @@ final class SchemaRules {
         validateAdditionalProperties(path.child("additionalProperties"), schema, context);
         for (Map.Entry<String, JsonNode> property : schema.path("properties").properties()) {
             Context below = context;
-            if ((root || flag(schema, X + "embedded-resource")) && META.contains(property.getKey())) {
-                below = new Context(root ? "in top-level " + property.getKey() : context.noDefaults(), true);
+            if ((root || flag(schema, EXTENSION_PREFIX + "embedded-resource"))
+                    && META_FIELDS.contains(property.getKey())) {
+                below = new Context(
+                        root ? "in top-level " + property.getKey() : context.defaultsForbiddenReason(), true);
             }
             validateSchema(path.child("properties").key(property.getKey()), property.getValue(), below, false);
         }
@@ -125,14 +128,16 @@ final class SchemaRules {
                 .forEach(each ->
                         validateSchema(path.child("definitions").key(each.getKey()), each.getValue(), context, false));
         validateItems(path.child("items"), schema.path("items"), context);
-        JsonNode preserve = schema.path(X + "preserve-unknown-fields");
+        JsonNode preserve = schema.path(EXTENSION_PREFIX + "preserve-unknown-fields");
         if (preserve.isBoolean() && !preserve.booleanValue()) {
-            errors.invalid(path.child(X + "preserve-unknown-fields"), false, "must be true or undefined");
+            errors.invalid(
+                    path.child(EXTENSION_PREFIX + "preserve-unknown-fields"), false, "must be true or undefined");
         }
         validateMapType(path, schema);
         validateListType(path, schema);
         validateListMap(path, schema);
-        validateRules(path.child(X + "validations"), schema.path(X + "validations"), schema);
+        validateRules(
+                path.child(EXTENSION_PREFIX + "validations"), schema.path(EXTENSION_PREFIX + "validations"), schema);
     }
 
     private void validateKeywords(FieldPath path, JsonNode schema, Context context) {
@@ -140,8 +145,8 @@ final class SchemaRules {
         if (!type.isEmpty() && !TYPES.contains(type)) {
             errors.notSupported(path.child("type"), type, TYPES);
         }
-        if (!isEmptyDefault(schema.path("default")) && context.noDefaults() != null) {
-            errors.forbidden(path.child("default"), "must not be set " + context.noDefaults());
+        if (!isEmptyDefault(schema.path("default")) && context.defaultsForbiddenReason() != null) {
+            errors.forbidden(path.child("default"), "must not be set " + context.defaultsForbiddenReason());
         }
         if (!text(schema, "id").isEmpty()) {
             errors.forbidden(path.child("id"), "id is not supported");
@@ -167,8 +172,9 @@ final class SchemaRules {
         if (restricts && !schema.path("properties").isEmpty()) {
             errors.forbidden(path, "additionalProperties and properties are mutual exclusive");
         }
-        Context below =
-                context.meta() ? new Context("inside additionalProperties applying to object metadata", true) : context;
+        Context below = context.insideResourceMeta()
+                ? new Context("inside additionalProperties applying to object metadata", true)
+                : context;
         validateSchema(path, additional, below, false);
     }
 
@@ -182,51 +188,52 @@ final class SchemaRules {
     }
 
     private void validateMapType(FieldPath path, JsonNode schema) {
-        String mapType = text(schema, X + "map-type");
-        if (!schema.has(X + "map-type") || schema.path(X + "map-type").isNull()) {
+        String mapType = text(schema, EXTENSION_PREFIX + "map-type");
+        if (!schema.has(EXTENSION_PREFIX + "map-type")
+                || schema.path(EXTENSION_PREFIX + "map-type").isNull()) {
             return;
         }
-        needType(path, schema, "object", "must be object if x-kubernetes-map-type is specified");
+        requireType(path, schema, "object", "must be object if x-kubernetes-map-type is specified");
         if (!mapType.equals("atomic") && !mapType.equals("granular")) {
-            errors.notSupported(path.child(X + "map-type"), mapType, List.of("atomic", "granular"));
+            errors.notSupported(path.child(EXTENSION_PREFIX + "map-type"), mapType, List.of("atomic", "granular"));
         }
     }
 
     private void validateListType(FieldPath path, JsonNode schema) {
-        String listType = text(schema, X + "list-type");
-        boolean exists =
-                schema.has(X + "list-type") && !schema.path(X + "list-type").isNull();
+        String listType = text(schema, EXTENSION_PREFIX + "list-type");
+        boolean exists = schema.has(EXTENSION_PREFIX + "list-type")
+                && !schema.path(EXTENSION_PREFIX + "list-type").isNull();
         JsonNode items = schema.path("items");
-        if (exists && !needType(path, schema, "array", "must be array if x-kubernetes-list-type is specified")) {
+        if (exists && !requireType(path, schema, "array", "must be array if x-kubernetes-list-type is specified")) {
             // already reported
         } else if (listType.equals("set") && items.isObject()) {
             String must = "must be atomic as item of a list with x-kubernetes-list-type=set";
-            JsonNode itemListType = items.path(X + "list-type");
+            JsonNode itemListType = items.path(EXTENSION_PREFIX + "list-type");
             JsonNode badValue = itemListType.isMissingNode() ? Json.object().nullNode() : itemListType;
             if (text(items, "type").equals("array")
                     && itemListType.isString()
                     && !itemListType.stringValue().equals("atomic")) {
-                errors.invalid(path.child("items", X + "list-type"), badValue, must);
+                errors.invalid(path.child("items", EXTENSION_PREFIX + "list-type"), badValue, must);
             }
             if (text(items, "type").equals("object")
-                    && !text(items, X + "map-type").equals("atomic")) {
-                errors.invalid(path.child("items", X + "map-type"), badValue, must);
+                    && !text(items, EXTENSION_PREFIX + "map-type").equals("atomic")) {
+                errors.invalid(path.child("items", EXTENSION_PREFIX + "map-type"), badValue, must);
             }
         }
         if (exists && !List.of("atomic", "set", "map").contains(listType)) {
-            errors.notSupported(path.child(X + "list-type"), listType, List.of("atomic", "set", "map"));
+            errors.notSupported(path.child(EXTENSION_PREFIX + "list-type"), listType, List.of("atomic", "set", "map"));
         }
-        if (!schema.path(X + "list-map-keys").isEmpty()) {
+        if (!schema.path(EXTENSION_PREFIX + "list-map-keys").isEmpty()) {
             String must = "must be map if x-kubernetes-list-map-keys is non-empty";
             if (!exists) {
-                errors.required(path.child(X + "list-type"), must);
+                errors.required(path.child(EXTENSION_PREFIX + "list-type"), must);
             } else if (!listType.equals("map")) {
-                errors.invalid(path.child(X + "list-type"), listType, must);
+                errors.invalid(path.child(EXTENSION_PREFIX + "list-type"), listType, must);
             }
         }
     }
 
-    private boolean needType(FieldPath path, JsonNode schema, String type, String must) {
+    private boolean requireType(FieldPath path, JsonNode schema, String type, String must) {
         String actual = text(schema, "type");
         if (actual.isEmpty()) {
             errors.required(path.child("type"), must);
@@ -237,12 +244,14 @@ final class SchemaRules {
     }
 
     private void validateListMap(FieldPath path, JsonNode schema) {
-        String listType = text(schema, X + "list-type");
+        String listType = text(schema, EXTENSION_PREFIX + "list-type");
         JsonNode items = schema.path("items");
-        JsonNode keys = schema.path(X + "list-map-keys");
+        JsonNode keys = schema.path(EXTENSION_PREFIX + "list-map-keys");
         if (listType.equals("map")) {
             if (keys.isEmpty()) {
-                errors.required(path.child(X + "list-map-keys"), "must not be empty if x-kubernetes-list-type is map");
+                errors.required(
+                        path.child(EXTENSION_PREFIX + "list-map-keys"),
+                        "must not be empty if x-kubernetes-list-type is map");
             }
             if (items.isMissingNode() || items.isNull()) {
                 errors.required(path.child("items"), "must have a schema if x-kubernetes-list-type is map");
@@ -277,7 +286,10 @@ final class SchemaRules {
             JsonNode property = items.path("properties").path(name);
             String type = text(property, "type");
             if (!property.isObject()) {
-                errors.invalid(path.child(X + "list-map-keys"), keys, "entries must all be names of item properties");
+                errors.invalid(
+                        path.child(EXTENSION_PREFIX + "list-map-keys"),
+                        keys,
+                        "entries must all be names of item properties");
             } else if (type.equals("array") || type.equals("object")) {
                 errors.invalid(
                         path.child("items", "properties").key(name).child("type"),
@@ -285,7 +297,8 @@ final class SchemaRules {
                         "must be a scalar type if parent array's x-kubernetes-list-type is map");
             }
             if (!seen.add(name)) {
-                errors.invalid(path.child(X + "list-map-keys"), keys, "must not contain duplicate entries");
+                errors.invalid(
+                        path.child(EXTENSION_PREFIX + "list-map-keys"), keys, "must not contain duplicate entries");
             }
         }
     }

@@ -9,7 +9,7 @@ import tools.jackson.databind.JsonNode;
 /** Validates the {@code selectableFields} of a CRD. */
 final class SelectableFieldRules {
 
-    private static final int MAX = 8;
+    private static final int MAX_FIELDS = 8;
     private static final Set<String> TYPES = Set.of("string", "boolean", "integer");
 
     private SelectableFieldRules() {}
@@ -42,8 +42,8 @@ final class SelectableFieldRules {
                 }
             }
         }
-        if (seen.size() > MAX) {
-            errors.tooMany(path, seen.size(), MAX);
+        if (seen.size() > MAX_FIELDS) {
+            errors.tooMany(path, seen.size(), MAX_FIELDS);
         }
     }
 }

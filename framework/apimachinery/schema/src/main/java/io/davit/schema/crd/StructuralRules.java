@@ -19,8 +19,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class StructuralRules {
 
-    private static final String X = "x-kubernetes-";
-    private static final List<String> UNSUPPORTED =
+    private static final String EXTENSION_PREFIX = "x-kubernetes-";
+    private static final List<String> UNSUPPORTED_KEYWORDS =
             List.of("id", "$schema", "$ref", "additionalItems", "patternProperties", "definitions", "dependencies");
     private static final JsonNode INT_OR_STRING = Json.parse("[{\"type\":\"integer\"},{\"type\":\"string\"}]");
 
@@ -42,11 +42,11 @@ final class StructuralRules {
     private StructuralRules() {}
 
     /** Returns whether a schema uses only keywords that a structural schema supports. Others are rejected elsewhere. */
-    static boolean isStructure(JsonNode schema) {
+    static boolean usesOnlyStructuralKeywords(JsonNode schema) {
         if (!schema.isObject()) {
             return true;
         }
-        for (String keyword : UNSUPPORTED) {
+        for (String keyword : UNSUPPORTED_KEYWORDS) {
             JsonNode value = schema.path(keyword);
             boolean empty = value.isString() ? value.stringValue().isEmpty() : value.isContainer() && value.isEmpty();
             if (!value.isMissingNode() && !value.isNull() && !empty) {
@@ -57,13 +57,13 @@ final class StructuralRules {
             return false;
         }
         for (String keyword : List.of("items", "not", "additionalProperties")) {
-            if (!isStructure(schema.path(keyword))) {
+            if (!usesOnlyStructuralKeywords(schema.path(keyword))) {
                 return false;
             }
         }
         for (String keyword : List.of("properties", "allOf", "anyOf", "oneOf")) {
             for (JsonNode each : schema.path(keyword)) {
-                if (!isStructure(each)) {
+                if (!usesOnlyStructuralKeywords(each)) {
                     return false;
                 }
             }
@@ -74,23 +74,24 @@ final class StructuralRules {
     /** Returns the errors, sorted by message. */
     static List<Cause> validate(FieldPath path, ObjectNode schema) {
         StructuralRules rules = new StructuralRules();
-        rules.structure(schema, Level.ROOT, path);
-        rules.complete(schema, schema, path, path);
+        rules.validateStructure(schema, Level.ROOT, path);
+        rules.validateFieldsDeclared(schema, schema, path, path);
         return rules.errors.causes().stream()
                 .sorted(Comparator.comparing((Cause cause) -> cause.field() + ": " + cause.message()))
                 .toList();
     }
 
-    private void structure(JsonNode schema, Level level, FieldPath path) {
+    private void validateStructure(JsonNode schema, Level level, FieldPath path) {
         String type = text(schema, "type");
         if (type.equals("array") && !schema.path("items").isObject()) {
             errors.required(path.child("items"), "must be specified");
         }
         if (schema.path("items").isObject()) {
-            structure(schema.path("items"), Level.ITEM, path.child("items"));
+            validateStructure(schema.path("items"), Level.ITEM, path.child("items"));
         }
         for (Map.Entry<String, JsonNode> property : schema.path("properties").properties()) {
-            structure(property.getValue(), Level.FIELD, path.child("properties").key(property.getKey()));
+            validateStructure(
+                    property.getValue(), Level.FIELD, path.child("properties").key(property.getKey()));
         }
         JsonNode additional = schema.path("additionalProperties");
         boolean hasAdditional = additional.isObject() || additional.isBoolean();
@@ -98,22 +99,24 @@ final class StructuralRules {
             errors.forbidden(path.child("additionalProperties"), "must not be used at the root");
         }
         if (additional.isObject()) {
-            structure(additional, Level.FIELD, path.child("additionalProperties"));
+            validateStructure(additional, Level.FIELD, path.child("additionalProperties"));
         }
-        boolean embedded = flag(schema, X + "embedded-resource");
-        boolean preserves = flag(schema, X + "preserve-unknown-fields");
-        boolean intOrString = flag(schema, X + "int-or-string");
+        boolean embedded = flag(schema, EXTENSION_PREFIX + "embedded-resource");
+        boolean preserves = flag(schema, EXTENSION_PREFIX + "preserve-unknown-fields");
+        boolean intOrString = flag(schema, EXTENSION_PREFIX + "int-or-string");
         if (intOrString && preserves) {
             errors.invalid(
-                    path.child(X + "preserve-unknown-fields"),
+                    path.child(EXTENSION_PREFIX + "preserve-unknown-fields"),
                     true,
                     "must be false if x-kubernetes-int-or-string is true");
         }
         if (intOrString && embedded) {
             errors.invalid(
-                    path.child(X + "embedded-resource"), true, "must be false if x-kubernetes-int-or-string is true");
+                    path.child(EXTENSION_PREFIX + "embedded-resource"),
+                    true,
+                    "must be false if x-kubernetes-int-or-string is true");
         }
-        logic(schema, path);
+        validateJunctors(schema, path);
         if (embedded && !type.equals("object")) {
             String must = "must be object if x-kubernetes-embedded-resource is true";
             if (type.isEmpty()) {
@@ -185,11 +188,11 @@ final class StructuralRules {
     }
 
     /** Checks the logical junctors and the pattern of a schema or of a nested value validation. */
-    private void logic(JsonNode schema, FieldPath path) {
-        logic(schema, path, Json.same(schema.path("anyOf"), INT_OR_STRING));
+    private void validateJunctors(JsonNode schema, FieldPath path) {
+        validateJunctors(schema, path, Json.same(schema.path("anyOf"), INT_OR_STRING));
     }
 
-    private void logic(JsonNode schema, FieldPath path, boolean allowTypeInAnyOf) {
+    private void validateJunctors(JsonNode schema, FieldPath path, boolean allowTypeInAnyOf) {
         if (!allowTypeInAnyOf) {
             validateConditions(schema, "anyOf", path);
         }
@@ -217,7 +220,7 @@ final class StructuralRules {
     }
 
     private void validateCondition(JsonNode condition, FieldPath path, boolean allowTypeInAnyOf) {
-        logic(condition, path, allowTypeInAnyOf);
+        validateJunctors(condition, path, allowTypeInAnyOf);
         if (condition.path("items").isObject()) {
             validateCondition(condition.path("items"), path.child("items"), false);
         }
@@ -229,20 +232,27 @@ final class StructuralRules {
                 errors.forbidden(path.child(empty), "must be empty to be structural");
             }
         }
-        for (String undefined :
-                List.of("additionalProperties", "default", "externalDocs", X + "list-type", X + "map-type")) {
+        for (String undefined : List.of(
+                "additionalProperties",
+                "default",
+                "externalDocs",
+                EXTENSION_PREFIX + "list-type",
+                EXTENSION_PREFIX + "map-type")) {
             if (!condition.path(undefined).isMissingNode()
                     && !condition.path(undefined).isNull()) {
                 errors.forbidden(path.child(undefined), "must be undefined to be structural");
             }
         }
-        for (String flag :
-                List.of("nullable", X + "preserve-unknown-fields", X + "embedded-resource", X + "int-or-string")) {
+        for (String flag : List.of(
+                "nullable",
+                EXTENSION_PREFIX + "preserve-unknown-fields",
+                EXTENSION_PREFIX + "embedded-resource",
+                EXTENSION_PREFIX + "int-or-string")) {
             if (flag(condition, flag)) {
                 errors.forbidden(path.child(flag), "must be false to be structural");
             }
         }
-        for (String list : List.of(X + "list-map-keys", X + "validations")) {
+        for (String list : List.of(EXTENSION_PREFIX + "list-map-keys", EXTENSION_PREFIX + "validations")) {
             if (!condition.path(list).isEmpty()) {
                 errors.forbidden(path.child(list), "must be empty to be structural");
             }
@@ -253,7 +263,7 @@ final class StructuralRules {
     }
 
     /** Every field that a value validation names must also be declared in the schema. */
-    private void complete(JsonNode condition, JsonNode schema, FieldPath schemaPath, FieldPath path) {
+    private void validateFieldsDeclared(JsonNode condition, JsonNode schema, FieldPath schemaPath, FieldPath path) {
         if (condition.path("not").isObject()) {
             validateCompleteness(condition.path("not"), schema, schemaPath, path.child("not"));
         }
@@ -271,7 +281,7 @@ final class StructuralRules {
             errors.required(schemaPath, "because it is defined in " + path);
             return;
         }
-        complete(condition, schema, schemaPath, path);
+        validateFieldsDeclared(condition, schema, schemaPath, path);
         if (condition.path("items").isObject()) {
             validateCompleteness(
                     condition.path("items"), schema.path("items"), schemaPath.child("items"), path.child("items"));

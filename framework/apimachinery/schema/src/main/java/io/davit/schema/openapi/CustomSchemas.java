@@ -22,14 +22,14 @@ public final class CustomSchemas {
 
     /** Returns the schema for {@code components.schemas} of an OpenAPI v3 document. */
     public static ObjectNode v3(Schema schema, GroupVersionKind kind) {
-        return kind(new OpenApiRewriter(false).object(schema.source()), kind);
+        return kind(new OpenApiRewriter(false).rewriteRoot(schema.source()), kind);
     }
 
     /** Returns the schema for {@code definitions} of the OpenAPI v2 document. */
     public static ObjectNode v2(Schema schema, GroupVersionKind kind) {
         ObjectNode object = schema.preservesUnknownFields()
                 ? Json.object().put("type", "object")
-                : new OpenApiRewriter(true).object(schema.source());
+                : new OpenApiRewriter(true).rewriteRoot(schema.source());
         return kind(object, kind);
     }
 

@@ -10,14 +10,15 @@ import tools.jackson.databind.node.ObjectNode;
 /** Rewrites the schema of a custom resource for OpenAPI version 2 or 3. */
 final class OpenApiRewriter {
 
-    private static final String X = "x-kubernetes-";
-    private static final String META = "io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta";
-    private static final String CONVENTIONS =
+    private static final String EXTENSION_PREFIX = "x-kubernetes-";
+    private static final String OBJECT_META_DEFINITION = "io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta";
+    private static final String API_CONVENTIONS_LINK =
             " More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#";
-    private static final String METADATA = "Standard object's metadata." + CONVENTIONS + "metadata";
+    private static final String METADATA_DESCRIPTION =
+            "Standard object's metadata." + API_CONVENTIONS_LINK + "metadata";
 
     /** The keywords that are published unchanged. */
-    private static final Set<String> PLAIN = Set.of(
+    private static final Set<String> COPIED_KEYWORDS = Set.of(
             "type",
             "title",
             "description",
@@ -40,96 +41,98 @@ final class OpenApiRewriter {
             "maxProperties",
             "minProperties",
             "required",
-            X + "preserve-unknown-fields",
-            X + "embedded-resource",
-            X + "int-or-string",
-            X + "list-type",
-            X + "list-map-keys",
-            X + "map-type",
-            X + "validations");
+            EXTENSION_PREFIX + "preserve-unknown-fields",
+            EXTENSION_PREFIX + "embedded-resource",
+            EXTENSION_PREFIX + "int-or-string",
+            EXTENSION_PREFIX + "list-type",
+            EXTENSION_PREFIX + "list-map-keys",
+            EXTENSION_PREFIX + "map-type",
+            EXTENSION_PREFIX + "validations");
 
-    private static final List<String> LOGIC = List.of("allOf", "anyOf", "oneOf");
+    private static final List<String> JUNCTORS = List.of("allOf", "anyOf", "oneOf");
 
-    private final boolean old;
+    private final boolean v2;
 
     /**
-     * @param old true for OpenAPI v2
+     * @param v2 true for OpenAPI v2
      */
-    OpenApiRewriter(boolean old) {
-        this.old = old;
+    OpenApiRewriter(boolean v2) {
+        this.v2 = v2;
     }
 
     /** Rewrites the root schema of an object. */
-    ObjectNode object(ObjectNode source) {
-        ObjectNode object = schema(source);
+    ObjectNode rewriteRoot(ObjectNode source) {
+        ObjectNode object = rewrite(source);
         ObjectNode properties = properties(object);
         properties.set(
                 "apiVersion",
-                text(
+                stringSchema(
                         "APIVersion defines the versioned schema of this representation of an object. Servers should convert"
                                 + " recognized schemas to the latest internal value, and may reject unrecognized values."
-                                + CONVENTIONS + "resources"));
+                                + API_CONVENTIONS_LINK + "resources"));
         properties.set(
                 "kind",
-                text(
+                stringSchema(
                         "Kind is a string value representing the REST resource this object represents. Servers may infer this"
                                 + " from the endpoint the client submits requests to. Cannot be updated. In CamelCase."
-                                + CONVENTIONS + "types-kinds"));
-        properties.set("metadata", metadata());
+                                + API_CONVENTIONS_LINK + "types-kinds"));
+        properties.set("metadata", metadataSchema());
         return object;
     }
 
-    private ObjectNode schema(JsonNode source) {
+    private ObjectNode rewrite(JsonNode source) {
         ObjectNode schema = Json.object();
         source.properties().forEach(keyword -> {
-            if (PLAIN.contains(keyword.getKey()) && !keyword.getValue().isNull()) {
+            if (COPIED_KEYWORDS.contains(keyword.getKey())
+                    && !keyword.getValue().isNull()) {
                 schema.set(keyword.getKey(), keyword.getValue().deepCopy());
             }
         });
-        structure(source, schema);
-        if (old) {
-            forget(source, schema);
+        rewriteStructure(source, schema);
+        if (v2) {
+            dropUnsupportedInV2(source, schema);
         } else {
             if (source.hasNonNull("default")) {
                 schema.set("default", source.path("default").deepCopy());
             }
-            logic(source, schema);
+            rewriteJunctors(source, schema);
         }
-        if (source.path(X + "embedded-resource").asBoolean(false) && !(old && keepsUnknown(source))) {
+        if (source.path(EXTENSION_PREFIX + "embedded-resource").asBoolean(false)
+                && !(v2 && preservesUnknownFields(source))) {
             addEmbeddedResourceFields(schema);
         }
         return schema;
     }
 
-    private void structure(JsonNode source, ObjectNode schema) {
+    private void rewriteStructure(JsonNode source, ObjectNode schema) {
         if (source.path("properties").isObject()) {
             ObjectNode properties = schema.putObject("properties");
             source.path("properties")
                     .properties()
-                    .forEach(each -> properties.set(each.getKey(), schema(each.getValue())));
+                    .forEach(each -> properties.set(each.getKey(), rewrite(each.getValue())));
         }
         if (source.path("items").isObject()) {
-            schema.set("items", schema(source.path("items")));
+            schema.set("items", rewrite(source.path("items")));
         }
         JsonNode additional = source.path("additionalProperties");
         if (additional.isObject()) {
-            schema.set("additionalProperties", schema(additional));
+            schema.set("additionalProperties", rewrite(additional));
         } else if (additional.isBoolean()) {
             schema.set("additionalProperties", additional);
         }
     }
 
-    private void logic(JsonNode source, ObjectNode schema) {
-        for (String keyword : LOGIC) {
+    private void rewriteJunctors(JsonNode source, ObjectNode schema) {
+        for (String keyword : JUNCTORS) {
             if (!source.path(keyword).isEmpty()) {
                 ArrayNode list = schema.putArray(keyword);
-                source.path(keyword).forEach(each -> list.add(condition(each)));
+                source.path(keyword).forEach(each -> list.add(rewriteValueValidation(each)));
             }
         }
         if (source.path("not").isObject()) {
-            schema.set("not", condition(source.path("not")));
+            schema.set("not", rewriteValueValidation(source.path("not")));
         }
-        if (source.path(X + "int-or-string").asBoolean(false) && !declaresIntOrString(source)) {
+        if (source.path(EXTENSION_PREFIX + "int-or-string").asBoolean(false) && !declaresIntOrString(source)) {
             if (schema.has("anyOf")) {
                 ArrayNode allOf = Json.array();
                 allOf.addObject().set("anyOf", intOrString());
@@ -142,9 +145,9 @@ final class OpenApiRewriter {
     }
 
     /** Rewrites a value validation like a schema, without adding fields. */
-    private ObjectNode condition(JsonNode source) {
-        ObjectNode condition = schema(source);
-        condition.remove(List.of(X + "embedded-resource"));
+    private ObjectNode rewriteValueValidation(JsonNode source) {
+        ObjectNode condition = rewrite(source);
+        condition.remove(List.of(EXTENSION_PREFIX + "embedded-resource"));
         return condition;
     }
 
@@ -161,17 +164,17 @@ final class OpenApiRewriter {
     }
 
     /** Drops what OpenAPI v2 cannot express correctly. */
-    private void forget(JsonNode source, ObjectNode schema) {
+    private void dropUnsupportedInV2(JsonNode source, ObjectNode schema) {
         if (source.path("nullable").asBoolean(false)) {
             schema.remove(List.of("type", "nullable", "items", "properties"));
         }
-        if (keepsUnknown(source)) {
+        if (preservesUnknownFields(source)) {
             schema.remove(List.of("items", "properties"));
-            if (isOf("object", schema)) {
+            if (hasType("object", schema)) {
                 schema.remove("type");
             }
         }
-        if (isOf("array", schema) && !schema.has("items")) {
+        if (hasType("array", schema) && !schema.has("items")) {
             schema.remove("type");
         }
         if (source.path("additionalProperties").path("nullable").asBoolean(false)) {
@@ -188,25 +191,25 @@ final class OpenApiRewriter {
         }
     }
 
-    private static boolean isOf(String type, ObjectNode schema) {
+    private static boolean hasType(String type, ObjectNode schema) {
         return schema.path("type").asString("").equals(type);
     }
 
-    private static boolean keepsUnknown(JsonNode source) {
-        return source.path(X + "preserve-unknown-fields").asBoolean(false);
+    private static boolean preservesUnknownFields(JsonNode source) {
+        return source.path(EXTENSION_PREFIX + "preserve-unknown-fields").asBoolean(false);
     }
 
     private void addEmbeddedResourceFields(ObjectNode schema) {
         ObjectNode properties = properties(schema);
         properties.set(
                 "apiVersion",
-                text("apiVersion defines the versioned schema of this representation of an object." + CONVENTIONS
-                        + "resources"));
+                stringSchema("apiVersion defines the versioned schema of this representation of an object."
+                        + API_CONVENTIONS_LINK + "resources"));
         properties.set(
                 "kind",
-                text("kind is a string value representing the type of this object. In CamelCase." + CONVENTIONS
-                        + "types-kinds"));
-        properties.set("metadata", metadata());
+                stringSchema("kind is a string value representing the type of this object. In CamelCase."
+                        + API_CONVENTIONS_LINK + "types-kinds"));
+        properties.set("metadata", metadataSchema());
         ArrayNode required =
                 schema.get("required") instanceof ArrayNode existing ? existing : schema.putArray("required");
         for (String name : List.of("kind", "apiVersion")) {
@@ -220,16 +223,16 @@ final class OpenApiRewriter {
         return schema.get("properties") instanceof ObjectNode existing ? existing : schema.putObject("properties");
     }
 
-    private static ObjectNode text(String description) {
+    private static ObjectNode stringSchema(String description) {
         return Json.object().put("description", description).put("type", "string");
     }
 
-    private ObjectNode metadata() {
-        ObjectNode metadata = Json.object().put("description", METADATA);
-        if (old) {
-            return metadata.put("$ref", "#/definitions/" + META);
+    private ObjectNode metadataSchema() {
+        ObjectNode metadata = Json.object().put("description", METADATA_DESCRIPTION);
+        if (v2) {
+            return metadata.put("$ref", "#/definitions/" + OBJECT_META_DEFINITION);
         }
-        metadata.putArray("allOf").addObject().put("$ref", "#/components/schemas/" + META);
+        metadata.putArray("allOf").addObject().put("$ref", "#/components/schemas/" + OBJECT_META_DEFINITION);
         return metadata;
     }
 }

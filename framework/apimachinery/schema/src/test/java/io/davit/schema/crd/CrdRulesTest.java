@@ -22,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
 class CrdRulesTest {
 
     /** Definitions that a kube-apiserver was given, and what it said. */
-    record Recorded(String name, ObjectNode crd, List<Cause> causes) {
+    record RecordedCase(String name, ObjectNode crd, List<Cause> causes) {
 
         @Override
         public String toString() {
@@ -30,7 +30,7 @@ class CrdRulesTest {
         }
     }
 
-    static Stream<Recorded> recorded() throws IOException {
+    static Stream<RecordedCase> recordedCases() throws IOException {
         try (InputStream lines = Objects.requireNonNull(CrdRulesTest.class.getResourceAsStream("definitions.jsonl"))) {
             return new String(lines.readAllBytes(), StandardCharsets.UTF_8)
                     .lines().map(CrdRulesTest::read).toList().stream();
@@ -38,21 +38,21 @@ class CrdRulesTest {
     }
 
     @ParameterizedTest
-    @MethodSource("recorded")
-    void reportsTheSameErrorsAsKubernetes(Recorded recorded) {
+    @MethodSource("recordedCases")
+    void reportsTheSameErrorsAsKubernetes(RecordedCase recorded) {
         CrdRules.applyDefaults(recorded.crd());
         CrdRules.recordStorageVersion(recorded.crd());
 
         List<Cause> causes = new ArrayList<>(nameCauses(recorded.crd()));
         causes.addAll(CrdRules.validateCreate(recorded.crd(), RuleChecker.NONE));
 
-        assertThat(causes.stream().map(CrdRulesTest::comparable).toList())
+        assertThat(causes.stream().map(CrdRulesTest::normalize).toList())
                 .containsExactlyInAnyOrderElementsOf(
-                        recorded.causes().stream().map(CrdRulesTest::comparable).toList());
+                        recorded.causes().stream().map(CrdRulesTest::normalize).toList());
     }
 
     /** The list of versions is shown in another form: only what is said of it counts. */
-    private static Cause comparable(Cause cause) {
+    private static Cause normalize(Cause cause) {
         int value = cause.message().lastIndexOf("]: ");
         return cause.field().equals("spec.versions")
                         && (value >= 0 || cause.message().startsWith("*"))
@@ -69,7 +69,7 @@ class CrdRulesTest {
                 .toList();
     }
 
-    private static Recorded read(String line) {
+    private static RecordedCase read(String line) {
         ObjectNode json = Json.parseObject(line.getBytes(StandardCharsets.UTF_8));
         List<Cause> causes = new ArrayList<>();
         json.path("causes")
@@ -77,11 +77,11 @@ class CrdRulesTest {
                         each.get(1).asString(),
                         each.get(2).asString(),
                         each.get(0).asString())));
-        return new Recorded(json.path("case").asString(), (ObjectNode) json.path("crd"), causes);
+        return new RecordedCase(json.path("case").asString(), (ObjectNode) json.path("crd"), causes);
     }
 
     @Test
-    void fillsInNamesAndConversion() {
+    void defaultsNamesAndConversion() {
         ObjectNode crd = crd("{'spec':{'group':'a.b','names':{'plural':'things','kind':'Thing'}}}");
 
         CrdRules.applyDefaults(crd);
@@ -126,7 +126,7 @@ class CrdRulesTest {
 
     /** Whatever stands in a definition, there is an answer. */
     @Test
-    void survivesAnyDefinition() {
+    void handlesRandomCrds() {
         Random random = new Random(23);
         for (int i = 0; i < 5_000; i++) {
             ObjectNode crd = crd("{'metadata':{'name':'x'}}");

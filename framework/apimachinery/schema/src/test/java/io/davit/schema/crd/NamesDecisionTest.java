@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 class NamesDecisionTest {
 
-    private static final ObjectNode CATS = accepted(
+    private static final ObjectNode CATS = withAcceptedNames(
             crd("cats", "{'plural':'cats','singular':'cat','kind':'Cat','listKind':'CatList','shortNames':['c']}"));
 
     @Test
@@ -45,7 +45,7 @@ class NamesDecisionTest {
 
     @Test
     void anEstablishedCrdKeepsItsAcceptedNames() {
-        ObjectNode dogs = accepted(crd(
+        ObjectNode dogs = withAcceptedNames(crd(
                 "dogs", "{'plural':'dogs','singular':'dog','kind':'Dog','listKind':'DogList','shortNames':['dg']}"));
         ((ObjectNode) dogs.at("/spec/names"))
                 .set("shortNames", Json.array().add("dg").add("c"));
@@ -67,7 +67,7 @@ class NamesDecisionTest {
         assertThat(NamesDecision.of(dogs, List.of()).established().reason()).isEqualTo("InvalidCABundle");
     }
 
-    private static ObjectNode accepted(ObjectNode crd) {
+    private static ObjectNode withAcceptedNames(ObjectNode crd) {
         ObjectNode status = crd.putObject("status");
         status.set("acceptedNames", crd.at("/spec/names").deepCopy());
         status.putArray("conditions").add(json("{'type':'Established','status':'True'}"));

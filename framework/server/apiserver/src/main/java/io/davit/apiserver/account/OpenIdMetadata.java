@@ -18,16 +18,16 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class OpenIdMetadata {
 
-    public static final String CONFIGURATION = "/.well-known/openid-configuration";
-    public static final String KEYS = "/openid/v1/jwks";
+    public static final String CONFIGURATION_PATH = "/.well-known/openid-configuration";
+    public static final String JWKS_PATH = "/openid/v1/jwks";
 
     private static final String JSON = "application/json";
-    private static final String KEY_SET = "application/jwk-set+json";
+    private static final String JWKS_MEDIA_TYPE = "application/jwk-set+json";
 
-    private final ServiceAccountTokenIssuer tokens;
+    private final ServiceAccountTokenIssuer tokenIssuer;
 
-    public OpenIdMetadata(ServiceAccountTokenIssuer tokens) {
-        this.tokens = tokens;
+    public OpenIdMetadata(ServiceAccountTokenIssuer tokenIssuer) {
+        this.tokenIssuer = tokenIssuer;
     }
 
     /**
@@ -38,17 +38,17 @@ public final class OpenIdMetadata {
     public @Nullable DocumentResponse handle(
             String method, String path, Negotiation negotiation, String serverAddress) {
         String plain = path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
-        boolean keys = plain.equals(KEYS);
-        if (!keys && !plain.equals(CONFIGURATION)) {
+        boolean keys = plain.equals(JWKS_PATH);
+        if (!keys && !plain.equals(CONFIGURATION_PATH)) {
             return null;
         }
         if (!method.equals("GET")) {
-            throw Statuses.noSuchMethod();
+            throw Statuses.methodNotAllowed();
         }
-        String type = keys ? KEY_SET : JSON;
+        String type = keys ? JWKS_MEDIA_TYPE : JSON;
         negotiation.checkPath(List.of(type));
         byte[] body = keys
-                ? tokens.publicKeySet().toString().getBytes(StandardCharsets.UTF_8)
+                ? tokenIssuer.publicKeySet().toString().getBytes(StandardCharsets.UTF_8)
                 : Json.bytes(configuration(serverAddress));
         return DocumentResponse.of(200, type, body);
     }
@@ -56,7 +56,7 @@ public final class OpenIdMetadata {
     private static ObjectNode configuration(String serverAddress) {
         ObjectNode document = Json.object()
                 .put("issuer", ServiceAccountTokenIssuer.ISSUER)
-                .put("jwks_uri", "https://" + serverAddress + KEYS);
+                .put("jwks_uri", "https://" + serverAddress + JWKS_PATH);
         document.putArray("response_types_supported").add("id_token");
         document.putArray("subject_types_supported").add("public");
         document.putArray("id_token_signing_alg_values_supported").add("RS256");

@@ -17,44 +17,48 @@ import tools.jackson.databind.node.ObjectNode;
  * The claims of a service account token.
  *
  * @param id the unique token ID
- * @param bound the objects that the token is bound to, keyed by {@code pod}, {@code secret} and {@code node}
+ * @param boundObjects the objects that the token is bound to, keyed by {@code pod}, {@code secret} and {@code node}
  */
 public record ServiceAccountToken(
         String id,
         String namespace,
         BoundObject account,
-        Map<String, BoundObject> bound,
+        Map<String, BoundObject> boundObjects,
         List<String> audiences,
         Instant notBefore,
-        Instant expires) {
+        Instant expiresAt) {
 
-    private static final String ISSUER = "iss";
+    private static final String ISSUER_CLAIM = "iss";
     private static final String KUBERNETES_CLAIM = "kubernetes.io";
-    private static final String SUBJECT = "system:serviceaccount:";
-    private static final List<String> BINDABLE = List.of("pod", "secret", "node");
+    private static final String SUBJECT_PREFIX = "system:serviceaccount:";
+    private static final List<String> BINDABLE_KINDS = List.of("pod", "secret", "node");
 
     /** Builds the claims of a new token. */
     static ObjectNode claims(TokenGrant grant, String issuer, String id) {
-        long issued = grant.issued().getEpochSecond();
+        long issued = grant.issuedAt().getEpochSecond();
         ObjectNode claims = Json.object();
         ArrayNode audiences = claims.putArray("aud");
         grant.audiences().forEach(audiences::add);
         claims.put("exp", issued + grant.lifetime().toSeconds())
                 .put("iat", issued)
-                .put(ISSUER, issuer)
+                .put(ISSUER_CLAIM, issuer)
                 .put("jti", id);
         ObjectNode ours = claims.putObject(KUBERNETES_CLAIM);
         ours.put("namespace", grant.namespace());
-        BINDABLE.forEach(kind -> put(ours, kind, grant.bound().get(kind)));
-        put(ours, "serviceaccount", grant.account());
+        BINDABLE_KINDS.forEach(
+                kind -> putReference(ours, kind, grant.boundObjects().get(kind)));
+        putReference(ours, "serviceaccount", grant.account());
         if (!grant.warnAfter().isZero()) {
             ours.put("warnafter", issued + grant.warnAfter().toSeconds());
         }
         return claims.put("nbf", issued)
-                .put("sub", SUBJECT + grant.namespace() + ":" + grant.account().name());
+                .put(
+                        "sub",
+                        SUBJECT_PREFIX + grant.namespace() + ":"
+                                + grant.account().name());
     }
 
-    private static void put(ObjectNode claims, String kind, @Nullable BoundObject object) {
+    private static void putReference(ObjectNode claims, String kind, @Nullable BoundObject object) {
         if (object != null) {
             ObjectNode reference = claims.putObject(kind).put("name", object.name());
             if (!object.uid().isEmpty()) {
@@ -67,11 +71,11 @@ public record ServiceAccountToken(
     static @Nullable ServiceAccountToken of(JsonNode claims, String issuer) {
         JsonNode ours = claims.path(KUBERNETES_CLAIM);
         BoundObject account = parseReference(ours.path("serviceaccount"));
-        if (!claims.path(ISSUER).asString("").equals(issuer) || account == null) {
+        if (!claims.path(ISSUER_CLAIM).asString("").equals(issuer) || account == null) {
             return null;
         }
         Map<String, BoundObject> bound = new LinkedHashMap<>();
-        for (String kind : BINDABLE) {
+        for (String kind : BINDABLE_KINDS) {
             BoundObject object = parseReference(ours.path(kind));
             if (object != null) {
                 bound.put(kind, object);

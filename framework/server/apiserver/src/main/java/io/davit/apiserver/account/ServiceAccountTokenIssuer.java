@@ -46,18 +46,19 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ServiceAccountTokenIssuer implements TokenGrant.Issuer {
 
     /** The issuer URL, which is also this server's audience. */
-    static final String ISSUER = TokenSubresource.API_SERVER;
+    static final String ISSUER = TokenSubresource.API_SERVER_AUDIENCE;
 
-    private static final String EXTRA = "authentication.kubernetes.io/";
-    private static final Map<String, String> RESOURCES = Map.of("pod", "pods", "secret", "secrets", "node", "nodes");
+    private static final String EXTRA_PREFIX = "authentication.kubernetes.io/";
+    private static final Map<String, String> RESOURCES_BY_KIND =
+            Map.of("pod", "pods", "secret", "secrets", "node", "nodes");
 
     /** Marks a Secret whose legacy token has been unused for a year and will soon be deleted. */
-    private static final String INVALID_SINCE = "kubernetes.io/legacy-token-invalid-since";
+    private static final String INVALID_SINCE_LABEL = "kubernetes.io/legacy-token-invalid-since";
 
     /* Clocks differ, and what is being deleted may still have to end its work. */
     private static final Duration LEEWAY = Duration.ofMinutes(1);
 
-    private static final Function<ObjectNode, Lifetime> LIFETIME = Lifetime::of;
+    private static final Function<ObjectNode, Lifetime> LIFETIME_READER = Lifetime::of;
 
     private final AccountKeys keys;
     private final Catalog catalog;
@@ -108,7 +109,7 @@ public final class ServiceAccountTokenIssuer implements TokenGrant.Issuer {
      *
      * @param rejections receives the reason why it is not, in the words of kube-apiserver
      */
-    public @Nullable Caller caller(
+    public @Nullable Caller authenticate(
             ServiceAccountToken token, Collection<String> audiences, Consumer<String> rejections) {
         Optional<String> rejection = rejection(token, audiences, clock.instant());
         if (rejection.isPresent()) {
@@ -148,7 +149,7 @@ public final class ServiceAccountTokenIssuer implements TokenGrant.Issuer {
         if (!now.isAfter(token.notBefore().minus(LEEWAY))) {
             return Optional.of("service account token is not valid yet");
         }
-        if (!now.isBefore(token.expires().plus(LEEWAY))) {
+        if (!now.isBefore(token.expiresAt().plus(LEEWAY))) {
             return Optional.of("service account token has expired");
         }
         return accountRejection(token, now).or(() -> boundObjectRejection(token, now));
@@ -170,15 +171,15 @@ public final class ServiceAccountTokenIssuer implements TokenGrant.Issuer {
     }
 
     private Optional<String> boundObjectRejection(ServiceAccountToken token, Instant now) {
-        for (Map.Entry<String, BoundObject> bound : token.bound().entrySet()) {
+        for (Map.Entry<String, BoundObject> bound : token.boundObjects().entrySet()) {
             String kind = bound.getKey();
             boolean node = kind.equals("node");
-            if (node && token.bound().containsKey("pod")) {
+            if (node && token.boundObjects().containsKey("pod")) {
                 continue; // A pod's node is named for information only.
             }
             String claimed = bound.getValue().uid();
             Lifetime lifetime =
-                    lifetime(RESOURCES.getOrDefault(kind, ""), node ? "" : token.namespace(), bound.getValue());
+                    lifetime(RESOURCES_BY_KIND.getOrDefault(kind, ""), node ? "" : token.namespace(), bound.getValue());
             if (lifetime != null && !lifetime.uid().equals(claimed)) {
                 return Optional.of("%s UID (%s) does not match service account %s ref claim (%s)"
                         .formatted(kind, lifetime.uid(), kind, claimed));
@@ -192,7 +193,7 @@ public final class ServiceAccountTokenIssuer implements TokenGrant.Issuer {
 
     private @Nullable Lifetime lifetime(String resource, String namespace, BoundObject object) {
         CachedObject cached = catalog.get(new GroupVersionResource("", "v1", resource), namespace, object.name());
-        return cached == null ? null : cached.read(LIFETIME);
+        return cached == null ? null : cached.read(LIFETIME_READER);
     }
 
     private static String quote(Collection<String> audiences) {
@@ -201,13 +202,13 @@ public final class ServiceAccountTokenIssuer implements TokenGrant.Issuer {
 
     private static Map<String, List<String>> extra(ServiceAccountToken token) {
         Map<String, List<String>> extra = new TreeMap<>();
-        extra.put(EXTRA + "credential-id", List.of("JTI=" + token.id()));
+        extra.put(EXTRA_PREFIX + "credential-id", List.of("JTI=" + token.id()));
         for (String kind : List.of("pod", "node")) {
-            BoundObject object = token.bound().get(kind);
+            BoundObject object = token.boundObjects().get(kind);
             if (object != null) {
-                extra.put(EXTRA + kind + "-name", List.of(object.name()));
+                extra.put(EXTRA_PREFIX + kind + "-name", List.of(object.name()));
                 if (!object.uid().isEmpty()) {
-                    extra.put(EXTRA + kind + "-uid", List.of(object.uid()));
+                    extra.put(EXTRA_PREFIX + kind + "-uid", List.of(object.uid()));
                 }
             }
         }
@@ -219,7 +220,7 @@ public final class ServiceAccountTokenIssuer implements TokenGrant.Issuer {
 
         static Lifetime of(ObjectNode object) {
             Meta meta = Meta.of(object);
-            if (meta.labels().containsKey(INVALID_SINCE)) {
+            if (meta.labels().containsKey(INVALID_SINCE_LABEL)) {
                 return new Lifetime(meta.uid(), Instant.EPOCH);
             }
             return new Lifetime(

@@ -23,16 +23,23 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AdmissionConfiguration {
 
-    private static final String IMAGES = "ImagePolicyWebhook";
-    private static final String SECURITY = "PodSecurity";
-    private static final String SELECTORS = "PodNodeSelector";
-    private static final String TOLERATIONS = "PodTolerationRestriction";
-    private static final String EVENTS = "EventRateLimit";
-    private static final String QUOTAS = "ResourceQuota";
-    private static final String MUTATING = "MutatingAdmissionWebhook";
-    private static final String VALIDATING = "ValidatingAdmissionWebhook";
-    private static final List<String> CONFIGURABLE =
-            List.of(EVENTS, IMAGES, MUTATING, SELECTORS, SECURITY, TOLERATIONS, QUOTAS, VALIDATING);
+    private static final String IMAGE_POLICY_WEBHOOK = "ImagePolicyWebhook";
+    private static final String POD_SECURITY = "PodSecurity";
+    private static final String POD_NODE_SELECTOR = "PodNodeSelector";
+    private static final String POD_TOLERATION_RESTRICTION = "PodTolerationRestriction";
+    private static final String EVENT_RATE_LIMIT = "EventRateLimit";
+    private static final String RESOURCE_QUOTA = "ResourceQuota";
+    private static final String MUTATING_WEBHOOK = "MutatingAdmissionWebhook";
+    private static final String VALIDATING_WEBHOOK = "ValidatingAdmissionWebhook";
+    private static final List<String> CONFIGURABLE_PLUGINS = List.of(
+            EVENT_RATE_LIMIT,
+            IMAGE_POLICY_WEBHOOK,
+            MUTATING_WEBHOOK,
+            POD_NODE_SELECTOR,
+            POD_SECURITY,
+            POD_TOLERATION_RESTRICTION,
+            RESOURCE_QUOTA,
+            VALIDATING_WEBHOOK);
 
     private static final String GROUP = "apiserver.config.k8s.io/";
 
@@ -53,22 +60,22 @@ public final class AdmissionConfiguration {
 
     private AdmissionSettings read(String text) {
         Section root = ConfigurationParser.read(text, "AdmissionConfiguration", errors);
-        root.sections("plugins").forEach(this::find);
+        root.sections("plugins").forEach(this::readPlugin);
         root.end();
         PluginSettings none = PluginSettings.NONE;
-        Section security = plugins.get(SECURITY);
-        Section selectors = plugins.get(SELECTORS);
-        Section tolerations = plugins.get(TOLERATIONS);
-        Section events = plugins.get(EVENTS);
-        Section quotas = plugins.get(QUOTAS);
+        Section security = plugins.get(POD_SECURITY);
+        Section selectors = plugins.get(POD_NODE_SELECTOR);
+        Section tolerations = plugins.get(POD_TOLERATION_RESTRICTION);
+        Section events = plugins.get(EVENT_RATE_LIMIT);
+        Section quotas = plugins.get(RESOURCE_QUOTA);
         AdmissionSettings settings = new AdmissionSettings(
                 new PluginSettings(
-                        security == null ? none.podSecurity() : PodPluginConfigReader.security(security),
-                        selectors == null ? none.nodeSelectors() : PodPluginConfigReader.selectors(selectors),
-                        tolerations == null ? none.tolerations() : PodPluginConfigReader.tolerations(tolerations),
-                        events == null ? none.events() : LimitPluginConfigReader.events(events),
-                        quotas == null ? none.limited() : LimitPluginConfigReader.quotas(quotas)),
-                images(plugins.get(IMAGES)),
+                        security == null ? none.podSecurity() : PodPluginConfigReader.readPodSecurity(security),
+                        selectors == null ? none.nodeSelectors() : PodPluginConfigReader.readNodeSelectors(selectors),
+                        tolerations == null ? none.tolerations() : PodPluginConfigReader.readTolerations(tolerations),
+                        events == null ? none.events() : LimitPluginConfigReader.readEventLimits(events),
+                        quotas == null ? none.limited() : LimitPluginConfigReader.readLimitedResources(quotas)),
+                readImagePolicy(plugins.get(IMAGE_POLICY_WEBHOOK)),
                 webhookUsers());
         if (!errors.isEmpty()) {
             throw ConfigurationException.of(errors.causes());
@@ -77,48 +84,49 @@ public final class AdmissionConfiguration {
     }
 
     /** Locates a plugin's configuration, inline or in another file. A plugin may be listed without one. */
-    private void find(Section plugin) {
+    private void readPlugin(Section plugin) {
         String name = plugin.text("name");
         String path = plugin.text("path");
         boolean isInline = plugin.has("configuration");
         Section configuration = plugin.section("configuration");
         plugin.end();
-        if (!CONFIGURABLE.contains(name)) {
-            errors.notSupported(plugin.at("name"), name, CONFIGURABLE);
+        if (!CONFIGURABLE_PLUGINS.contains(name)) {
+            errors.notSupported(plugin.at("name"), name, CONFIGURABLE_PLUGINS);
         } else if (plugins.containsKey(name)) {
             errors.duplicate(plugin.at("name"), name);
         } else if (isInline) {
             plugins.put(name, configuration);
         } else if (!path.isEmpty()) {
-            file(plugin, name, path);
+            readPluginFile(plugin, name, path);
         }
     }
 
-    private void file(Section plugin, String name, String path) {
+    private void readPluginFile(Section plugin, String name, String path) {
         try {
             plugins.put(
-                    name, new Section(ConfigurationParser.tree(files.text(path), name), FieldPath.of(path), errors));
+                    name,
+                    new Section(ConfigurationParser.parseTree(files.readText(path), name), FieldPath.of(path), errors));
         } catch (RuntimeException e) {
             errors.invalid(plugin.at("path"), path, String.valueOf(e.getMessage()));
         }
     }
 
-    private ImageReviews.@Nullable Settings images(@Nullable Section configuration) {
+    private ImageReviews.@Nullable Settings readImagePolicy(@Nullable Section configuration) {
         return configuration == null ? null : ImagePolicyConfigReader.read(configuration, files);
     }
 
     private Map<String, WebhookUsers> webhookUsers() {
         Map<String, WebhookUsers> users = new HashMap<>();
-        for (String name : List.of(MUTATING, VALIDATING)) {
+        for (String name : List.of(MUTATING_WEBHOOK, VALIDATING_WEBHOOK)) {
             Section configuration = plugins.get(name);
             if (configuration != null) {
-                users.put(name, users(configuration));
+                users.put(name, readUsers(configuration));
             }
         }
         return users;
     }
 
-    private WebhookUsers users(Section configuration) {
+    private WebhookUsers readUsers(Section configuration) {
         if (configuration.text("kind").equals("WebhookAdmission")) {
             configuration.requireKind("WebhookAdmission", GROUP + "v1alpha1");
         } else {
@@ -127,7 +135,7 @@ public final class AdmissionConfiguration {
         String file = configuration.text("kubeConfigFile");
         configuration.end();
         try {
-            return file.isEmpty() ? WebhookUsers.NONE : files.users(Path.of(file));
+            return file.isEmpty() ? WebhookUsers.NONE : files.readUsers(Path.of(file));
         } catch (RuntimeException e) {
             errors.invalid(configuration.at("kubeConfigFile"), file, String.valueOf(e.getMessage()));
             return WebhookUsers.NONE;

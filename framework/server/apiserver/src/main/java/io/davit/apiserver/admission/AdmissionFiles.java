@@ -10,11 +10,11 @@ import java.nio.file.Path;
  */
 public interface AdmissionFiles {
 
-    String text(String path);
+    String readText(String path);
 
     /** Returns the server that a kubeconfig points to. */
-    WebhookTarget target(Path kubeconfig);
+    WebhookTarget readTarget(Path kubeconfig);
 
     /** Returns the users of a kubeconfig. */
-    WebhookUsers users(Path kubeconfig);
+    WebhookUsers readUsers(Path kubeconfig);
 }

@@ -19,8 +19,8 @@ final class ImagePolicyConfigReader {
         Section policy = configuration.section("imagePolicy");
         configuration.end();
         String file = policy.text("kubeConfigFile");
-        Duration allowed = seconds(policy, "allowTTL", Duration.ofMinutes(5));
-        Duration rejected = seconds(policy, "denyTTL", Duration.ofSeconds(30));
+        Duration allowed = readTtl(policy, "allowTTL", Duration.ofMinutes(5));
+        Duration rejected = readTtl(policy, "denyTTL", Duration.ofSeconds(30));
         boolean allowsFailures = policy.flag("defaultAllow");
         // a failed connection is retried once, without backoff
         policy.has("retryBackoff");
@@ -30,7 +30,7 @@ final class ImagePolicyConfigReader {
             return null;
         }
         try {
-            WebhookTarget target = files.target(Path.of(file));
+            WebhookTarget target = files.readTarget(Path.of(file));
             if (!"https".equals(target.server().getScheme())) {
                 policy.errors()
                         .invalid(
@@ -46,7 +46,7 @@ final class ImagePolicyConfigReader {
     }
 
     /** Reads a TTL between one second and 30 minutes; -1 disables caching, and 0 selects the default. */
-    private static Duration seconds(Section policy, String name, Duration defaultValue) {
+    private static Duration readTtl(Section policy, String name, Duration defaultValue) {
         long seconds = policy.number(name, 0);
         if (seconds < -1 || seconds > MAX_TTL_SECONDS) {
             policy.errors()

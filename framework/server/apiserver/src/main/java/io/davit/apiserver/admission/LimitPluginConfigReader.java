@@ -19,7 +19,7 @@ final class LimitPluginConfigReader {
 
     private LimitPluginConfigReader() {}
 
-    static List<EventLimit> events(Section configuration) {
+    static List<EventLimit> readEventLimits(Section configuration) {
         configuration.requireKind("Configuration", "eventratelimit.admission.k8s.io/v1alpha1");
         List<EventLimit> limits = new ArrayList<>();
         for (Section each : configuration.sections("limits")) {
@@ -48,7 +48,7 @@ final class LimitPluginConfigReader {
         return (int) number;
     }
 
-    static List<LimitedResource> quotas(Section configuration) {
+    static List<LimitedResource> readLimitedResources(Section configuration) {
         if (configuration.text("kind").equals("Configuration")) {
             configuration.requireKind(
                     "Configuration",
@@ -64,7 +64,7 @@ final class LimitPluginConfigReader {
                     new GroupResource(each.text("apiGroup"), each.requiredText("resource")),
                     each.texts("matchContains"),
                     each.sections("matchScopes").stream()
-                            .map(LimitPluginConfigReader::scope)
+                            .map(LimitPluginConfigReader::readScope)
                             .toList()));
             each.end();
         }
@@ -72,7 +72,7 @@ final class LimitPluginConfigReader {
         return limited;
     }
 
-    private static JsonNode scope(Section section) {
+    private static JsonNode readScope(Section section) {
         ObjectNode scope = Json.object().put("scopeName", section.requiredText("scopeName"));
         String operator = section.requiredChoice("operator", OPERATORS);
         scope.put("operator", operator == null ? "" : operator);

@@ -16,15 +16,18 @@ import tools.jackson.databind.node.ObjectNode;
 /** Parses the configuration of the admission plugins for pods. */
 final class PodPluginConfigReader {
 
-    private static final String SECURITY = "pod-security.admission.config.k8s.io/";
+    private static final String POD_SECURITY_GROUP = "pod-security.admission.config.k8s.io/";
     private static final String CLUSTER_DEFAULT_KEY = "clusterDefaultNodeSelector";
 
     private PodPluginConfigReader() {}
 
     /** The defaults have the same meaning as the corresponding namespace labels. */
-    static PodSecuritySettings security(Section configuration) {
+    static PodSecuritySettings readPodSecurity(Section configuration) {
         configuration.requireKind(
-                "PodSecurityConfiguration", SECURITY + "v1", SECURITY + "v1beta1", SECURITY + "v1alpha1");
+                "PodSecurityConfiguration",
+                POD_SECURITY_GROUP + "v1",
+                POD_SECURITY_GROUP + "v1beta1",
+                POD_SECURITY_GROUP + "v1alpha1");
         Section defaults = configuration.section("defaults");
         Map<String, String> labels = new HashMap<>();
         for (String mode : List.of("enforce", "audit", "warn")) {
@@ -64,11 +67,11 @@ final class PodPluginConfigReader {
         return invalid ? defaultValue : configured;
     }
 
-    static PodNodeSelector.Settings selectors(Section configuration) {
+    static PodNodeSelector.Settings readNodeSelectors(Section configuration) {
         String name = "podNodeSelectorPluginConfig";
         Map<String, Map<String, String>> allowed = new HashMap<>();
         configuration.textsByName(name).forEach((namespace, text) -> {
-            Map<String, String> labels = PodNodeSelector.labels(text);
+            Map<String, String> labels = PodNodeSelector.parseLabels(text);
             if (labels == null) {
                 configuration
                         .errors()
@@ -82,15 +85,15 @@ final class PodPluginConfigReader {
         return new PodNodeSelector.Settings(defaultValue == null ? Map.of() : defaultValue, allowed);
     }
 
-    static PodTolerationRestriction.Settings tolerations(Section configuration) {
+    static PodTolerationRestriction.Settings readTolerations(Section configuration) {
         configuration.requireKind("Configuration", "podtolerationrestriction.admission.k8s.io/v1alpha1");
         PodTolerationRestriction.Settings settings = new PodTolerationRestriction.Settings(
-                tolerations(configuration, "default"), tolerations(configuration, "whitelist"));
+                readTolerations(configuration, "default"), readTolerations(configuration, "whitelist"));
         configuration.end();
         return settings;
     }
 
-    private static ArrayNode tolerations(Section configuration, String name) {
+    private static ArrayNode readTolerations(Section configuration, String name) {
         ArrayNode tolerations = Json.array();
         for (Section each : configuration.sections(name)) {
             ObjectNode toleration = tolerations.addObject();

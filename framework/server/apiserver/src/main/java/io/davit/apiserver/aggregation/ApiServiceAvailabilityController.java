@@ -46,14 +46,14 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
     private static final GroupVersionResource API_SERVICES =
             new GroupVersionResource("apiregistration.k8s.io", "v1", "apiservices");
 
-    private static final String OPENAPI = "/openapi/v3";
-    private static final String OPENAPI_V2 = "/openapi/v2";
+    private static final String OPENAPI_V3_PATH = "/openapi/v3";
+    private static final String OPENAPI_V2_PATH = "/openapi/v2";
     private static final String AVAILABLE = "Available";
 
     /** The label of the APIServices that this server creates for its own groups. */
-    private static final String LOCAL = "kube-aggregator.kubernetes.io/automanaged";
+    private static final String AUTOMANAGED_LABEL = "kube-aggregator.kubernetes.io/automanaged";
 
-    private static final Caller AGGREGATOR = Caller.of("system:kube-aggregator", "system:masters");
+    private static final Caller AGGREGATOR_USER = Caller.of("system:kube-aggregator", "system:masters");
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Duration MIN_RETRY_DELAY = Duration.ofMillis(250);
     private static final Duration MAX_RETRY_DELAY = Duration.ofSeconds(1);
@@ -65,7 +65,7 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
     private final ExtensionClient client;
     private final Clock clock;
     private final ChangeSignal changes;
-    private final RetryLoop loop = new RetryLoop("extension-servers", this::step, MIN_RETRY_DELAY, MAX_RETRY_DELAY);
+    private final RetryLoop loop = new RetryLoop("extension-servers", this::runOnce, MIN_RETRY_DELAY, MAX_RETRY_DELAY);
     private volatile Map<GroupVersion, ExtensionServerState> extensions = Map.of();
     private volatile long generation;
 
@@ -92,16 +92,16 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
     /**
      * Returns the extension server for a path under {@code /apis/GROUP/VERSION} or for its OpenAPI document, or null.
      */
-    public @Nullable ExtensionServer at(String path) {
+    public @Nullable ExtensionServer serverFor(String path) {
         if (extensions.isEmpty()) {
             return null;
         }
-        boolean document = path.startsWith(OPENAPI + "/");
-        ExtensionServerState state = extension(document ? path.substring(OPENAPI.length()) : path);
-        return state == null || (document && state.openApi().isEmpty()) ? null : state.server();
+        boolean document = path.startsWith(OPENAPI_V3_PATH + "/");
+        ExtensionServerState state = stateFor(document ? path.substring(OPENAPI_V3_PATH.length()) : path);
+        return state == null || (document && state.openApiV3Url().isEmpty()) ? null : state.server();
     }
 
-    private @Nullable ExtensionServerState extension(String path) {
+    private @Nullable ExtensionServerState stateFor(String path) {
         String[] parts = path.split("/", 5);
         return parts.length < 4 || !parts[1].equals("apis")
                 ? null
@@ -116,7 +116,7 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
                 : "";
     }
 
-    /** Changes whenever {@link #versions}, {@link #documents} or {@link #definitions} does. */
+    /** Changes whenever {@link #versions}, {@link #openApiV3Urls} or {@link #openApiV2} does. */
     public long generation() {
         return generation;
     }
@@ -134,20 +134,20 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
     }
 
     /** Returns the URLs of the OpenAPI v3 documents, by their names in the index. */
-    public Map<String, String> documents() {
+    public Map<String, String> openApiV3Urls() {
         Map<String, String> documents = new TreeMap<>();
         extensions.values().stream()
-                .filter(each -> !each.openApi().isEmpty())
-                .forEach(each -> documents.put(each.server().path().substring(1), each.openApi()));
+                .filter(each -> !each.openApiV3Url().isEmpty())
+                .forEach(each -> documents.put(each.server().path().substring(1), each.openApiV3Url()));
         return documents;
     }
 
     /** Returns the extension servers' OpenAPI v2 documents, sorted by name. */
-    public List<JsonNode> definitions() {
+    public List<JsonNode> openApiV2() {
         return extensions.values().stream()
-                .filter(each -> !each.definitions().isEmpty())
+                .filter(each -> !each.openApiV2().isEmpty())
                 .sorted(Comparator.comparing(each -> each.server().name()))
-                .map(ExtensionServerState::definitions)
+                .map(ExtensionServerState::openApiV2)
                 .toList();
     }
 
@@ -157,16 +157,16 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
         changes.close();
     }
 
-    private boolean step() {
+    private boolean runOnce() {
         changes.acknowledge();
         sync();
         Instant now = clock.instant();
         List<ExtensionServerState> due = extensions.values().stream()
-                .filter(each -> !now.isBefore(each.next()))
+                .filter(each -> !now.isBefore(each.nextProbeTime()))
                 .toList();
         Concurrently.map(due, CONCURRENCY, this::probe).forEach(this::recordProbe);
         extensions.values().stream()
-                .map(ExtensionServerState::next)
+                .map(ExtensionServerState::nextProbeTime)
                 .min(Comparator.naturalOrder())
                 .ifPresent(next -> loop.triggerAfter(
                         Duration.between(clock.instant(), next).plusMillis(1)));
@@ -179,7 +179,8 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
         Map<GroupVersion, ExtensionServerState> now = new HashMap<>();
         for (CachedObject each :
                 apiServices.stored().cache().list(apiServices.stored().prefix()).objects()) {
-            ExtensionServer server = each.labels().containsKey(LOCAL) ? null : ExtensionServer.of(each.tree());
+            ExtensionServer server =
+                    each.labels().containsKey(AUTOMANAGED_LABEL) ? null : ExtensionServer.of(each.tree());
             if (server != null) {
                 ExtensionServerState before = current.get(server.groupVersion());
                 now.put(
@@ -197,20 +198,20 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
 
     private ExtensionServerState probe(ExtensionServerState extension) {
         ExtensionServer server = extension.server();
-        Availability problem = Availability.problem(catalog, server.service());
+        Availability problem = Availability.checkService(catalog, server.service());
         if (problem != null) {
             return extension.withFailure(problem, clock.instant());
         }
         String url = url(server);
         try {
             JsonNode resources = get(server, server.path());
-            String document = document(server);
+            String document = fetchOpenApiV3Url(server);
             // the OpenAPI v2 document is large, so it is refetched only when something else has changed
             boolean same = !extension.isUnavailable()
-                    && !extension.definitions().isEmpty()
+                    && !extension.openApiV2().isEmpty()
                     && resources.equals(extension.resourceList())
-                    && document.equals(extension.openApi());
-            JsonNode defined = same ? extension.definitions() : definitions(server);
+                    && document.equals(extension.openApiV3Url());
+            JsonNode defined = same ? extension.openApiV2() : openApiV2(server);
             return extension.withSuccess(resources, document, defined, clock.instant());
         } catch (WebhookCallException | IllegalArgumentException e) {
             return extension.withFailure(Availability.noResponse(url, String.valueOf(e.getMessage())), clock.instant());
@@ -222,9 +223,9 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
     }
 
     /** Older servers have no OpenAPI v3 documents. */
-    private String document(ExtensionServer server) {
+    private String fetchOpenApiV3Url(ExtensionServer server) {
         try {
-            return get(server, OPENAPI)
+            return get(server, OPENAPI_V3_PATH)
                     .path("paths")
                     .path(server.path().substring(1))
                     .path("serverRelativeURL")
@@ -236,9 +237,9 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
     }
 
     /** Extracts this version's part of the server's OpenAPI v2 document. */
-    private JsonNode definitions(ExtensionServer server) {
+    private JsonNode openApiV2(ExtensionServer server) {
         try {
-            JsonNode document = get(server, OPENAPI_V2);
+            JsonNode document = get(server, OPENAPI_V2_PATH);
             ObjectNode filtered = Json.object();
             ObjectNode paths = filtered.putObject("paths");
             document.path("paths").properties().stream()
@@ -253,15 +254,16 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
 
     private JsonNode get(ExtensionServer server, String path) {
         try {
-            byte[] body = client.send(server, AGGREGATOR, ExtensionClient.Request.get(path), (response, content) -> {
-                        int code = response.status().code();
-                        if (code != 200) {
-                            // an unread body is never released
-                            return content.then(Mono.error(
-                                    new WebhookCallException("bad status from " + url(server) + ": " + code)));
-                        }
-                        return content.aggregate().asByteArray();
-                    })
+            byte[] body = client.send(
+                            server, AGGREGATOR_USER, ExtensionClient.Request.get(path), (response, content) -> {
+                                int code = response.status().code();
+                                if (code != 200) {
+                                    // an unread body is never released
+                                    return content.then(Mono.error(
+                                            new WebhookCallException("bad status from " + url(server) + ": " + code)));
+                                }
+                                return content.aggregate().asByteArray();
+                            })
                     .blockFirst(TIMEOUT);
             return body == null ? Json.object() : Json.parse(body);
         } catch (ApiException e) {
@@ -277,8 +279,8 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
         extensions = Map.copyOf(now);
         if (before == null
                 || before.isUnavailable() != state.isUnavailable()
-                || !before.openApi().equals(state.openApi())
-                || !before.definitions().equals(state.definitions())
+                || !before.openApiV3Url().equals(state.openApiV3Url())
+                || !before.openApiV2().equals(state.openApiV2())
                 || !before.resourceList().equals(state.resourceList())) {
             generation++;
         }
@@ -306,7 +308,7 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
                                 availability.reason(),
                                 availability.message(),
                                 clock.instant().truncatedTo(ChronoUnit.SECONDS).toString());
-                        return Decoded.clean(updated);
+                        return Decoded.withoutErrors(updated);
                     },
                     Precondition.NONE,
                     false,

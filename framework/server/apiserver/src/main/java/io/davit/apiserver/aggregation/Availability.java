@@ -19,15 +19,15 @@ record Availability(boolean available, String reason, String message) {
     private static final GroupVersionResource SERVICES = new GroupVersionResource("", "v1", "services");
 
     static Availability noResponse(String url, String problem) {
-        return missing("FailedDiscoveryCheck", "failing or missing response from " + url + ": " + problem);
+        return unavailable("FailedDiscoveryCheck", "failing or missing response from " + url + ": " + problem);
     }
 
     /** Checks the Service without calling it. Returns null if there is no problem. */
-    static @Nullable Availability problem(Catalog catalog, WebhookEndpoint.Service desired) {
+    static @Nullable Availability checkService(Catalog catalog, WebhookEndpoint.Service desired) {
         String name = "service/" + desired.name() + " in " + Json.quote(desired.namespace());
         CachedObject service = catalog.get(SERVICES, desired.namespace(), desired.name());
         if (service == null) {
-            return missing("ServiceNotFound", name + " is not present");
+            return unavailable("ServiceNotFound", name + " is not present");
         }
         JsonNode spec = service.tree().path("spec");
         if (!spec.path("type").asString("").equals("ClusterIP")) {
@@ -38,21 +38,21 @@ record Availability(boolean available, String reason, String message) {
                 .findFirst()
                 .orElse(null);
         if (port == null) {
-            return missing("ServicePortError", name + " is not listening on port " + desired.port());
+            return unavailable("ServicePortError", name + " is not listening on port " + desired.port());
         }
         List<ObjectNode> slices = ServiceResolver.slices(catalog, desired.namespace(), desired.name());
         if (slices.isEmpty()) {
-            return missing("EndpointsNotFound", "cannot find endpointslices for " + name);
+            return unavailable("EndpointsNotFound", "cannot find endpointslices for " + name);
         }
         String portName = port.path("name").asString("");
         return slices.stream().anyMatch(slice -> hasAddress(slice, portName))
                 ? null
-                : missing(
+                : unavailable(
                         "MissingEndpoints",
                         "endpointslices for " + name + " have no addresses with port name " + Json.quote(portName));
     }
 
-    private static Availability missing(String reason, String message) {
+    private static Availability unavailable(String reason, String message) {
         return new Availability(false, reason, message);
     }
 

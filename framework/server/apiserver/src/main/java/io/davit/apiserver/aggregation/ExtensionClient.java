@@ -77,20 +77,20 @@ public final class ExtensionClient implements AutoCloseable {
 
     private final ServiceResolver services;
     private final FrontProxy proxy;
-    private final TrustedProxies names;
+    private final TrustedProxies trustedProxies;
     private final ConnectionProvider connections = ConnectionProvider.builder("extension-servers")
             .maxConnections(MAX_CONNECTIONS)
             .maxIdleTime(Duration.ofSeconds(60))
             .build();
-    private final Map<Client, HttpClient> clients = new ConcurrentHashMap<>();
+    private final Map<ClientKey, HttpClient> clients = new ConcurrentHashMap<>();
 
     /**
-     * @param names the request header names that are published to extension servers
+     * @param trustedProxies the request header names that are published to extension servers
      */
-    public ExtensionClient(Catalog catalog, FrontProxy proxy, TrustedProxies names) {
+    public ExtensionClient(Catalog catalog, FrontProxy proxy, TrustedProxies trustedProxies) {
         this.services = new ServiceResolver(catalog);
         this.proxy = proxy;
-        this.names = names;
+        this.trustedProxies = trustedProxies;
     }
 
     /** Returns whether a header is hop-by-hop and must not be proxied. */
@@ -99,7 +99,7 @@ public final class ExtensionClient implements AutoCloseable {
     }
 
     /** Returns whether a header must not be proxied because it is hop-by-hop or carries the client's identity. */
-    public static boolean isForThisServer(String header) {
+    public static boolean isReservedHeader(String header) {
         String name = header.toLowerCase(Locale.ROOT);
         return isHopByHop(name)
                 || name.equals("authorization")
@@ -127,8 +127,9 @@ public final class ExtensionClient implements AutoCloseable {
             Request request,
             BiFunction<HttpClientResponse, ByteBufFlux, Publisher<T>> reader) {
         InetSocketAddress address = services.of(server.service());
-        HttpClient client =
-                client(server).remoteAddress(() -> address).headers(headers -> fill(headers, server, user, request));
+        HttpClient client = client(server)
+                .remoteAddress(() -> address)
+                .headers(headers -> setHeaders(headers, server, user, request));
         return client.request(HttpMethod.valueOf(request.method()))
                 .uri(request.target())
                 .send(request.body())
@@ -139,11 +140,11 @@ public final class ExtensionClient implements AutoCloseable {
                                 ConnectionFailures.describe(Exceptions.unwrap(failure), address)));
     }
 
-    private void fill(HttpHeaders headers, ExtensionServer server, Caller user, Request request) {
+    private void setHeaders(HttpHeaders headers, ExtensionServer server, Caller user, Request request) {
         request.headers().forEach(header -> headers.add(header.getKey(), header.getValue()));
-        clean(headers);
+        stripHeaders(headers);
         headers.set(HttpHeaderNames.HOST, server.service().host());
-        name(user, headers);
+        addIdentityHeaders(user, headers);
     }
 
     /**
@@ -156,12 +157,12 @@ public final class ExtensionClient implements AutoCloseable {
         InetSocketAddress address = services.of(server.service());
         HttpRequest proxied = new DefaultFullHttpRequest(
                 HttpVersion.HTTP_1_1, HttpMethod.valueOf(request.method()), request.target());
-        fill(proxied.headers(), server, user, request);
+        setHeaders(proxied.headers(), server, user, request);
         proxied.headers()
                 .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.UPGRADE)
                 .set(HttpHeaderNames.UPGRADE, request.headers().get(HttpHeaderNames.UPGRADE))
                 .set(HttpHeaderNames.CONTENT_LENGTH, 0);
-        SslContext tls = ServiceTls.context(trust(server, proxy.client()));
+        SslContext tls = ServiceTls.context(sslContext(server, proxy.client()));
         String host = server.service().host();
         return Tunnel.open(address, allocator -> ServiceTls.handler(tls, allocator, host), proxied, client)
                 .onErrorMap(failure ->
@@ -169,29 +170,29 @@ public final class ExtensionClient implements AutoCloseable {
     }
 
     /** Removes the headers that are meant for this server, and the identity headers that only this server may set. */
-    private void clean(HttpHeaders headers) {
+    private void stripHeaders(HttpHeaders headers) {
         for (String name : List.copyOf(headers.names())) {
-            if (isForThisServer(name) || isNaming(name.toLowerCase(Locale.ROOT))) {
+            if (isReservedHeader(name) || isIdentityHeader(name.toLowerCase(Locale.ROOT))) {
                 headers.remove(name);
             }
         }
     }
 
-    private boolean isNaming(String header) {
-        return names.userHeaders().stream().anyMatch(header::equalsIgnoreCase)
-                || names.uidHeaders().stream().anyMatch(header::equalsIgnoreCase)
-                || names.groupHeaders().stream().anyMatch(header::equalsIgnoreCase)
-                || names.extraPrefixes().stream()
+    private boolean isIdentityHeader(String header) {
+        return trustedProxies.userHeaders().stream().anyMatch(header::equalsIgnoreCase)
+                || trustedProxies.uidHeaders().stream().anyMatch(header::equalsIgnoreCase)
+                || trustedProxies.groupHeaders().stream().anyMatch(header::equalsIgnoreCase)
+                || trustedProxies.extraPrefixes().stream()
                         .anyMatch(prefix -> header.startsWith(prefix.toLowerCase(Locale.ROOT)));
     }
 
-    private void name(Caller user, HttpHeaders headers) {
-        headers.set(names.userHeaders().getFirst(), user.name());
-        names.uidHeaders().stream()
+    private void addIdentityHeaders(Caller user, HttpHeaders headers) {
+        headers.set(trustedProxies.userHeaders().getFirst(), user.name());
+        trustedProxies.uidHeaders().stream()
                 .limit(user.uid().isEmpty() ? 0 : 1)
                 .forEach(header -> headers.set(header, user.uid()));
-        names.groupHeaders().stream().limit(1).forEach(header -> headers.set(header, user.groups()));
-        names.extraPrefixes().stream()
+        trustedProxies.groupHeaders().stream().limit(1).forEach(header -> headers.set(header, user.groups()));
+        trustedProxies.extraPrefixes().stream()
                 .limit(1)
                 .forEach(prefix -> user.extra().forEach((key, values) -> headers.set(prefix + escape(key), values)));
     }
@@ -205,7 +206,7 @@ public final class ExtensionClient implements AutoCloseable {
 
     private HttpClient client(ExtensionServer server) {
         Credential credential = proxy.client();
-        Client desired = new Client(server, credential.certificate());
+        ClientKey desired = new ClientKey(server, credential.certificate());
         HttpClient cached = clients.get(desired);
         if (cached != null) {
             return cached;
@@ -216,13 +217,13 @@ public final class ExtensionClient implements AutoCloseable {
         HttpClient created = ServiceTls.secure(
                 HttpClients.withPool(connections)
                         .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) CONNECT_TIMEOUT.toMillis()),
-                trust(server, credential),
+                sslContext(server, credential),
                 server.service().host());
         clients.put(desired, created);
         return created;
     }
 
-    private static SSLContext trust(ExtensionServer server, Credential credential) {
+    private static SSLContext sslContext(ExtensionServer server, Credential credential) {
         if (server.insecure()) {
             return ClientTls.trustingAnybody(credential);
         }
@@ -241,5 +242,5 @@ public final class ExtensionClient implements AutoCloseable {
         connections.dispose();
     }
 
-    private record Client(ExtensionServer server, X509Certificate clientCertificate) {}
+    private record ClientKey(ExtensionServer server, X509Certificate clientCertificate) {}
 }

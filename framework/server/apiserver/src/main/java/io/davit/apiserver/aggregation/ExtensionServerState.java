@@ -11,19 +11,19 @@ import tools.jackson.databind.JsonNode;
  *
  * @param availability null before the first probe
  * @param resourceList its latest {@code APIResourceList}; empty before the first response
- * @param openApi the path and query of its OpenAPI v3 document; empty if it has none
- * @param definitions the part of its OpenAPI v2 document for this version; empty if it has none
+ * @param openApiV3Url the path and query of its OpenAPI v3 document; empty if it has none
+ * @param openApiV2 the part of its OpenAPI v2 document for this version; empty if it has none
  * @param failures the number of consecutive failed probes
- * @param next the time of the next probe
+ * @param nextProbeTime the time of the next probe
  */
 record ExtensionServerState(
         ExtensionServer server,
         @Nullable Availability availability,
         JsonNode resourceList,
-        String openApi,
-        JsonNode definitions,
+        String openApiV3Url,
+        JsonNode openApiV2,
         int failures,
-        Instant next) {
+        Instant nextProbeTime) {
 
     private static final Duration MIN_BACKOFF = Duration.ofSeconds(1);
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
@@ -48,8 +48,8 @@ record ExtensionServerState(
                 server,
                 reason,
                 resourceList,
-                openApi,
-                definitions,
+                openApiV3Url,
+                openApiV2,
                 failures + 1,
                 now.plus(wait.compareTo(MAX_BACKOFF) < 0 ? wait : MAX_BACKOFF));
     }

@@ -37,8 +37,8 @@ final class ResourceList {
     private static ResourceDefinition.Builder resource(GroupVersion version, String name, JsonNode each) {
         return ResourceDefinition.builder(kind(version, each), name)
                 .singular(each.path("singularName").asString(""))
-                .shortNames(texts(each.path("shortNames")))
-                .categories(texts(each.path("categories")))
+                .shortNames(strings(each.path("shortNames")))
+                .categories(strings(each.path("categories")))
                 .namespaced(each.path("namespaced").asBoolean(false))
                 .verbs(verbs(each))
                 .custom(true);
@@ -55,10 +55,10 @@ final class ResourceList {
     }
 
     private static Set<String> verbs(JsonNode each) {
-        return Set.copyOf(texts(each.path("verbs")));
+        return Set.copyOf(strings(each.path("verbs")));
     }
 
-    private static List<String> texts(JsonNode list) {
+    private static List<String> strings(JsonNode list) {
         List<String> texts = new ArrayList<>();
         list.forEach(each -> texts.add(each.asString("")));
         return texts;

@@ -57,7 +57,7 @@ public final class Audit implements AutoCloseable {
 
     /** Begins auditing an authenticated request. */
     public AuditContext begin(Caller user, RequestInfo request, Supplier<RequestOrigin> origin) {
-        AuditContext auditContext = trail(user, request, origin);
+        AuditContext auditContext = newContext(user, request, origin);
         auditContext.onRequestReceived();
         return auditContext;
     }
@@ -67,18 +67,18 @@ public final class Audit implements AutoCloseable {
      *
      * @return the audit ID; empty if the request is not audited
      */
-    public String reject(RequestInfo request, Supplier<RequestOrigin> origin, String message) {
-        AuditContext auditContext = trail(null, request, origin);
-        auditContext.rejected(message);
+    public String recordAuthenticationFailure(RequestInfo request, Supplier<RequestOrigin> origin, String message) {
+        AuditContext auditContext = newContext(null, request, origin);
+        auditContext.onAuthenticationFailed(message);
         return auditContext.id();
     }
 
-    private AuditContext trail(@Nullable Caller user, RequestInfo request, Supplier<RequestOrigin> origin) {
+    private AuditContext newContext(@Nullable Caller user, RequestInfo request, Supplier<RequestOrigin> origin) {
         if (this == NONE) {
             return AuditContext.NONE;
         }
-        RequestAuditConfig config = SensitiveRequests.limit(policy.of(user, request), request);
-        AuditMetrics.LEVELS.with(config.level().toString()).increment();
+        RequestAuditConfig config = SensitiveRequests.capLevel(policy.of(user, request), request);
+        AuditMetrics.LEVELS.withLabels(config.level().toString()).increment();
         if (config.level() == AuditLevel.NONE) {
             return AuditContext.NONE;
         }
@@ -93,7 +93,7 @@ public final class Audit implements AutoCloseable {
     }
 
     private void write(AuditEvent event) {
-        AuditMetrics.EVENTS.with().increment();
+        AuditMetrics.EVENTS.withLabels().increment();
         backends.forEach(backend -> backend.add(event));
     }
 

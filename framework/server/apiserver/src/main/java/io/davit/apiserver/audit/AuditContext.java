@@ -22,9 +22,9 @@ public final class AuditContext {
     public static final AuditContext NONE = new AuditContext();
 
     /** The prefix of annotations with webhook patches, which can reveal the request body. */
-    private static final String PATCH = "patch.webhook.admission.k8s.io/";
+    private static final String PATCH_ANNOTATION_PREFIX = "patch.webhook.admission.k8s.io/";
 
-    private static final List<String> STATUS = List.of("status", "message", "reason", "details", "code");
+    private static final List<String> STATUS_FIELDS = List.of("status", "message", "reason", "details", "code");
 
     private final AuditEvent.@Nullable Request request;
     private final Clock clock;
@@ -65,11 +65,11 @@ public final class AuditContext {
 
     /** Returns whether events include the {@code requestObject}. */
     public boolean logsRequestObject() {
-        return request != null && request.treatment().level().includes(AuditLevel.REQUEST);
+        return request != null && request.auditConfig().level().includes(AuditLevel.REQUEST);
     }
 
-    public boolean wantsResponse() {
-        return request != null && request.treatment().level().includes(AuditLevel.REQUEST_RESPONSE);
+    public boolean needsResponseBody() {
+        return request != null && request.auditConfig().level().includes(AuditLevel.REQUEST_RESPONSE);
     }
 
     /** Records the impersonated user. */
@@ -82,7 +82,8 @@ public final class AuditContext {
     /** Adds an audit annotation. The first value for a key wins. */
     public void annotate(String key, String value) {
         if (request == null
-                || (key.startsWith(PATCH) && !request.treatment().level().includes(AuditLevel.REQUEST))) {
+                || (key.startsWith(PATCH_ANNOTATION_PREFIX)
+                        && !request.auditConfig().level().includes(AuditLevel.REQUEST))) {
             return;
         }
         annotations.putIfAbsent(key, value);
@@ -107,7 +108,7 @@ public final class AuditContext {
     }
 
     public void recordResponse(AuditBody body) {
-        if (wantsResponse()) {
+        if (needsResponseBody()) {
             response = body;
         }
     }
@@ -116,7 +117,8 @@ public final class AuditContext {
     public void recordPanic(Throwable failure) {
         if (request != null) {
             failed = true;
-            status = words().put("status", "Failure")
+            status = emptyStatus()
+                    .put("status", "Failure")
                     .put("message", "APIServer panic'd: " + failure)
                     .put("reason", "InternalError")
                     .put("code", 500);
@@ -130,9 +132,9 @@ public final class AuditContext {
     }
 
     /** Emits the single event of a request that failed authentication. */
-    void rejected(String message) {
+    void onAuthenticationFailed(String message) {
         if (request != null) {
-            status = words().put("message", message);
+            status = emptyStatus().put("message", message);
             onResponseStarted(401);
         }
     }
@@ -141,7 +143,7 @@ public final class AuditContext {
     public void onResponseStarted(int code) {
         if (request != null && !started) {
             started = true;
-            code(code);
+            setStatusCode(code);
             emit(AuditStage.STARTED, clock.instant());
         }
     }
@@ -172,28 +174,28 @@ public final class AuditContext {
         if (request.info().isLongRunning()) {
             onResponseStarted(code);
         }
-        code(code);
+        setStatusCode(code);
         emit(failed ? AuditStage.PANIC : AuditStage.COMPLETE, clock.instant());
         onComplete.run();
     }
 
-    private void code(int code) {
+    private void setStatusCode(int code) {
         ObjectNode currentStatus = status;
         // copied, so that earlier events are not modified
-        status = (currentStatus == null ? words() : currentStatus.deepCopy()).put("code", code);
+        status = (currentStatus == null ? emptyStatus() : currentStatus.deepCopy()).put("code", code);
     }
 
     private void emit(AuditStage stage, Instant time) {
         AuditEvent.Request currentRequest = request;
-        if (currentRequest != null && !currentRequest.treatment().omitted().contains(stage)) {
+        if (currentRequest != null && !currentRequest.auditConfig().omitStages().contains(stage)) {
             sink.accept(new AuditEvent(
                     currentRequest, stage, time, impersonated, status, requestBody, response, annotations));
         }
     }
 
     private static ObjectNode status(JsonNode tree) {
-        ObjectNode words = words();
-        for (String field : STATUS) {
+        ObjectNode words = emptyStatus();
+        for (String field : STATUS_FIELDS) {
             JsonNode value = tree.path(field);
             if (!value.isMissingNode()) {
                 words.set(field, value);
@@ -202,7 +204,7 @@ public final class AuditContext {
         return words;
     }
 
-    private static ObjectNode words() {
+    private static ObjectNode emptyStatus() {
         ObjectNode words = Json.object();
         words.putObject("metadata");
         return words;

@@ -34,7 +34,7 @@ final class AuditEvent {
     /** The fields that all events of a request share. */
     record Request(
             String id,
-            RequestAuditConfig treatment,
+            RequestAuditConfig auditConfig,
             RequestInfo info,
             RequestOrigin origin,
             @Nullable Caller user,
@@ -77,9 +77,9 @@ final class AuditEvent {
     /** Client input must not be able to kill the writer thread. */
     private byte[] serialize() {
         try {
-            return Json.bytes(tree(read(requestBody), read(response)));
+            return Json.bytes(toJson(read(requestBody), read(response)));
         } catch (RuntimeException | StackOverflowError e) {
-            return Json.bytes(tree(null, null));
+            return Json.bytes(toJson(null, null));
         }
     }
 
@@ -87,8 +87,8 @@ final class AuditEvent {
         return auditBody == null ? null : auditBody.tree().get();
     }
 
-    private ObjectNode tree(@Nullable JsonNode object, @Nullable JsonNode responseObject) {
-        AuditLevel level = request.treatment().level();
+    private ObjectNode toJson(@Nullable JsonNode object, @Nullable JsonNode responseObject) {
+        AuditLevel level = request.auditConfig().level();
         ObjectNode event = Json.object()
                 .put("kind", "Event")
                 .put("apiVersion", "audit.k8s.io/v1")
@@ -101,10 +101,10 @@ final class AuditEvent {
         if (impersonated != null) {
             event.set("impersonatedUser", user(impersonated));
         }
-        request.origin().addresses().forEach(event.withArrayProperty("sourceIPs")::add);
+        request.origin().sourceIps().forEach(event.withArrayProperty("sourceIPs")::add);
         put(event, "userAgent", request.origin().userAgent());
         if (request.info().resourceRequest()) {
-            event.set("objectRef", reference(object));
+            event.set("objectRef", objectRef(object));
         }
         if (status != null) {
             event.set("responseStatus", status);
@@ -127,7 +127,7 @@ final class AuditEvent {
     }
 
     /** Builds the {@code objectRef}, taking from the body what the path does not provide. */
-    private ObjectNode reference(@Nullable JsonNode object) {
+    private ObjectNode objectRef(@Nullable JsonNode object) {
         RequestInfo info = request.info();
         JsonNode metadata = object == null ? Json.object() : object.path("metadata");
         ObjectNode reference = Json.object();
@@ -143,17 +143,17 @@ final class AuditEvent {
     }
 
     private JsonNode omitManagedFields(JsonNode object) {
-        if (!request.treatment().withoutManagedFields()) {
+        if (!request.auditConfig().omitManagedFields()) {
             return object;
         }
         // the tree may still be shared
         JsonNode copy = object.deepCopy();
-        withoutManagedFields(copy);
-        copy.path("items").forEach(AuditEvent::withoutManagedFields);
+        removeManagedFields(copy);
+        copy.path("items").forEach(AuditEvent::removeManagedFields);
         return copy;
     }
 
-    private static void withoutManagedFields(JsonNode object) {
+    private static void removeManagedFields(JsonNode object) {
         if (object.path("metadata") instanceof ObjectNode metadata) {
             metadata.remove("managedFields");
         }

@@ -17,15 +17,15 @@ public record AuditOptions(
      * The options of the log backend, which writes one event per line.
      *
      * @param path the log file; {@code -} for standard output
-     * @param megabytes the size at which the file is rotated; 0 for 100
-     * @param backups the number of rotated files to retain; 0 retains all
-     * @param days how long to retain rotated files; 0 retains them forever
+     * @param maxSizeMegabytes the size at which the file is rotated; 0 for 100
+     * @param maxBackups the number of rotated files to retain; 0 retains all
+     * @param maxAgeDays how long to retain rotated files; 0 retains them forever
      * @param compress whether to compress rotated files
      */
-    public record Log(Path path, int megabytes, int backups, int days, boolean compress) {
+    public record Log(Path path, int maxSizeMegabytes, int maxBackups, int maxAgeDays, boolean compress) {
 
         public Log {
-            megabytes = megabytes == 0 ? 100 : megabytes;
+            maxSizeMegabytes = maxSizeMegabytes == 0 ? 100 : maxSizeMegabytes;
         }
 
         boolean isStandardOutput() {

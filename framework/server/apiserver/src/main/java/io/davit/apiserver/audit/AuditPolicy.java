@@ -33,7 +33,7 @@ public final class AuditPolicy {
     RequestAuditConfig of(@Nullable Caller user, RequestInfo request) {
         for (AuditRule rule : rules) {
             if (rule.matches(user, request)) {
-                return rule.treatment();
+                return rule.auditConfig();
             }
         }
         return RequestAuditConfig.NONE;

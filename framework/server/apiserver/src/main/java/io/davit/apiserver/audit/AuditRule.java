@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One rule of a policy. Empty lists match everything. */
 record AuditRule(
-        RequestAuditConfig treatment,
+        RequestAuditConfig auditConfig,
         List<String> users,
         List<String> groups,
         List<String> verbs,
@@ -15,7 +15,7 @@ record AuditRule(
         List<String> namespaces,
         List<String> paths) {
 
-    private static final String ALL = "*";
+    private static final String WILDCARD = "*";
 
     /** The resources of one API group that a rule matches. */
     record Resources(String group, List<String> resources, List<String> names) {
@@ -35,7 +35,7 @@ record AuditRule(
         private static boolean matches(String rule, RequestInfo request) {
             String part = request.subresource();
             String all = part.isEmpty() ? request.resource() : request.resource() + "/" + part;
-            return rule.equals(ALL)
+            return rule.equals(WILDCARD)
                     || rule.equals(all)
                     || rule.equals(request.resource() + "/*")
                     || (!part.isEmpty() && rule.equals("*/" + part));
@@ -61,10 +61,10 @@ record AuditRule(
                     && (resources.isEmpty() || resources.stream().anyMatch(each -> each.match(request)));
         }
         return paths.isEmpty()
-                || (!request.resourceRequest() && paths.stream().anyMatch(each -> isPath(each, request.path())));
+                || (!request.resourceRequest() && paths.stream().anyMatch(each -> matchesPath(each, request.path())));
     }
 
-    private static boolean isPath(String rule, String path) {
-        return rule.endsWith(ALL) ? path.startsWith(rule.substring(0, rule.length() - 1)) : rule.equals(path);
+    private static boolean matchesPath(String rule, String path) {
+        return rule.endsWith(WILDCARD) ? path.startsWith(rule.substring(0, rule.length() - 1)) : rule.equals(path);
     }
 }

@@ -25,10 +25,10 @@ final class BufferedBackend implements AutoCloseable {
     private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
 
     private final BlockingQueue<Item> buffer = new LinkedBlockingQueue<>();
-    private final AtomicLong bytes = new AtomicLong();
+    private final AtomicLong bufferedBytes = new AtomicLong();
     private final AtomicLong lastWarningTime = new AtomicLong(System.nanoTime() - WARNING_INTERVAL.toNanos());
     private final String name;
-    private final int max;
+    private final int maxBatchSize;
     private final Duration timeout;
     private final Backend backend;
     private final Thread thread;
@@ -50,20 +50,20 @@ final class BufferedBackend implements AutoCloseable {
 
     /**
      * @param name the backend's name in metrics
-     * @param max the maximum batch size
+     * @param maxBatchSize the maximum batch size
      * @param timeout the maximum time to wait for a batch to fill
      */
-    BufferedBackend(String name, int max, Duration timeout, Backend backend) {
+    BufferedBackend(String name, int maxBatchSize, Duration timeout, Backend backend) {
         this.name = name;
-        this.max = max;
+        this.maxBatchSize = maxBatchSize;
         this.timeout = timeout;
         this.backend = backend;
         this.thread = Thread.ofPlatform().name("audit-" + name).daemon().start(this::run);
     }
 
     void add(AuditEvent event) {
-        if (bytes.addAndGet(event.size()) > MAX_BYTES) {
-            bytes.addAndGet(-event.size());
+        if (bufferedBytes.addAndGet(event.size()) > MAX_BYTES) {
+            bufferedBytes.addAndGet(-event.size());
             recordDropped(1, "the audit buffer is full");
             return;
         }
@@ -75,7 +75,7 @@ final class BufferedBackend implements AutoCloseable {
         while (open) {
             List<AuditEvent> batch = new ArrayList<>();
             try {
-                open = gather(batch);
+                open = fillBatch(batch);
                 if (!batch.isEmpty()) {
                     backend.write(batch);
                 }
@@ -84,25 +84,25 @@ final class BufferedBackend implements AutoCloseable {
             } catch (Exception e) {
                 recordDropped(batch.size(), String.valueOf(e.getMessage()));
             }
-            bytes.addAndGet(-batch.stream().mapToLong(AuditEvent::size).sum());
+            bufferedBytes.addAndGet(-batch.stream().mapToLong(AuditEvent::size).sum());
         }
         backend.close();
     }
 
     /** Fills a batch. Returns false if it is the last one. */
-    private boolean gather(List<AuditEvent> batch) throws InterruptedException {
+    private boolean fillBatch(List<AuditEvent> batch) throws InterruptedException {
         long until = 0;
         Item next = buffer.take();
         while (next != null && next.event() != null) {
             batch.add(next.event());
             until = until == 0 ? System.nanoTime() + timeout.toNanos() : until;
-            next = batch.size() == max ? null : buffer.poll(until - System.nanoTime(), TimeUnit.NANOSECONDS);
+            next = batch.size() == maxBatchSize ? null : buffer.poll(until - System.nanoTime(), TimeUnit.NANOSECONDS);
         }
         return next == null;
     }
 
     private void recordDropped(int events, String reason) {
-        AuditMetrics.ERRORS.with(name).add(events);
+        AuditMetrics.ERRORS.withLabels(name).add(events);
         long now = System.nanoTime();
         long before = lastWarningTime.get();
         if (now - before >= WARNING_INTERVAL.toNanos() && lastWarningTime.compareAndSet(before, now)) {

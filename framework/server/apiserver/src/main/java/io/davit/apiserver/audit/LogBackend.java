@@ -14,10 +14,10 @@ final class LogBackend implements BufferedBackend.Backend {
 
     private static final int MAX_BATCH_SIZE = 1_000;
 
-    private final Lines lines;
+    private final LineSink sink;
 
     /** A sink for complete lines. */
-    interface Lines {
+    interface LineSink {
 
         void write(byte[] line) throws IOException;
 
@@ -27,17 +27,17 @@ final class LogBackend implements BufferedBackend.Backend {
         void close();
     }
 
-    private LogBackend(Lines lines) {
-        this.lines = lines;
+    private LogBackend(LineSink sink) {
+        this.sink = sink;
     }
 
     static BufferedBackend of(AuditOptions.Log log, Clock clock) {
-        return queue(RotatingLogFile.open(log, clock));
+        return buffered(RotatingLogFile.open(log, clock));
     }
 
     static BufferedBackend ofStandardOutput() {
         OutputStream out = new FileOutputStream(FileDescriptor.out);
-        return queue(new Lines() {
+        return buffered(new LineSink() {
             @Override
             public void write(byte[] line) throws IOException {
                 out.write(line);
@@ -51,7 +51,7 @@ final class LogBackend implements BufferedBackend.Backend {
         });
     }
 
-    private static BufferedBackend queue(Lines lines) {
+    private static BufferedBackend buffered(LineSink lines) {
         return new BufferedBackend("log", MAX_BATCH_SIZE, Duration.ZERO, new LogBackend(lines));
     }
 
@@ -61,13 +61,13 @@ final class LogBackend implements BufferedBackend.Backend {
             byte[] json = event.json();
             byte[] line = Arrays.copyOf(json, json.length + 1);
             line[json.length] = '\n';
-            lines.write(line);
+            sink.write(line);
         }
-        lines.flush();
+        sink.flush();
     }
 
     @Override
     public void close() {
-        lines.close();
+        sink.close();
     }
 }

@@ -20,29 +20,29 @@ final class PolicyReader {
 
     static AuditPolicy read(String text) {
         PolicyReader reader = new PolicyReader();
-        AuditPolicy policy = reader.policy(new Section(tree(text), FieldPath.root(), reader.errors));
+        AuditPolicy policy = reader.readPolicy(new Section(parseTree(text), FieldPath.root(), reader.errors));
         if (!reader.errors.isEmpty()) {
             throw new AuditException(reader.errors.inOneLine());
         }
         return policy;
     }
 
-    private static JsonNode tree(String text) {
+    private static JsonNode parseTree(String text) {
         try {
-            return ConfigurationParser.tree(text, "Policy");
+            return ConfigurationParser.parseTree(text, "Policy");
         } catch (ConfigurationException e) {
             throw new AuditException(String.valueOf(e.getMessage()), e);
         }
     }
 
-    private AuditPolicy policy(Section root) {
+    private AuditPolicy readPolicy(Section root) {
         root.requireKind("Policy", "audit.k8s.io/v1");
         root.section("metadata");
-        Set<AuditStage> omitted = stages(root);
+        Set<AuditStage> omitted = readStages(root);
         boolean withoutManagedFields = root.flag("omitManagedFields");
         List<AuditRule> rules = new ArrayList<>();
         for (Section rule : root.sections("rules")) {
-            rules.add(rule(rule, omitted, withoutManagedFields));
+            rules.add(readRule(rule, omitted, withoutManagedFields));
         }
         root.end();
         if (rules.isEmpty()) {
@@ -51,12 +51,12 @@ final class PolicyReader {
         return new AuditPolicy(rules);
     }
 
-    private AuditRule rule(Section rule, Set<AuditStage> omittedByAll, boolean withoutManagedFields) {
+    private AuditRule readRule(Section rule, Set<AuditStage> omittedByAll, boolean withoutManagedFields) {
         AuditLevel level = rule.requiredChoice("level", AuditLevel.values());
-        Set<AuditStage> omitted = stages(rule);
+        Set<AuditStage> omitted = readStages(rule);
         omitted.addAll(omittedByAll);
         List<AuditRule.Resources> resources =
-                rule.sections("resources").stream().map(this::resources).toList();
+                rule.sections("resources").stream().map(this::readResources).toList();
         AuditRule read = new AuditRule(
                 new RequestAuditConfig(
                         level == null ? AuditLevel.NONE : level,
@@ -91,7 +91,7 @@ final class PolicyReader {
         }
     }
 
-    private AuditRule.Resources resources(Section section) {
+    private AuditRule.Resources readResources(Section section) {
         String group = section.text("group");
         if (group.contains("/")) {
             errors.invalid(section.at("group"), group, "must be a group without a version, such as apps");
@@ -105,7 +105,7 @@ final class PolicyReader {
         return new AuditRule.Resources(group, resources, names);
     }
 
-    private static Set<AuditStage> stages(Section section) {
+    private static Set<AuditStage> readStages(Section section) {
         Set<AuditStage> stages = EnumSet.noneOf(AuditStage.class);
         stages.addAll(section.choices("omitStages", AuditStage.values()));
         return stages;

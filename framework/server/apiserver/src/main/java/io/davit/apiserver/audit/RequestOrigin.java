@@ -7,14 +7,14 @@ import java.util.List;
  *
  * @param id the audit ID supplied by the client or a proxy; empty if there is none
  * @param uri the raw request target
- * @param addresses the source IPs, starting with the client's
+ * @param sourceIps the source IPs, starting with the client's
  */
-public record RequestOrigin(String id, String uri, List<String> addresses, String userAgent) {
+public record RequestOrigin(String id, String uri, List<String> sourceIps, String userAgent) {
 
     private static final int MAX_LENGTH = 1024;
 
     public RequestOrigin {
-        addresses = List.copyOf(addresses);
+        sourceIps = List.copyOf(sourceIps);
         userAgent = userAgent.length() <= MAX_LENGTH ? userAgent : userAgent.substring(0, MAX_LENGTH) + "...TRUNCATED";
     }
 }

@@ -26,9 +26,9 @@ import org.slf4j.LoggerFactory;
 final class RotatedLogs {
 
     private static final Logger LOG = LoggerFactory.getLogger(RotatedLogs.class);
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH-mm-ss.SSS");
-    private static final String COMPRESSED = ".gz";
-    private static final String UNFINISHED = ".tmp";
+    private static final DateTimeFormatter TIME_FORMAT = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH-mm-ss.SSS");
+    private static final String GZIP_SUFFIX = ".gz";
+    private static final String TEMP_SUFFIX = ".tmp";
 
     private final Path log;
     private final AuditOptions.Log options;
@@ -37,7 +37,7 @@ final class RotatedLogs {
     private final String suffix;
 
     /** Compresses files in the background, so that events are not delayed. */
-    private final ExecutorService work = Executors.newSingleThreadExecutor(
+    private final ExecutorService executor = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().name("audit-files").daemon().factory());
 
     RotatedLogs(Path log, AuditOptions.Log options, Clock clock) {
@@ -51,10 +51,10 @@ final class RotatedLogs {
     }
 
     /** Rotates the log. */
-    void put() throws IOException {
+    void rotate() throws IOException {
         Instant now = clock.instant();
         Path rotated = rotatedPath(now);
-        while (Files.exists(rotated) || Files.exists(rotated.resolveSibling(rotated.getFileName() + COMPRESSED))) {
+        while (Files.exists(rotated) || Files.exists(rotated.resolveSibling(rotated.getFileName() + GZIP_SUFFIX))) {
             now = now.plusMillis(1);
             rotated = rotatedPath(now);
         }
@@ -63,22 +63,24 @@ final class RotatedLogs {
     }
 
     private Path rotatedPath(Instant time) {
-        return log.resolveSibling(prefix + TIME.format(LocalDateTime.ofInstant(time, ZoneOffset.UTC)) + suffix);
+        return log.resolveSibling(prefix + TIME_FORMAT.format(LocalDateTime.ofInstant(time, ZoneOffset.UTC)) + suffix);
     }
 
     /** Deletes excess and expired files and compresses the rest, including those from earlier runs. */
     void cleanUp() {
-        work.execute(() -> {
+        executor.execute(() -> {
             try {
-                Instant oldest =
-                        options.days() == 0 ? Instant.MIN : clock.instant().minus(Duration.ofDays(options.days()));
-                List<Path> all = all();
+                Instant oldest = options.maxAgeDays() == 0
+                        ? Instant.MIN
+                        : clock.instant().minus(Duration.ofDays(options.maxAgeDays()));
+                List<Path> all = listFiles();
                 for (int i = 0; i < all.size(); i++) {
                     Path each = all.get(i);
-                    Instant time = time(each);
-                    if ((options.backups() > 0 && i >= options.backups()) || (time != null && time.isBefore(oldest))) {
+                    Instant time = rotationTime(each);
+                    if ((options.maxBackups() > 0 && i >= options.maxBackups())
+                            || (time != null && time.isBefore(oldest))) {
                         Files.delete(each);
-                    } else if (options.compress() && !each.toString().endsWith(COMPRESSED)) {
+                    } else if (options.compress() && !each.toString().endsWith(GZIP_SUFFIX)) {
                         compress(each);
                     }
                 }
@@ -89,19 +91,19 @@ final class RotatedLogs {
     }
 
     /** Returns the rotated files, newest first. */
-    private List<Path> all() throws IOException {
+    private List<Path> listFiles() throws IOException {
         try (Stream<Path> files = Files.list(log.resolveSibling("."))) {
             return files.map(Path::normalize)
-                    .filter(each -> time(each) != null)
+                    .filter(each -> rotationTime(each) != null)
                     .sorted(Comparator.comparing(RotatedLogs::name).reversed())
                     .toList();
         }
     }
 
     /** Returns the rotation time, or null if the file is not a rotated log. */
-    private @Nullable Instant time(Path file) {
+    private @Nullable Instant rotationTime(Path file) {
         String name = name(file);
-        String plain = name.endsWith(COMPRESSED) ? name.substring(0, name.length() - COMPRESSED.length()) : name;
+        String plain = name.endsWith(GZIP_SUFFIX) ? name.substring(0, name.length() - GZIP_SUFFIX.length()) : name;
         if (!plain.startsWith(prefix)
                 || !plain.endsWith(suffix)
                 || plain.length() < prefix.length() + suffix.length()) {
@@ -109,7 +111,7 @@ final class RotatedLogs {
         }
         try {
             String time = plain.substring(prefix.length(), plain.length() - suffix.length());
-            return LocalDateTime.parse(time, TIME).toInstant(ZoneOffset.UTC);
+            return LocalDateTime.parse(time, TIME_FORMAT).toInstant(ZoneOffset.UTC);
         } catch (DateTimeParseException e) {
             return null;
         }
@@ -120,16 +122,16 @@ final class RotatedLogs {
     }
 
     private static void compress(Path file) throws IOException {
-        Path unfinished = file.resolveSibling(name(file) + UNFINISHED);
+        Path unfinished = file.resolveSibling(name(file) + TEMP_SUFFIX);
         Files.copy(file, unfinished, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
         try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(unfinished))) {
             Files.copy(file, out);
         }
-        Files.move(unfinished, file.resolveSibling(name(file) + COMPRESSED), StandardCopyOption.ATOMIC_MOVE);
+        Files.move(unfinished, file.resolveSibling(name(file) + GZIP_SUFFIX), StandardCopyOption.ATOMIC_MOVE);
         Files.delete(file);
     }
 
     void close() {
-        work.close();
+        executor.close();
     }
 }

@@ -12,21 +12,21 @@ import java.nio.file.StandardOpenOption;
 import java.time.Clock;
 
 /** An append-only log file that is rotated when a line would exceed its size limit. */
-final class RotatingLogFile implements LogBackend.Lines {
+final class RotatingLogFile implements LogBackend.LineSink {
 
     private static final int BUFFER_SIZE = 64 * 1024;
 
     private final Path path;
-    private final long max;
-    private final RotatedLogs full;
+    private final long maxBytes;
+    private final RotatedLogs rotatedLogs;
     private final ByteArrayOutputStream buffer = new ByteArrayOutputStream();
     private FileChannel file;
     private long size;
 
-    private RotatingLogFile(Path path, long max, RotatedLogs full) throws IOException {
+    private RotatingLogFile(Path path, long maxBytes, RotatedLogs rotatedLogs) throws IOException {
         this.path = path;
-        this.max = max;
-        this.full = full;
+        this.maxBytes = maxBytes;
+        this.rotatedLogs = rotatedLogs;
         this.file = open(path);
         this.size = file.size();
     }
@@ -39,8 +39,8 @@ final class RotatingLogFile implements LogBackend.Lines {
         try {
             Files.createDirectories(path.resolveSibling(""));
             RotatingLogFile file =
-                    new RotatingLogFile(path, (long) log.megabytes() << 20, new RotatedLogs(path, log, clock));
-            file.full.cleanUp();
+                    new RotatingLogFile(path, (long) log.maxSizeMegabytes() << 20, new RotatedLogs(path, log, clock));
+            file.rotatedLogs.cleanUp();
             return file;
         } catch (IOException e) {
             throw new AuditException("the audit log " + log.path() + " cannot be written: " + reason(e), e);
@@ -57,10 +57,10 @@ final class RotatingLogFile implements LogBackend.Lines {
 
     @Override
     public void write(byte[] line) throws IOException {
-        if (size + buffer.size() + line.length > max && size + buffer.size() > 0) {
+        if (size + buffer.size() + line.length > maxBytes && size + buffer.size() > 0) {
             flush();
             file.close();
-            full.put();
+            rotatedLogs.rotate();
             file = open(path);
             size = file.size();
         }
@@ -93,7 +93,7 @@ final class RotatingLogFile implements LogBackend.Lines {
         } catch (IOException e) {
             // everything has been written
         }
-        full.close();
+        rotatedLogs.close();
     }
 
     private static String reason(IOException e) {

@@ -7,22 +7,22 @@ import java.util.Set;
 /** Identifies requests whose bodies contain secrets. Their bodies are never included in audit events. */
 final class SensitiveRequests {
 
-    private static final GroupResource ACCOUNTS = new GroupResource("", "serviceaccounts");
+    private static final GroupResource SERVICE_ACCOUNTS = new GroupResource("", "serviceaccounts");
     private static final Set<GroupResource> RESOURCES =
             Set.of(new GroupResource("", "secrets"), new GroupResource("authentication.k8s.io", "tokenreviews"));
 
     private SensitiveRequests() {}
 
     /** Caps the audit level at {@code Metadata} for requests whose bodies contain secrets. */
-    static RequestAuditConfig limit(RequestAuditConfig desired, RequestInfo request) {
-        return desired.level().includes(AuditLevel.REQUEST) && isConfidential(request)
-                ? new RequestAuditConfig(AuditLevel.METADATA, desired.omitted(), desired.withoutManagedFields())
+    static RequestAuditConfig capLevel(RequestAuditConfig desired, RequestInfo request) {
+        return desired.level().includes(AuditLevel.REQUEST) && isSensitive(request)
+                ? new RequestAuditConfig(AuditLevel.METADATA, desired.omitStages(), desired.omitManagedFields())
                 : desired;
     }
 
-    private static boolean isConfidential(RequestInfo request) {
+    private static boolean isSensitive(RequestInfo request) {
         GroupResource resource = new GroupResource(request.group(), request.resource());
         return RESOURCES.contains(resource)
-                || resource.equals(ACCOUNTS) && request.subresource().equals("token");
+                || resource.equals(SERVICE_ACCOUNTS) && request.subresource().equals("token");
     }
 }

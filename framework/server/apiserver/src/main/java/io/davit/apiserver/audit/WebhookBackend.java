@@ -30,7 +30,7 @@ final class WebhookBackend implements BufferedBackend.Backend {
     private static final Duration RETRY_TIMEOUT = Duration.ofMinutes(5);
 
     /** How long a batch is retried during shutdown. */
-    private static final Duration LAST_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration SHUTDOWN_RETRY_TIMEOUT = Duration.ofSeconds(5);
 
     private static final String EVENT_LIST_PREFIX =
             "{\"kind\":\"EventList\",\"apiVersion\":\"audit.k8s.io/v1\",\"metadata\":{},\"items\":[";
@@ -119,7 +119,7 @@ final class WebhookBackend implements BufferedBackend.Backend {
 
     @Override
     public void beginShutdown() {
-        shutdownDeadline = System.nanoTime() + LAST_TIMEOUT.toNanos();
+        shutdownDeadline = System.nanoTime() + SHUTDOWN_RETRY_TIMEOUT.toNanos();
         stopping.countDown();
     }
 

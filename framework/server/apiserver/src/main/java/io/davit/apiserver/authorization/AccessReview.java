@@ -37,12 +37,12 @@ final class AccessReview {
         switch (action) {
             case Action.OnPath on ->
                 spec.putObject("nonResourceAttributes").put("path", on.path()).put("verb", on.verb());
-            case Action.OnResource on -> spec.set("resourceAttributes", resource(on));
+            case Action.OnResource on -> spec.set("resourceAttributes", resourceAttributes(on));
         }
         return spec;
     }
 
-    private static ObjectNode resource(Action.OnResource on) {
+    private static ObjectNode resourceAttributes(Action.OnResource on) {
         ObjectNode resource = Json.object()
                 .put("namespace", on.namespace())
                 .put("verb", on.verb())
@@ -51,12 +51,12 @@ final class AccessReview {
                 .put("resource", on.resource())
                 .put("subresource", on.subresource())
                 .put("name", on.name());
-        select(resource, "fieldSelector", ofFields(on.fieldSelector()));
-        select(resource, "labelSelector", ofLabels(on.labelSelector()));
+        putSelector(resource, "fieldSelector", fieldRequirements(on.fieldSelector()));
+        putSelector(resource, "labelSelector", labelRequirements(on.labelSelector()));
         return resource;
     }
 
-    private static void select(ObjectNode resource, String name, List<ObjectNode> requirements) {
+    private static void putSelector(ObjectNode resource, String name, List<ObjectNode> requirements) {
         if (!requirements.isEmpty()) {
             ArrayNode list = resource.putObject(name).putArray("requirements");
             requirements.forEach(list::add);
@@ -64,7 +64,7 @@ final class AccessReview {
     }
 
     /** Omits selectors that cannot be parsed; the request is rejected for them later. */
-    private static List<ObjectNode> ofFields(String selector) {
+    private static List<ObjectNode> fieldRequirements(String selector) {
         try {
             return FieldSelector.parse(selector).terms().stream()
                     .map(term -> requirement(term.field(), term.equal() ? "In" : "NotIn", List.of(term.value())))
@@ -74,7 +74,7 @@ final class AccessReview {
         }
     }
 
-    private static List<ObjectNode> ofLabels(String selector) {
+    private static List<ObjectNode> labelRequirements(String selector) {
         List<ObjectNode> all = new ArrayList<>();
         try {
             for (Requirement each : LabelSelector.parse(selector).requirements()) {

@@ -27,14 +27,14 @@ public final class Authorization implements AutoCloseable {
 
     private final @Nullable ReloadingFile<Chain> file;
 
-    private record Chain(List<ChainedAuthorizer> members) {
+    private record Chain(List<ChainedAuthorizer> authorizers) {
 
         boolean callsWebhooks() {
-            return members.stream().anyMatch(WebhookAuthorizer.class::isInstance);
+            return authorizers.stream().anyMatch(WebhookAuthorizer.class::isInstance);
         }
 
         boolean allowsAll() {
-            return members.contains(BuiltInAuthorizer.ALWAYS_ALLOW);
+            return authorizers.contains(BuiltInAuthorizer.ALWAYS_ALLOW);
         }
     }
 
@@ -58,10 +58,10 @@ public final class Authorization implements AutoCloseable {
     }
 
     private static Chain buildChain(List<AuthorizerConfig> all, Clock clock) {
-        return new Chain(all.stream().map(each -> member(each, clock)).toList());
+        return new Chain(all.stream().map(each -> createAuthorizer(each, clock)).toList());
     }
 
-    private static ChainedAuthorizer member(AuthorizerConfig selected, Clock clock) {
+    private static ChainedAuthorizer createAuthorizer(AuthorizerConfig selected, Clock clock) {
         return switch (selected.type()) {
             case ALWAYS_ALLOW -> BuiltInAuthorizer.ALWAYS_ALLOW;
             case ALWAYS_DENY -> BuiltInAuthorizer.ALWAYS_DENY;
@@ -73,24 +73,24 @@ public final class Authorization implements AutoCloseable {
 
     /** Returns the authorizer that evaluates the chain. */
     public Authorizer over(NodeAuthorizer delegate) {
-        return file == null ? delegate : new UnionAuthorizer(() -> file.now().members(), delegate);
+        return file == null ? delegate : new UnionAuthorizer(() -> file.get().authorizers(), delegate);
     }
 
     /** Returns whether a decision may block on a webhook. */
     public boolean asksOthers() {
-        return file != null && file.now().callsWebhooks();
+        return file != null && file.get().callsWebhooks();
     }
 
     /** Returns whether all requests are allowed, in which case anonymous authentication is disabled. */
     public boolean allowsEverything() {
-        return file != null && file.now().allowsAll();
+        return file != null && file.get().allowsAll();
     }
 
     @Override
     public void close() {
         if (file != null) {
             file.close();
-            file.now().members().forEach(ChainedAuthorizer::close);
+            file.get().authorizers().forEach(ChainedAuthorizer::close);
         }
     }
 }

@@ -34,11 +34,11 @@ final class AuthorizationConfiguration {
     private static final List<String> TYPES =
             Arrays.stream(AuthorizerType.values()).map(AuthorizerType::value).toList();
 
-    private final Function<Path, WebhookTarget> kubeconfigs;
+    private final Function<Path, WebhookTarget> kubeconfigLoader;
     private final FieldErrors errors = new FieldErrors();
 
-    private AuthorizationConfiguration(Function<Path, WebhookTarget> kubeconfigs) {
-        this.kubeconfigs = kubeconfigs;
+    private AuthorizationConfiguration(Function<Path, WebhookTarget> kubeconfigLoader) {
+        this.kubeconfigLoader = kubeconfigLoader;
     }
 
     /**
@@ -62,9 +62,9 @@ final class AuthorizationConfiguration {
         Set<AuthorizerType> types = EnumSet.noneOf(AuthorizerType.class);
         Set<String> names = new HashSet<>();
         for (Section entry : entries) {
-            AuthorizerType type = type(entry, types);
+            AuthorizerType type = readType(entry, types);
             String name = name(entry, names);
-            WebhookSettings webhook = webhook(entry, type);
+            WebhookSettings webhook = readWebhook(entry, type);
             entry.end();
             if (type != null) {
                 all.add(new AuthorizerConfig(type, name, webhook));
@@ -76,7 +76,7 @@ final class AuthorizationConfiguration {
         return all;
     }
 
-    private @Nullable AuthorizerType type(Section entry, Set<AuthorizerType> seen) {
+    private @Nullable AuthorizerType readType(Section entry, Set<AuthorizerType> seen) {
         String word = entry.text("type");
         AuthorizerType type = AuthorizerType.of(word);
         if (word.isEmpty()) {
@@ -103,7 +103,7 @@ final class AuthorizationConfiguration {
         return name;
     }
 
-    private @Nullable WebhookSettings webhook(Section entry, @Nullable AuthorizerType type) {
+    private @Nullable WebhookSettings readWebhook(Section entry, @Nullable AuthorizerType type) {
         boolean hasWebhook = entry.has("webhook");
         if (type != AuthorizerType.WEBHOOK) {
             if (hasWebhook && type != null) {
@@ -115,24 +115,24 @@ final class AuthorizationConfiguration {
             errors.required(entry.at("webhook"), "required when type=Webhook");
             return null;
         }
-        return webhook(entry.section("webhook"));
+        return readWebhook(entry.section("webhook"));
     }
 
-    private @Nullable WebhookSettings webhook(Section section) {
-        Duration timeout = time(section, "timeout", Duration.ZERO);
+    private @Nullable WebhookSettings readWebhook(Section section) {
+        Duration timeout = readDuration(section, "timeout", Duration.ZERO);
         if (timeout.isZero()) {
             errors.required(section.at("timeout"), "such as 3s");
         } else if (timeout.compareTo(MAX_TIMEOUT) > 0) {
             errors.invalid(section.at("timeout"), section.text("timeout"), "must be > 0s and <= 30s");
         }
-        Duration allowed = time(section, "authorizedTTL", Duration.ofMinutes(5));
-        Duration rejected = time(section, "unauthorizedTTL", Duration.ofSeconds(30));
+        Duration allowed = readDuration(section, "authorizedTTL", Duration.ofMinutes(5));
+        Duration rejected = readDuration(section, "unauthorizedTTL", Duration.ofSeconds(30));
         boolean cacheAuthorized = isEnabled(section, "cacheAuthorizedRequests");
         boolean cacheUnauthorized = isEnabled(section, "cacheUnauthorizedRequests");
-        String version = oneOf(section, "subjectAccessReviewVersion", List.of("v1", "v1beta1"));
-        String policy = oneOf(section, "failurePolicy", List.of("NoOpinion", "Deny"));
-        WebhookTarget target = target(section.section("connectionInfo"));
-        List<MatchCondition> conditions = conditions(section);
+        String version = readOneOf(section, "subjectAccessReviewVersion", List.of("v1", "v1beta1"));
+        String policy = readOneOf(section, "failurePolicy", List.of("NoOpinion", "Deny"));
+        WebhookTarget target = readTarget(section.section("connectionInfo"));
+        List<MatchCondition> conditions = readConditions(section);
         section.end();
         return target == null
                 ? null
@@ -150,7 +150,7 @@ final class AuthorizationConfiguration {
         return !section.has(name) || section.flag(name);
     }
 
-    private String oneOf(Section section, String name, List<String> words) {
+    private String readOneOf(Section section, String name, List<String> words) {
         String word = section.text(name);
         if (word.isEmpty()) {
             errors.required(section.at(name), "must be " + String.join(" or ", words));
@@ -163,7 +163,7 @@ final class AuthorizationConfiguration {
     /**
      * @param defaultValue the default if the field is absent or zero
      */
-    private Duration time(Section section, String name, Duration defaultValue) {
+    private Duration readDuration(Section section, String name, Duration defaultValue) {
         String text = section.text(name);
         try {
             Duration time = text.isEmpty() ? Duration.ZERO : Durations.parse(text);
@@ -177,7 +177,7 @@ final class AuthorizationConfiguration {
         }
     }
 
-    private @Nullable WebhookTarget target(Section connection) {
+    private @Nullable WebhookTarget readTarget(Section connection) {
         String type = connection.text("type");
         String file = connection.text("kubeConfigFile");
         connection.end();
@@ -198,7 +198,7 @@ final class AuthorizationConfiguration {
             return null;
         }
         try {
-            return validateTarget(kubeconfigs.apply(Path.of(file)), connection);
+            return validateTarget(kubeconfigLoader.apply(Path.of(file)), connection);
         } catch (RuntimeException e) {
             errors.invalid(connection.at("kubeConfigFile"), file, String.valueOf(e.getMessage()));
             return null;
@@ -216,7 +216,7 @@ final class AuthorizationConfiguration {
         return target;
     }
 
-    private List<MatchCondition> conditions(Section section) {
+    private List<MatchCondition> readConditions(Section section) {
         List<Section> entries = section.sections("matchConditions");
         String version = section.text("matchConditionSubjectAccessReviewVersion");
         if (version.isEmpty() && !entries.isEmpty()) {

@@ -31,7 +31,7 @@ final class MatchCondition {
 
     /** Records an error and returns null if the expression does not compile. */
     static @Nullable MatchCondition compile(String text, FieldPath path, FieldErrors errors) {
-        return switch (Compiler.compile(text, Names.DECLARED, List.of(Type.BOOL))) {
+        return switch (Compiler.compile(text, CelEnvironment.DECLARATIONS, List.of(Type.BOOL))) {
             case Compilation.Compiled compiled ->
                 new MatchCondition(new PolicyExpression.Compiled(text, compiled.program()));
             case Compilation.Mistyped mistyped -> {
@@ -46,7 +46,7 @@ final class MatchCondition {
     }
 
     /** Evaluates all conditions. A false result takes precedence over an evaluation error. */
-    static MatchConditionResult all(List<MatchCondition> conditions, ObjectNode spec) {
+    static MatchConditionResult evaluateAll(List<MatchCondition> conditions, ObjectNode spec) {
         return MatchConditionResult.of(
                 conditions.stream()
                         .<PolicyExpression>map(each -> each.expression)
@@ -56,18 +56,18 @@ final class MatchCondition {
     }
 
     /** The CEL declarations, initialized lazily. */
-    private static final class Names {
+    private static final class CelEnvironment {
 
-        private static final Type TEXTS = Type.list(Type.STRING);
+        private static final Type STRING_LIST = Type.list(Type.STRING);
 
-        private static final Declarations DECLARED = Declarations.none()
+        private static final Declarations DECLARATIONS = Declarations.none()
                 .with(
                         "request",
                         Type.object(
                                 "kubernetes.SubjectAccessReviewSpec",
                                 Map.of(
                                         "resourceAttributes",
-                                        resource(),
+                                        resourceType(),
                                         "nonResourceAttributes",
                                         Type.object(
                                                 "kubernetes.NonResourceAttributes",
@@ -75,13 +75,13 @@ final class MatchCondition {
                                         "user",
                                         Type.STRING,
                                         "groups",
-                                        TEXTS,
+                                        STRING_LIST,
                                         "extra",
-                                        Type.map(Type.STRING, TEXTS),
+                                        Type.map(Type.STRING, STRING_LIST),
                                         "uid",
                                         Type.STRING)));
 
-        private static Type resource() {
+        private static Type resourceType() {
             return Type.object(
                     "kubernetes.ResourceAttributes",
                     Map.of(
@@ -100,15 +100,15 @@ final class MatchCondition {
                             "name",
                             Type.STRING,
                             "fieldSelector",
-                            selector("Field"),
+                            selectorType("Field"),
                             "labelSelector",
-                            selector("Label")));
+                            selectorType("Label")));
         }
 
-        private static Type selector(String of) {
+        private static Type selectorType(String of) {
             Type requirement = Type.object(
                     "kubernetes." + of + "SelectorRequirement",
-                    Map.of("key", Type.STRING, "operator", Type.STRING, "values", TEXTS));
+                    Map.of("key", Type.STRING, "operator", Type.STRING, "values", STRING_LIST));
             return Type.object(
                     "kubernetes." + of + "SelectorAttributes",
                     Map.of("rawSelector", Type.STRING, "requirements", Type.list(requirement)));

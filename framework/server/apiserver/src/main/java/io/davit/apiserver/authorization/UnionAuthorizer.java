@@ -15,11 +15,11 @@ import java.util.function.Supplier;
 /** Consults authorizers in order until one allows or denies the request. Administrators bypass the chain. */
 final class UnionAuthorizer implements Authorizer {
 
-    private final Supplier<List<ChainedAuthorizer>> members;
+    private final Supplier<List<ChainedAuthorizer>> authorizers;
     private final NodeAuthorizer delegate;
 
-    UnionAuthorizer(Supplier<List<ChainedAuthorizer>> members, NodeAuthorizer delegate) {
-        this.members = members;
+    UnionAuthorizer(Supplier<List<ChainedAuthorizer>> authorizers, NodeAuthorizer delegate) {
+        this.authorizers = authorizers;
         this.delegate = delegate;
     }
 
@@ -30,7 +30,7 @@ final class UnionAuthorizer implements Authorizer {
         }
         List<String> reasons = new ArrayList<>();
         List<String> failures = new ArrayList<>();
-        for (ChainedAuthorizer each : members.get()) {
+        for (ChainedAuthorizer each : authorizers.get()) {
             switch (each.authorize(delegate, user, action)) {
                 case Opinion.Decided(Decision decision) -> {
                     return decision;
@@ -42,7 +42,7 @@ final class UnionAuthorizer implements Authorizer {
             }
         }
         reasons.removeIf(String::isEmpty);
-        return new Decision.Deny(String.join("\n", reasons), join(failures));
+        return new Decision.Deny(String.join("\n", reasons), joinErrors(failures));
     }
 
     @Override
@@ -50,17 +50,17 @@ final class UnionAuthorizer implements Authorizer {
         List<Rule> rules = new ArrayList<>();
         List<String> problems = new ArrayList<>();
         boolean complete = true;
-        for (ChainedAuthorizer each : members.get()) {
+        for (ChainedAuthorizer each : authorizers.get()) {
             Rights granted = each.permissions(delegate, user, namespace);
             rules.addAll(granted.rules());
             problems.add(granted.problem());
             complete &= granted.complete();
         }
-        return new Rights(rules, complete, join(problems));
+        return new Rights(rules, complete, joinErrors(problems));
     }
 
     /** Formats errors like upstream's aggregate error. */
-    private static String join(List<String> problems) {
+    private static String joinErrors(List<String> problems) {
         List<String> all =
                 problems.stream().filter(each -> !each.isEmpty()).distinct().toList();
         return all.size() > 1 ? "[" + String.join(", ", all) + "]" : String.join("", all);

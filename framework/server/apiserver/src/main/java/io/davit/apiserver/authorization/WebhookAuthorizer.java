@@ -47,10 +47,10 @@ final class WebhookAuthorizer implements ChainedAuthorizer {
     @Override
     public Opinion authorize(NodeAuthorizer delegate, User user, Action action) {
         ObjectNode spec = AccessReview.spec(user, action);
-        return switch (MatchCondition.all(settings.conditions(), spec)) {
+        return switch (MatchCondition.evaluateAll(settings.conditions(), spec)) {
             case MatchConditionResult.Matched ignored -> review(spec);
             case MatchConditionResult.NotMatched ignored -> new Opinion.None("", "");
-            case MatchConditionResult.Fail fail -> onFailure(fail.reason());
+            case MatchConditionResult.Failed fail -> onFailure(fail.reason());
         };
     }
 
@@ -64,19 +64,19 @@ final class WebhookAuthorizer implements ChainedAuthorizer {
         long startTime = System.nanoTime();
         String result = "error";
         try {
-            status = client.status(AccessReview.of(spec, settings.version()));
+            status = client.fetchStatus(AccessReview.of(spec, settings.version()));
             result = "success";
         } catch (UncheckedIOException e) {
             return onFailure(String.valueOf(e.getMessage()));
         } finally {
-            Metrics.AUTHORIZATION_WEBHOOK_DURATION.with(name, result).add(System.nanoTime() - startTime);
+            Metrics.AUTHORIZATION_WEBHOOK_DURATION.withLabels(name, result).add(System.nanoTime() - startTime);
         }
         response = read(status);
         if (request.length() < MAX_CACHED_REVIEW_LENGTH) {
             cache.put(
                     request,
                     response,
-                    status.path("allowed").asBoolean(false) ? settings.allowed() : settings.rejected());
+                    status.path("allowed").asBoolean(false) ? settings.authorizedTtl() : settings.unauthorizedTtl());
         }
         return response;
     }
@@ -93,7 +93,7 @@ final class WebhookAuthorizer implements ChainedAuthorizer {
 
     private Opinion onFailure(String reason) {
         LOG.warn("authorization webhook failed name={} reason={}", name, reason);
-        return settings.deniesFailures()
+        return settings.denyOnFailure()
                 ? new Opinion.Decided(new Decision.Deny("", reason))
                 : new Opinion.None("", reason);
     }

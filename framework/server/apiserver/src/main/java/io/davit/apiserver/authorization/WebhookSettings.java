@@ -9,18 +9,18 @@ import java.util.List;
  *
  * @param version the version of {@code authorization.k8s.io} that it accepts
  * @param timeout the timeout of a call
- * @param allowed the cache TTL of allowed decisions; zero disables caching
- * @param rejected the cache TTL of all other decisions
- * @param deniesFailures whether a failed call denies the request instead of deferring to the next authorizer
+ * @param authorizedTtl the cache TTL of allowed decisions; zero disables caching
+ * @param unauthorizedTtl the cache TTL of all other decisions
+ * @param denyOnFailure whether a failed call denies the request instead of deferring to the next authorizer
  * @param conditions the match conditions, which must all be true for the webhook to be called
  */
 record WebhookSettings(
         WebhookTarget target,
         String version,
         Duration timeout,
-        Duration allowed,
-        Duration rejected,
-        boolean deniesFailures,
+        Duration authorizedTtl,
+        Duration unauthorizedTtl,
+        boolean denyOnFailure,
         List<MatchCondition> conditions) {
 
     WebhookSettings {

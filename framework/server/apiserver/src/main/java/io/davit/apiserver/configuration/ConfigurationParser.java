@@ -20,7 +20,7 @@ public final class ConfigurationParser {
      * @throws ConfigurationException if the text is not a YAML or JSON object
      */
     public static Section read(String text, String kind, FieldErrors errors) {
-        Section root = new Section(tree(text, kind), FieldPath.root(), errors);
+        Section root = new Section(parseTree(text, kind), FieldPath.root(), errors);
         root.requireKind(kind, GROUP + "v1", GROUP + "v1beta1", GROUP + "v1alpha1");
         return root;
     }
@@ -31,7 +31,7 @@ public final class ConfigurationParser {
      * @param description its name in error messages
      * @throws ConfigurationException if the text contains no object
      */
-    public static JsonNode tree(String text, String description) {
+    public static JsonNode parseTree(String text, String description) {
         try {
             YamlBody body = YamlBody.read(text.getBytes(StandardCharsets.UTF_8));
             if (!body.duplicates().isEmpty()) {

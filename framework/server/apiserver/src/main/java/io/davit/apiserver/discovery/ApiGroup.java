@@ -16,9 +16,10 @@ import java.util.TreeMap;
 /**
  * A group with its versions, the preferred one first, and the resources of each version.
  *
- * @param stale the versions whose extension server is unavailable, and whose resources are the last known ones
+ * @param staleVersions the versions whose extension server is unavailable, and whose resources are the last known ones
  */
-record ApiGroup(String name, boolean custom, Map<String, List<ResourceDefinition>> versions, Set<String> stale) {
+record ApiGroup(
+        String name, boolean custom, Map<String, List<ResourceDefinition>> versions, Set<String> staleVersions) {
 
     /** The group priority of the APIServices of custom resources. */
     private static final int CUSTOM_PRIORITY = 1000;
@@ -51,7 +52,7 @@ record ApiGroup(String name, boolean custom, Map<String, List<ResourceDefinition
     }
 
     /** Adds the aggregated groups, which are sorted among custom resource groups by priority. */
-    static List<ApiGroup> with(List<ApiGroup> served, Collection<AggregatedVersion> foreign) {
+    static List<ApiGroup> withAggregated(List<ApiGroup> served, Collection<AggregatedVersion> foreign) {
         if (foreign.isEmpty()) {
             return served;
         }
@@ -71,7 +72,7 @@ record ApiGroup(String name, boolean custom, Map<String, List<ResourceDefinition
                     all.put(
                             name,
                             all.getOrDefault(name, new ApiGroup(name, true, Map.of(), Set.of()))
-                                    .with(each));
+                                    .withAggregated(each));
                 });
         return all.values().stream()
                 .sorted(Comparator.comparingInt((ApiGroup group) -> -priorities.getOrDefault(group.name(), 0))
@@ -79,11 +80,11 @@ record ApiGroup(String name, boolean custom, Map<String, List<ResourceDefinition
                 .toList();
     }
 
-    private ApiGroup with(AggregatedVersion version) {
+    private ApiGroup withAggregated(AggregatedVersion version) {
         String name = version.groupVersion().version();
         Map<String, List<ResourceDefinition>> more = new LinkedHashMap<>(versions);
         more.put(name, version.resources());
-        Set<String> old = new HashSet<>(stale);
+        Set<String> old = new HashSet<>(staleVersions);
         if (!version.current()) {
             old.add(name);
         }

@@ -31,7 +31,7 @@ public final class Discovery {
     private final Map<String, ApiGroup> groups = new LinkedHashMap<>();
 
     private Discovery(Collection<ResourceDefinition> definitions, Collection<AggregatedVersion> foreign) {
-        ApiGroup.with(ApiGroup.of(definitions), foreign).forEach(group -> groups.put(group.name(), group));
+        ApiGroup.withAggregated(ApiGroup.of(definitions), foreign).forEach(group -> groups.put(group.name(), group));
     }
 
     /** Builds the documents. Groups and versions are listed in the order of the given resources. */
@@ -54,7 +54,7 @@ public final class Discovery {
     }
 
     /** Returns whether a group has only custom resources; false for an unknown group. */
-    public boolean custom(String group) {
+    public boolean isCustomGroup(String group) {
         ApiGroup apiGroup = groups.get(group);
         return apiGroup != null && apiGroup.custom();
     }
@@ -167,7 +167,7 @@ public final class Discovery {
         node.put("name", definition.plural() + "/" + subresource.name());
         node.put("singularName", "");
         node.put("namespaced", definition.namespaced());
-        if (subresource.foreignKind()) {
+        if (subresource.hasOwnGroupVersion()) {
             node.put("group", subresource.kind().group());
             node.put("version", subresource.kind().version());
         }
@@ -188,14 +188,14 @@ public final class Discovery {
             }
             ArrayNode versions = item.putArray("versions");
             group.versions().forEach((version, members) -> {
-                boolean stale = group.stale().contains(version);
+                boolean stale = group.staleVersions().contains(version);
                 if (members.isEmpty() && !stale) {
                     return;
                 }
                 ObjectNode node = versions.addObject().put("version", version);
                 if (!members.isEmpty()) {
                     ArrayNode resources = node.putArray("resources");
-                    members.forEach(member -> aggregatedDocument(member, resources.addObject()));
+                    members.forEach(member -> writeAggregatedResource(member, resources.addObject()));
                 }
                 node.put("freshness", stale ? "Stale" : "Current");
             });
@@ -203,7 +203,7 @@ public final class Discovery {
         return document;
     }
 
-    private static void aggregatedDocument(ResourceDefinition definition, ObjectNode node) {
+    private static void writeAggregatedResource(ResourceDefinition definition, ObjectNode node) {
         node.put("resource", definition.plural());
         addKind(definition, new Subresource("", definition.kind(), false, definition.verbs()), node);
         node.put("scope", definition.namespaced() ? "Namespaced" : "Cluster");
@@ -227,7 +227,7 @@ public final class Discovery {
      * always include them.
      */
     private static void addKind(ResourceDefinition definition, Subresource responses, ObjectNode node) {
-        boolean named = definition.custom() || responses.foreignKind();
+        boolean named = definition.custom() || responses.hasOwnGroupVersion();
         node.putObject("responseKind")
                 .put("group", named ? responses.kind().group() : "")
                 .put("version", named ? responses.kind().version() : "")

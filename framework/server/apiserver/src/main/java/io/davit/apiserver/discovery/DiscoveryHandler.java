@@ -23,13 +23,13 @@ import tools.jackson.databind.node.ObjectNode;
 /** Serves the discovery paths: the root, {@code /version}, {@code /api}, {@code /apis}, groups and group versions. */
 public final class DiscoveryHandler {
 
-    private static final String AGGREGATED = ";g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
-    private static final NegotiatedFormat INDENTED = new NegotiatedFormat(Encoding.JSON, Transform.NONE, true);
+    private static final String AGGREGATED_MEDIA_PARAMETERS = ";g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
+    private static final NegotiatedFormat PRETTY_JSON = new NegotiatedFormat(Encoding.JSON, Transform.NONE, true);
 
     private final Discovery discovery;
     private final Collection<String> otherPaths;
-    private volatile byte @Nullable [] core;
-    private volatile byte @Nullable [] groups;
+    private volatile byte @Nullable [] aggregatedCore;
+    private volatile byte @Nullable [] aggregatedGroups;
 
     /**
      * @param otherPaths the paths that the root lists in addition to discovery
@@ -48,30 +48,32 @@ public final class DiscoveryHandler {
     public @Nullable DocumentResponse handle(
             String method, String path, Negotiation negotiation, String serverAddress, String ifNoneMatch) {
         if (path.equals("/") || path.equals("/index.html")) {
-            return root();
+            return handleRoot();
         }
         if (path.equals("/version") || path.equals("/version/")) {
-            get(method);
+            requireGet(method);
             negotiation.checkPath(List.of(Encoding.JSON.mediaType()));
             return DocumentResponse.of(
-                    200, INDENTED.contentType(), ResponseSerializer.bytes(ServerVersion.document(), INDENTED));
+                    200,
+                    PRETTY_JSON.contentType(),
+                    ResponseSerializer.serialize(ServerVersion.document(), PRETTY_JSON));
         }
         if (path.startsWith("/version/")) {
-            throw Statuses.noSuchPath();
+            throw Statuses.pathNotFound();
         }
         if (path.equals("/api") || path.equals("/api/")) {
-            get(method);
-            negotiation.checkPath(MediaTypes.OBJECT);
+            requireGet(method);
+            negotiation.checkPath(MediaTypes.OBJECT_TYPES);
             return aggregatedResponse(
-                    negotiation, ifNoneMatch, this::core, () -> discovery.coreVersions(serverAddress));
+                    negotiation, ifNoneMatch, this::aggregatedCore, () -> discovery.coreVersions(serverAddress));
         }
         if (path.startsWith("/api/")) {
-            return resources(method, negotiation, parts(path), true);
+            return handleResources(method, negotiation, pathSegments(path), true);
         }
         if (path.equals("/apis") || path.equals("/apis/")) {
-            return aggregatedResponse(negotiation, ifNoneMatch, this::groups, discovery::groups);
+            return aggregatedResponse(negotiation, ifNoneMatch, this::aggregatedGroups, discovery::groups);
         }
-        return path.startsWith("/apis/") ? handleGroup(method, negotiation, parts(path)) : null;
+        return path.startsWith("/apis/") ? handleGroup(method, negotiation, pathSegments(path)) : null;
     }
 
     private @Nullable DocumentResponse handleGroup(String method, Negotiation negotiation, List<String> parts) {
@@ -81,23 +83,23 @@ public final class DiscoveryHandler {
             return null;
         }
         if (parts.size() > 2) {
-            return resources(method, negotiation, parts, false);
+            return handleResources(method, negotiation, parts, false);
         }
         return legacyResponse(negotiation, group);
     }
 
-    private @Nullable DocumentResponse resources(
+    private @Nullable DocumentResponse handleResources(
             String method, Negotiation negotiation, List<String> parts, boolean isCore) {
         GroupVersion version = new GroupVersion(
                 isCore ? "" : parts.get(1), parts.size() > (isCore ? 1 : 2) ? parts.get(isCore ? 1 : 2) : "");
         ObjectNode document = parts.size() == (isCore ? 2 : 3) ? discovery.resources(version) : null;
         if (document == null) {
-            if (discovery.custom(version.group())) {
+            if (discovery.isCustomGroup(version.group())) {
                 return null;
             }
-            throw Statuses.noSuchPath();
+            throw Statuses.pathNotFound();
         }
-        built(method, negotiation, version.group());
+        checkBuiltInRoute(method, negotiation, version.group());
         return legacyResponse(negotiation, document);
     }
 
@@ -105,27 +107,27 @@ public final class DiscoveryHandler {
      * Applies the checks of upstream's router to built-in group versions. Custom group versions and all groups accept
      * any method.
      */
-    private void built(String method, Negotiation negotiation, String group) {
-        if (!discovery.custom(group)) {
-            get(method);
-            negotiation.checkPath(MediaTypes.OBJECT);
+    private void checkBuiltInRoute(String method, Negotiation negotiation, String group) {
+        if (!discovery.isCustomGroup(group)) {
+            requireGet(method);
+            negotiation.checkPath(MediaTypes.OBJECT_TYPES);
         }
     }
 
-    private static void get(String method) {
+    private static void requireGet(String method) {
         if (!method.equals("GET")) {
-            throw Statuses.noSuchMethod();
+            throw Statuses.methodNotAllowed();
         }
     }
 
     private static DocumentResponse legacyResponse(Negotiation negotiation, ObjectNode document) {
-        NegotiatedFormat format = negotiation.untransformed();
-        return DocumentResponse.of(200, format.contentType(), ResponseSerializer.bytes(document, format));
+        NegotiatedFormat format = negotiation.untransformedFormat();
+        return DocumentResponse.of(200, format.contentType(), ResponseSerializer.serialize(document, format));
     }
 
     private static DocumentResponse aggregatedResponse(
             Negotiation negotiation, String ifNoneMatch, Supplier<byte[]> aggregated, Supplier<ObjectNode> lists) {
-        NegotiatedFormat format = negotiation.aggregatedDiscovery();
+        NegotiatedFormat format = negotiation.aggregatedDiscoveryFormat();
         if (format == null) {
             return legacyResponse(negotiation, lists.get());
         }
@@ -136,40 +138,40 @@ public final class DiscoveryHandler {
             return new DocumentResponse(304, "", new byte[0], headers);
         }
         byte[] body = format.encoding() == Encoding.JSON && !format.pretty()
-                ? ResponseSerializer.line(json)
-                : ResponseSerializer.bytes(Json.parse(json), format);
-        return new DocumentResponse(200, format.contentType() + AGGREGATED, body, headers);
+                ? ResponseSerializer.appendNewline(json)
+                : ResponseSerializer.serialize(Json.parse(json), format);
+        return new DocumentResponse(200, format.contentType() + AGGREGATED_MEDIA_PARAMETERS, body, headers);
     }
 
-    private byte[] core() {
-        byte[] bytes = core;
+    private byte[] aggregatedCore() {
+        byte[] bytes = aggregatedCore;
         if (bytes == null) {
             bytes = Json.bytes(discovery.aggregatedCore());
-            core = bytes;
+            aggregatedCore = bytes;
         }
         return bytes;
     }
 
-    private byte[] groups() {
-        byte[] bytes = groups;
+    private byte[] aggregatedGroups() {
+        byte[] bytes = aggregatedGroups;
         if (bytes == null) {
             bytes = Json.bytes(discovery.aggregatedGroups());
-            groups = bytes;
+            aggregatedGroups = bytes;
         }
         return bytes;
     }
 
-    private DocumentResponse root() {
+    private DocumentResponse handleRoot() {
         TreeSet<String> paths = new TreeSet<>(discovery.paths());
         paths.addAll(otherPaths);
         ObjectNode document = Json.object();
         ArrayNode list = document.putArray("paths");
         paths.forEach(list::add);
-        return DocumentResponse.of(200, INDENTED.contentType(), ResponseSerializer.bytes(document, INDENTED));
+        return DocumentResponse.of(200, PRETTY_JSON.contentType(), ResponseSerializer.serialize(document, PRETTY_JSON));
     }
 
     /** Splits a path into segments, ignoring trailing slashes. */
-    private static List<String> parts(String path) {
+    private static List<String> pathSegments(String path) {
         int end = path.length();
         while (end > 1 && path.charAt(end - 1) == '/') {
             end--;

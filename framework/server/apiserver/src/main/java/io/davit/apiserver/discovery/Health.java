@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Health {
 
-    private static final String TEXT = "text/plain; charset=utf-8";
+    private static final String TEXT_PLAIN = "text/plain; charset=utf-8";
 
     private final List<HealthCheck> checks;
 
@@ -44,7 +44,7 @@ public final class Health {
                         .sorted()
                         .map(endpoint -> new Result(
                                 check.name(),
-                                endpoint.text(),
+                                endpoint.pathName(),
                                 runCheck(check, endpoint).isEmpty())))
                 .toList();
     }
@@ -52,7 +52,7 @@ public final class Health {
     private static String runCheck(HealthCheck check, Endpoint endpoint) {
         String problem = check.problem().get();
         Metrics.HEALTH_CHECKS
-                .with(check.name(), problem.isEmpty() ? "success" : "error", endpoint.text())
+                .withLabels(check.name(), problem.isEmpty() ? "success" : "error", endpoint.pathName())
                 .increment();
         return problem;
     }
@@ -60,35 +60,37 @@ public final class Health {
     /** Returns whether a path is a health endpoint. Serving it may block on the store or on other components. */
     public static boolean isHealthPath(String path) {
         return Stream.of(Endpoint.values())
-                .map(endpoint -> "/" + endpoint.text())
+                .map(endpoint -> "/" + endpoint.pathName())
                 .anyMatch(served -> path.equals(served) || path.startsWith(served + "/"));
     }
 
     /** Returns the response for a path, or null if it is not a health endpoint or names an unknown check. */
     public @Nullable DocumentResponse answer(String path, Query query) {
         for (Endpoint endpoint : Endpoint.values()) {
-            String name = endpoint.text();
+            String name = endpoint.pathName();
             if (path.equals("/" + name)) {
-                return all(endpoint, name, query);
+                return handleAllChecks(endpoint, name, query);
             }
             if (path.startsWith("/" + name + "/")) {
-                return one(endpoint, path.substring(name.length() + 2));
+                return handleSingleCheck(endpoint, path.substring(name.length() + 2));
             }
         }
         return null;
     }
 
-    private @Nullable DocumentResponse one(Endpoint endpoint, String name) {
+    private @Nullable DocumentResponse handleSingleCheck(Endpoint endpoint, String name) {
         for (HealthCheck check : checks) {
             if (check.name().equals(name) && check.partOf().contains(endpoint)) {
                 String problem = runCheck(check, endpoint);
-                return problem.isEmpty() ? text(200, "ok") : text(500, "internal server error: " + problem + "\n");
+                return problem.isEmpty()
+                        ? textResponse(200, "ok")
+                        : textResponse(500, "internal server error: " + problem + "\n");
             }
         }
         return null;
     }
 
-    private DocumentResponse all(Endpoint endpoint, String name, Query query) {
+    private DocumentResponse handleAllChecks(Endpoint endpoint, String name, Query query) {
         TreeSet<String> excluded = new TreeSet<>(query.all("exclude"));
         StringBuilder lines = new StringBuilder();
         boolean healthy = true;
@@ -111,12 +113,12 @@ public final class Health {
                     .append('\n');
         }
         if (!healthy) {
-            return text(500, lines + name + " check failed\n");
+            return textResponse(500, lines + name + " check failed\n");
         }
-        return text(200, query.has("verbose") ? lines + name + " check passed\n" : "ok");
+        return textResponse(200, query.has("verbose") ? lines + name + " check passed\n" : "ok");
     }
 
-    private static DocumentResponse text(int code, String text) {
-        return DocumentResponse.of(code, TEXT, text.getBytes(StandardCharsets.UTF_8));
+    private static DocumentResponse textResponse(int code, String text) {
+        return DocumentResponse.of(code, TEXT_PLAIN, text.getBytes(StandardCharsets.UTF_8));
     }
 }

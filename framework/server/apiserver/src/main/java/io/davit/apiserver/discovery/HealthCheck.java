@@ -21,7 +21,7 @@ public record HealthCheck(String name, Set<Endpoint> partOf, Supplier<String> pr
         READYZ;
 
         /** Returns the name used in the path. */
-        String text() {
+        String pathName() {
             return name().toLowerCase(Locale.ROOT);
         }
     }

@@ -24,8 +24,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class OpenApiHandler {
 
-    public static final String V2 = "/openapi/v2";
-    private static final String V3 = "/openapi/v3";
+    public static final String V2_PATH = "/openapi/v2";
+    private static final String V3_PATH = "/openapi/v3";
     private static final String JSON = "application/json";
     private static final byte[] EMPTY = new byte[0];
     private static final DateTimeFormatter HTTP_DATE =
@@ -34,7 +34,7 @@ public final class OpenApiHandler {
     private OpenApiHandler() {}
 
     /**
-     * Returns the response for {@code /openapi/v3} or a subpath, or null for any other path. {@link #v2} serves {@code
+     * Returns the response for {@code /openapi/v3} or a subpath, or null for any other path. {@link #serveV2} serves {@code
      * /openapi/v2}.
      *
      * @param foreign the URLs of the extension servers' documents, by their names in the index
@@ -50,13 +50,13 @@ public final class OpenApiHandler {
             String accept,
             String ifNoneMatch,
             Instant now) {
-        if (path.equals(V3)) {
-            return DocumentResponse.of(200, "text/plain; charset=utf-8", root(documents, foreign));
+        if (path.equals(V3_PATH)) {
+            return DocumentResponse.of(200, "text/plain; charset=utf-8", rootDocument(documents, foreign));
         }
-        if (!path.startsWith(V3 + "/")) {
+        if (!path.startsWith(V3_PATH + "/")) {
             return null;
         }
-        String name = path.substring(V3.length() + 1);
+        String name = path.substring(V3_PATH.length() + 1);
         String hash = documents.v3Hash(name);
         if (hash == null) {
             return DocumentResponse.of(404, "", EMPTY);
@@ -64,13 +64,13 @@ public final class OpenApiHandler {
         String requestedHash = query.first("hash");
         if (!requestedHash.isEmpty() && !requestedHash.equals(hash)) {
             Map<String, String> headers =
-                    Map.of("Location", path + "?hash=" + hash, "ETag", tag(hash), "Vary", "Accept");
+                    Map.of("Location", path + "?hash=" + hash, "ETag", etag(hash), "Vary", "Accept");
             return new DocumentResponse(301, JSON, EMPTY, headers);
         }
         OpenApiDocument document = documents.v3(name);
         return document == null
                 ? DocumentResponse.of(404, "", EMPTY)
-                : document(
+                : serveDocument(
                         document,
                         "v3",
                         accept,
@@ -79,11 +79,11 @@ public final class OpenApiHandler {
     }
 
     /** Serves the given document as {@code /openapi/v2}. */
-    public static DocumentResponse v2(OpenApiDocument document, String accept, String ifNoneMatch) {
-        return document(document, "v2", accept, ifNoneMatch, Map.of());
+    public static DocumentResponse serveV2(OpenApiDocument document, String accept, String ifNoneMatch) {
+        return serveDocument(document, "v2", accept, ifNoneMatch, Map.of());
     }
 
-    private static byte[] root(OpenApi documents, Map<String, String> foreign) {
+    private static byte[] rootDocument(OpenApi documents, Map<String, String> foreign) {
         if (foreign.isEmpty()) {
             return documents.v3Root();
         }
@@ -93,13 +93,13 @@ public final class OpenApiHandler {
         return Json.bytes(root);
     }
 
-    private static DocumentResponse document(
+    private static DocumentResponse serveDocument(
             OpenApiDocument document, String version, String accept, String ifNoneMatch, Map<String, String> caching) {
         OpenApiFormat format = OpenApiFormat.of(accept, version);
         if (format == null) {
             return new DocumentResponse(406, "", EMPTY, Map.of("Vary", "Accept"));
         }
-        String tag = tag(document.hash());
+        String tag = etag(document.hash());
         Map<String, String> headers = new LinkedHashMap<>(caching);
         headers.put("ETag", tag);
         headers.put("Vary", "Accept");
@@ -112,7 +112,7 @@ public final class OpenApiHandler {
         return new DocumentResponse(200, format.contentType(version), body, headers);
     }
 
-    private static String tag(String hash) {
+    private static String etag(String hash) {
         return "\"" + hash + "\"";
     }
 

@@ -18,7 +18,7 @@ final class StorageVersionHash {
 
     /** The hash for a resource whose preferred version is {@code preferred}. */
     static String of(ResourceDefinition preferred) {
-        GroupVersionKind kind = preferred.hashedAs();
+        GroupVersionKind kind = preferred.storageVersionHashKind();
         String text = kind.group() + "/" + kind.version() + "/" + kind.kind();
         byte[] digest = digest("SHA-256", text.getBytes(StandardCharsets.UTF_8));
         return Base64.getEncoder().encodeToString(Arrays.copyOf(digest, 8));

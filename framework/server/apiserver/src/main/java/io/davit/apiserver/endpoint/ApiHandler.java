@@ -46,13 +46,13 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
 
     private final Scheduler blockingScheduler =
             Schedulers.fromExecutorService(Executors.newVirtualThreadPerTaskExecutor(), "api");
-    private final ReadEndpoint reads;
-    private final WatchEndpoint watches;
-    private final WriteEndpoint writes;
-    private final DocumentEndpoint documents;
-    private final ComponentStatuses components;
+    private final ReadEndpoint readEndpoint;
+    private final WatchEndpoint watchEndpoint;
+    private final WriteEndpoint writeEndpoint;
+    private final DocumentEndpoint documentEndpoint;
+    private final ComponentStatuses componentStatuses;
     private final ConnectEndpoint connectEndpoint;
-    private final SnapshotEndpoint snapshots;
+    private final SnapshotEndpoint snapshotEndpoint;
     private final ExtensionEndpoint extensionEndpoint;
 
     public ApiHandler(
@@ -69,15 +69,15 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
         this.extensions = extensions;
         this.extensionEndpoint = new ExtensionEndpoint(extensions, extensionClient);
         SubresourceEndpoint subresources = new SubresourceEndpoint(registry, registry.tokenRequests(accounts), clock);
-        this.reads = new ReadEndpoint(blockingScheduler, subresources, clock);
-        this.watches = new WatchEndpoint(registry.store(), clock);
+        this.readEndpoint = new ReadEndpoint(blockingScheduler, subresources, clock);
+        this.watchEndpoint = new WatchEndpoint(registry.store(), clock);
         Reviews reviews = new Reviews(tokens, registry.authorizer(), clock);
-        this.writes = new WriteEndpoint(registry, blockingScheduler, subresources, reviews, clock);
-        this.documents =
+        this.writeEndpoint = new WriteEndpoint(registry, blockingScheduler, subresources, reviews, clock);
+        this.documentEndpoint =
                 new DocumentEndpoint(registry.catalog(), extensions, new OpenIdMetadata(accounts), health, metrics);
-        this.components = new ComponentStatuses(registry, clock);
+        this.componentStatuses = new ComponentStatuses(registry, clock);
         this.connectEndpoint = new ConnectEndpoint(registry, nodes);
-        this.snapshots = new SnapshotEndpoint(registry.store(), task -> blockingScheduler.schedule(task));
+        this.snapshotEndpoint = new SnapshotEndpoint(registry.store(), task -> blockingScheduler.schedule(task));
     }
 
     @Override
@@ -96,7 +96,7 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
     /** Runs first on shutdown, before the server waits for responses to complete. */
     @Override
     public void onApplicationEvent(ContextClosedEvent event) {
-        watches.endWatches();
+        watchEndpoint.endWatches();
     }
 
     @Override
@@ -105,10 +105,11 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
     }
 
     /** Returns whether requests for this path may be proxied to an extension server, a node or a pod. */
-    public boolean forwards(String path) {
+    public boolean mayProxy(String path) {
         try {
             RequestInfo info = RequestInfo.parse("GET", path, Query.EMPTY);
-            return extensions.at(info.path()) != null || ConnectEndpoint.NAMES.contains(info.subresource());
+            return extensions.serverFor(info.path()) != null
+                    || ConnectEndpoint.SUBRESOURCES.contains(info.subresource());
         } catch (ApiException e) {
             return false; // this server rejects the request itself
         }
@@ -116,7 +117,7 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
 
     private Mono<Void> route(ApiRequest request) {
         RequestInfo info = request.info();
-        ExtensionServer extension = extensions.at(info.path());
+        ExtensionServer extension = extensions.serverFor(info.path());
         if (extension != null) {
             return extensionEndpoint.forward(request, extension);
         }
@@ -124,23 +125,23 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
                 info.resourceRequest() ? registry.catalog().find(info.groupVersionResource()) : null;
         if (servedVersion == null) {
             return info.path().equals(SnapshotEndpoint.PATH) && request.method().equals("GET")
-                    ? snapshots.save(request)
-                    : documents.handle(request);
+                    ? snapshotEndpoint.save(request)
+                    : documentEndpoint.handle(request);
         }
         if (servedVersion.definition().custom()) {
             if (servedVersion.definition().verbs().isEmpty()) {
                 throw ApiException.internal("error resolving resource");
             }
             warn(request, servedVersion);
-            if (!Routing.custom(info, servedVersion.definition())) {
-                return documents.missing(request);
+            if (!Routing.checkCustomResourceRoute(info, servedVersion.definition())) {
+                return documentEndpoint.respondNotFound(request);
             }
             return dispatch(request.withoutProtobuf(), servedVersion);
         }
         if (!checkBuiltInRoute(request, servedVersion.definition())) {
-            return documents.handle(request);
+            return documentEndpoint.handle(request);
         }
-        if (ConnectEndpoint.NAMES.contains(info.subresource())) {
+        if (ConnectEndpoint.SUBRESOURCES.contains(info.subresource())) {
             request.measurement().begin(RequestMetricLabels.meters(request, servedVersion));
             return Mono.defer(() -> connectEndpoint.connect(request, servedVersion))
                     .subscribeOn(blockingScheduler);
@@ -162,11 +163,14 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
         warn(request, servedVersion);
         boolean stored = !servedVersion.groupResource().equals(ComponentStatuses.RESOURCE);
         return switch (request.info().verb()) {
-            case "get" -> stored ? reads.get(request, servedVersion) : components.get(request, servedVersion);
-            case "list" -> stored ? reads.list(request, servedVersion) : components.list(request, servedVersion);
-            case "watch" -> watches.watch(request, servedVersion);
-            case "create", "update", "patch", "delete", "deletecollection" -> writes.handle(request, servedVersion);
-            default -> throw Statuses.noSuchMethod();
+            case "get" ->
+                stored ? readEndpoint.get(request, servedVersion) : componentStatuses.get(request, servedVersion);
+            case "list" ->
+                stored ? readEndpoint.list(request, servedVersion) : componentStatuses.list(request, servedVersion);
+            case "watch" -> watchEndpoint.watch(request, servedVersion);
+            case "create", "update", "patch", "delete", "deletecollection" ->
+                writeEndpoint.handle(request, servedVersion);
+            default -> throw Statuses.methodNotAllowed();
         };
     }
 
@@ -180,10 +184,10 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
         if (request.method().equals("PATCH")) {
             MediaTypes.checkPatch(request.header("Content-Type"));
         }
-        if (path.subresource() == null || !ConnectEndpoint.NAMES.contains(path.subresource())) {
+        if (path.subresource() == null || !ConnectEndpoint.SUBRESOURCES.contains(path.subresource())) {
             boolean list =
                     path.watch() || (path.name() == null && request.method().equals("GET"));
-            request.negotiation().checkPath(list ? MediaTypes.COLLECTION : MediaTypes.OBJECT);
+            request.negotiation().checkPath(list ? MediaTypes.COLLECTION_TYPES : MediaTypes.OBJECT_TYPES);
         }
         return true;
     }
@@ -204,9 +208,9 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
                     request.info().path(),
                     failure);
         }
-        ApiException rejection = Statuses.rejection(failure);
+        ApiException rejection = Statuses.toApiException(failure);
         boolean expected = failure instanceof ApiException || failure instanceof StoreException;
-        count(request, rejection, failure instanceof StoreException);
+        recordTermination(request, rejection, failure instanceof StoreException);
         Mono<Void> rejected = Responses.reject(request, rejection);
         if (!expected) {
             request.trail().recordPanic(failure);
@@ -215,7 +219,7 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
     }
 
     /** Records a write that was rejected by the body size limit or a limit of the store. */
-    private static void count(ApiRequest request, ApiException rejection, boolean byStore) {
+    private static void recordTermination(ApiRequest request, ApiException rejection, boolean byStore) {
         boolean tooLarge = rejection.reason() == Reason.REQUEST_ENTITY_TOO_LARGE;
         if (tooLarge) {
             LOG.warn(

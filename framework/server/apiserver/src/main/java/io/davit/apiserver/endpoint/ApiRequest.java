@@ -32,9 +32,9 @@ public record ApiRequest(
         Deadline deadline) {
 
     /** The internal header that carries the raw request target. */
-    public static final String TARGET = "davit-request-target";
+    public static final String TARGET_HEADER = "davit-request-target";
 
-    static final String ATTRIBUTE = ApiRequest.class.getName();
+    static final String EXCHANGE_ATTRIBUTE = ApiRequest.class.getName();
 
     /**
      * Parses the exchange's request. The security filter calls this once.
@@ -43,13 +43,15 @@ public record ApiRequest(
      */
     public static ApiRequest read(ServerWebExchange exchange, Duration timeout) {
         HttpHeaders headers = exchange.getRequest().getHeaders();
-        String target = text(headers.getFirst(TARGET));
+        String target = nullToEmpty(headers.getFirst(TARGET_HEADER));
         int request = target.indexOf('?');
         Query query = Query.parse(request < 0 ? "" : target.substring(request + 1));
         String method = exchange.getRequest().getMethod().name();
         RequestInfo info = RequestInfo.parse(method, request < 0 ? target : target.substring(0, request), query);
         Negotiation negotiation = new Negotiation(
-                text(headers.getFirst(HttpHeaders.ACCEPT)), text(headers.getFirst(HttpHeaders.USER_AGENT)), query);
+                nullToEmpty(headers.getFirst(HttpHeaders.ACCEPT)),
+                nullToEmpty(headers.getFirst(HttpHeaders.USER_AGENT)),
+                query);
         return new ApiRequest(
                 exchange,
                 method,
@@ -66,7 +68,7 @@ public record ApiRequest(
 
     /** Returns the request that the security filter parsed and authorized. */
     static ApiRequest of(ServerWebExchange exchange) {
-        ApiRequest request = exchange.getAttribute(ATTRIBUTE);
+        ApiRequest request = exchange.getAttribute(EXCHANGE_ATTRIBUTE);
         if (request == null) {
             throw new IllegalStateException("the request has not passed the security filter");
         }
@@ -128,7 +130,7 @@ public record ApiRequest(
 
     /** Stores the request in the exchange, for the handler. */
     public void storeInExchange() {
-        exchange.getAttributes().put(ATTRIBUTE, this);
+        exchange.getAttributes().put(EXCHANGE_ATTRIBUTE, this);
     }
 
     /** The first {@code Authorization} header; empty when there is none. */
@@ -137,10 +139,10 @@ public record ApiRequest(
     }
 
     String header(String name) {
-        return text(exchange.getRequest().getHeaders().getFirst(name));
+        return nullToEmpty(exchange.getRequest().getHeaders().getFirst(name));
     }
 
-    private static String text(@Nullable String value) {
+    private static String nullToEmpty(@Nullable String value) {
         return value == null ? "" : value;
     }
 }

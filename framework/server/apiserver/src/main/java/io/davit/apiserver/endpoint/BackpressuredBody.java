@@ -54,30 +54,30 @@ final class BackpressuredBody extends Mono<Void> {
 
     @Override
     public void subscribe(CoreSubscriber<? super Void> subscriber) {
-        chunks.subscribe(new Sending(subscriber));
+        chunks.subscribe(new Sender(subscriber));
     }
 
     /** All state is confined to the event loop. */
     @SuppressWarnings("FutureReturnValueIgnored") // the futures of scheduled tasks and of close are not needed
-    private final class Sending implements CoreSubscriber<byte[]>, Subscription {
+    private final class Sender implements CoreSubscriber<byte[]>, Subscription {
 
         private final CoreSubscriber<? super Void> subscriber;
-        private final @Nullable Http2StreamQuota share =
+        private final @Nullable Http2StreamQuota streamQuota =
                 request.info().verb().equals("watch") ? Http2StreamQuota.of(channel) : null;
         private Subscription source = Operators.emptySubscription();
         private byte @Nullable [] chunk;
-        private int sent;
+        private int chunkOffset;
         private int inFlightBytes;
-        private long progress;
+        private long lastProgressNanos;
         private boolean requested;
         private boolean requesting;
         private boolean writing;
-        private boolean due;
+        private boolean writeScheduled;
         private boolean stallCheckScheduled;
         private boolean complete;
         private volatile boolean finished;
 
-        Sending(CoreSubscriber<? super Void> subscriber) {
+        Sender(CoreSubscriber<? super Void> subscriber) {
             this.subscriber = subscriber;
         }
 
@@ -110,7 +110,7 @@ final class BackpressuredBody extends Mono<Void> {
 
         private void acceptChunk(byte[] next) {
             chunk = next;
-            sent = 0;
+            chunkOffset = 0;
             requested = false;
             write();
         }
@@ -130,22 +130,22 @@ final class BackpressuredBody extends Mono<Void> {
 
         /** Writes as much of the chunk as the window allows. */
         private void write() {
-            due = false;
+            writeScheduled = false;
             byte[] bytes = chunk;
             if (finished || bytes == null) {
                 return;
             }
             writing = true;
             for (int available = availableWindow();
-                    sent < bytes.length && available > 0;
+                    chunkOffset < bytes.length && available > 0;
                     available = availableWindow()) {
-                int length = Math.min(Math.min(SLICE_BYTES, available), bytes.length - sent);
+                int length = Math.min(Math.min(SLICE_BYTES, available), bytes.length - chunkOffset);
                 inFlightBytes += length;
-                channel.write(Unpooled.wrappedBuffer(bytes, sent, length))
+                channel.write(Unpooled.wrappedBuffer(bytes, chunkOffset, length))
                         .addListener(written -> onWritten(length, written));
-                sent += length;
+                chunkOffset += length;
             }
-            if (sent == bytes.length) {
+            if (chunkOffset == bytes.length) {
                 chunk = null;
             }
             channel.flush();
@@ -155,12 +155,13 @@ final class BackpressuredBody extends Mono<Void> {
 
         /** Returns how many more bytes may be in flight. */
         private int availableWindow() {
-            return (share == null ? WINDOW_BYTES : Math.min(WINDOW_BYTES, share.left())) - inFlightBytes;
+            return (streamQuota == null ? WINDOW_BYTES : Math.min(WINDOW_BYTES, streamQuota.availableBytes()))
+                    - inFlightBytes;
         }
 
         private void onWritten(int length, Future<?> written) {
             inFlightBytes -= length;
-            progress = System.nanoTime();
+            lastProgressNanos = System.nanoTime();
             if (!written.isSuccess()) {
                 Throwable cause = written.cause();
                 fail(cause == null ? new IllegalStateException("not written") : cause);
@@ -174,16 +175,16 @@ final class BackpressuredBody extends Mono<Void> {
                 return;
             }
             if (chunk != null) {
-                sendRest();
+                scheduleWrite();
             } else if (complete) {
                 if (inFlightBytes == 0) {
                     finished = true;
                     subscriber.onComplete();
                 } else {
-                    watch();
+                    startStallCheck();
                 }
             } else if (inFlightBytes >= WINDOW_BYTES) {
-                watch();
+                startStallCheck();
             } else if (!requested) {
                 requested = true;
                 requesting = true;
@@ -196,13 +197,13 @@ final class BackpressuredBody extends Mono<Void> {
          * Resumes after yielding the event loop, or after a delay if the window is full and no pending write will
          * signal free capacity.
          */
-        private void sendRest() {
+        private void scheduleWrite() {
             boolean blocked = availableWindow() <= 0;
             if (blocked) {
-                watch();
+                startStallCheck();
             }
-            if (!due && (!blocked || inFlightBytes == 0)) {
-                due = true;
+            if (!writeScheduled && (!blocked || inFlightBytes == 0)) {
+                writeScheduled = true;
                 channel.eventLoop().schedule(this::write, blocked ? POLL_INTERVAL.toNanos() : 0, TimeUnit.NANOSECONDS);
             }
         }
@@ -216,19 +217,19 @@ final class BackpressuredBody extends Mono<Void> {
         }
 
         /** Starts the timeout for a client that has stopped reading. */
-        private void watch() {
+        private void startStallCheck() {
             if (!stallCheckScheduled) {
                 stallCheckScheduled = true;
-                progress = System.nanoTime();
+                lastProgressNanos = System.nanoTime();
                 scheduleStallCheck(timeout.toNanos());
             }
         }
 
         private void scheduleStallCheck(long in) {
-            channel.eventLoop().schedule(this::endIfStopped, in, TimeUnit.NANOSECONDS);
+            channel.eventLoop().schedule(this::abortIfStalled, in, TimeUnit.NANOSECONDS);
         }
 
-        private void endIfStopped() {
+        private void abortIfStalled() {
             boolean waits = chunk == null
                     ? inFlightBytes >= WINDOW_BYTES || (complete && inFlightBytes > 0)
                     : availableWindow() <= 0;
@@ -236,7 +237,7 @@ final class BackpressuredBody extends Mono<Void> {
                 stallCheckScheduled = false;
                 return;
             }
-            long left = timeout.toNanos() - (System.nanoTime() - progress);
+            long left = timeout.toNanos() - (System.nanoTime() - lastProgressNanos);
             if (left > 0) {
                 scheduleStallCheck(left);
                 return;

@@ -8,17 +8,17 @@ import reactor.core.publisher.Flux;
 /** A large body that is assembled from many small parts and released as it is sent. */
 final class ChunkedBody {
 
-    private static final int SIZE = 256 * 1024;
+    private static final int CHUNK_SIZE = 256 * 1024;
 
-    private final Queue<byte[]> full = new ArrayDeque<>();
+    private final Queue<byte[]> fullChunks = new ArrayDeque<>();
     private final ByteArrayOutputStream currentChunk = new ByteArrayOutputStream(1024);
     private long length;
 
     void add(byte[] part) {
         length += part.length;
         currentChunk.writeBytes(part);
-        if (currentChunk.size() >= SIZE) {
-            full.add(currentChunk.toByteArray());
+        if (currentChunk.size() >= CHUNK_SIZE) {
+            fullChunks.add(currentChunk.toByteArray());
             currentChunk.reset();
         }
     }
@@ -28,12 +28,12 @@ final class ChunkedBody {
     }
 
     /** Emits the body. May be called only once. */
-    Flux<byte[]> send() {
+    Flux<byte[]> drain() {
         if (currentChunk.size() > 0) {
-            full.add(currentChunk.toByteArray());
+            fullChunks.add(currentChunk.toByteArray());
         }
         return Flux.generate(sink -> {
-            byte[] next = full.poll();
+            byte[] next = fullChunks.poll();
             if (next == null) {
                 sink.complete();
             } else {

@@ -15,50 +15,51 @@ final class ChunkedListEncoder {
 
     private static final int BATCH_SIZE = 200;
 
-    private final ObjectNode frame;
+    private final ObjectNode emptyList;
     private final int size;
     private final IntFunction<ObjectNode> element;
     private final NegotiatedFormat format;
 
     /** The lengths of the text before the elements, and of the text from a final {@code true} element to the end. */
-    private final int head;
+    private final int prefixLength;
 
-    private final int tail;
+    private final int suffixLength;
 
     /**
-     * @param frame the list without elements; its last field must be their array
+     * @param emptyList the list without elements; its last field must be their array
      */
-    ChunkedListEncoder(ObjectNode frame, int size, IntFunction<ObjectNode> element, NegotiatedFormat format) {
-        this.frame = frame;
+    ChunkedListEncoder(ObjectNode emptyList, int size, IntFunction<ObjectNode> element, NegotiatedFormat format) {
+        this.emptyList = emptyList;
         this.size = size;
         this.element = element;
         this.format = format;
         // Two lists that differ only in their single element reveal where the elements begin.
-        byte[] marked = bytes(frame.arrayNode().add(true));
-        this.head = Arrays.mismatch(marked, bytes(frame.arrayNode().add(false)));
-        this.tail = marked.length - head;
+        byte[] marked = serialize(emptyList.arrayNode().add(true));
+        this.prefixLength =
+                Arrays.mismatch(marked, serialize(emptyList.arrayNode().add(false)));
+        this.suffixLength = marked.length - prefixLength;
     }
 
-    int parts() {
+    int chunkCount() {
         return Math.max(1, Math.ceilDiv(size, BATCH_SIZE));
     }
 
-    byte[] part(int number) {
+    byte[] encodeChunk(int number) {
         int end = Math.min(size, (number + 1) * BATCH_SIZE);
-        ArrayNode elements = frame.arrayNode();
+        ArrayNode elements = emptyList.arrayNode();
         for (int index = number * BATCH_SIZE; index < end; index++) {
             elements.add(element.apply(index));
         }
         if (end < size) {
             elements.add(true); // makes the chunk end with a separator; this element is cut off with the tail
         }
-        byte[] part = bytes(elements);
-        return Arrays.copyOfRange(part, number == 0 ? 0 : head, part.length - (end < size ? tail : 0));
+        byte[] part = serialize(elements);
+        return Arrays.copyOfRange(part, number == 0 ? 0 : prefixLength, part.length - (end < size ? suffixLength : 0));
     }
 
-    private byte[] bytes(ArrayNode elements) {
-        ObjectNode list = frame.deepCopy();
+    private byte[] serialize(ArrayNode elements) {
+        ObjectNode list = emptyList.deepCopy();
         ((ArrayNode) list.valueStream().toList().getLast()).addAll(elements);
-        return ResponseSerializer.bytes(list, format);
+        return ResponseSerializer.serialize(list, format);
     }
 }

@@ -25,7 +25,7 @@ final class ComponentStatuses {
 
     static final GroupResource RESOURCE = new GroupResource("", "componentstatuses");
 
-    private static final String STORE = "etcd-0";
+    private static final String ETCD_COMPONENT = "etcd-0";
 
     private final Registry registry;
     private final ResponseTransforms transforms;
@@ -36,42 +36,45 @@ final class ComponentStatuses {
     }
 
     Mono<Void> get(ApiRequest request, ServedVersion servedVersion) {
-        NegotiatedFormat format = request.negotiation().resource();
+        NegotiatedFormat format = request.negotiation().resourceFormat();
         GetOptions.parse(request.query());
-        if (!request.info().name().equals(STORE)) {
+        if (!request.info().name().equals(ETCD_COMPONENT)) {
             // Upstream names the kind here, not the resource.
             throw ApiException.notFound(
                     new GroupResource("", servedVersion.definition().singular()),
                     request.info().name());
         }
-        return Responses.tree(
-                request, 200, transforms.object(request, servedVersion, Json.bytes(store()), format), format);
+        return Responses.writeTree(
+                request,
+                200,
+                transforms.transformObject(request, servedVersion, Json.bytes(storeStatus()), format),
+                format);
     }
 
     Mono<Void> list(ApiRequest request, ServedVersion servedVersion) {
-        NegotiatedFormat format = request.negotiation().resource();
+        NegotiatedFormat format = request.negotiation().resourceFormat();
         ListOptions.parse(request.query(), false);
         if (!(format.transform() instanceof Transform.None)) {
-            ObjectVersions only = new ObjectVersions(store(), store());
+            ObjectVersions only = new ObjectVersions(storeStatus(), storeStatus());
             ObjectNode table = transforms
                     .transformer(request, servedVersion, format.transform())
-                    .list(Json.object(), List.of(only));
-            return Responses.tree(request, 200, table, format);
+                    .transformList(Json.object(), List.of(only));
+            return Responses.writeTree(request, 200, table, format);
         }
         ObjectNode list =
                 Json.object().put("kind", servedVersion.definition().listKind()).put("apiVersion", "v1");
         list.putObject("metadata");
         ArrayNode items = list.putArray("items");
-        ObjectNode item = store();
+        ObjectNode item = storeStatus();
         item.remove("kind");
         item.remove("apiVersion");
         items.add(item);
-        return Responses.tree(request, 200, list, format);
+        return Responses.writeTree(request, 200, list, format);
     }
 
-    private ObjectNode store() {
+    private ObjectNode storeStatus() {
         ObjectNode status = Json.object().put("kind", "ComponentStatus").put("apiVersion", "v1");
-        status.putObject("metadata").put("name", STORE);
+        status.putObject("metadata").put("name", ETCD_COMPONENT);
         ObjectNode condition = status.putArray("conditions").addObject().put("type", "Healthy");
         try {
             registry.store().revision();

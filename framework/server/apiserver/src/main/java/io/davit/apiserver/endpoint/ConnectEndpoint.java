@@ -40,42 +40,42 @@ import tools.jackson.databind.node.ObjectNode;
 final class ConnectEndpoint {
 
     /** The subresources that this class serves. */
-    static final Set<String> NAMES = Set.of("log", "exec", "attach", "portforward", "proxy");
+    static final Set<String> SUBRESOURCES = Set.of("log", "exec", "attach", "portforward", "proxy");
 
     private static final Pattern DIGITS = Pattern.compile("[0-9]+");
     private static final GroupResource PODS = new GroupResource("", "pods");
     private static final GroupResource NODES = new GroupResource("", "nodes");
 
-    private static final List<String> FLAGS = List.of("stdin", "stdout", "stderr", "tty");
+    private static final List<String> STREAM_FLAGS = List.of("stdin", "stdout", "stderr", "tty");
 
     private final Catalog catalog;
     private final ConnectAdmission admission;
     private final Authorizer authorizer;
-    private final NodeProxy nodes;
-    private final PodProxy pods;
+    private final NodeProxy nodeProxy;
+    private final PodProxy podProxy;
 
     ConnectEndpoint(Registry registry, NodeClient nodes) {
         this.catalog = registry.catalog();
         this.admission = registry.connect();
         this.authorizer = registry.authorizer();
-        this.nodes = new NodeProxy(nodes);
-        this.pods = new PodProxy(catalog, nodes, this::agent);
+        this.nodeProxy = new NodeProxy(nodes);
+        this.podProxy = new PodProxy(catalog, nodes, this::kubeletAddress);
     }
 
     Mono<Void> connect(ApiRequest request, ServedVersion servedVersion) {
         RequestInfo info = request.info();
         if (info.subresource().equals("log")) {
-            return log(request, servedVersion);
+            return streamLogs(request, servedVersion);
         }
         requireCreate(request, servedVersion);
         admit(request, servedVersion);
         return switch (info.subresource()) {
             case "exec", "attach" -> {
                 ObjectNode pod = pod(servedVersion, info);
-                String container = container(pod, request.query());
-                yield nodes.exec(request, agent(pod), container);
+                String container = containerName(pod, request.query());
+                yield nodeProxy.exec(request, kubeletAddress(pod), container);
             }
-            case "portforward" -> nodes.forward(request, agent(pod(servedVersion, info)));
+            case "portforward" -> nodeProxy.portForward(request, kubeletAddress(pod(servedVersion, info)));
             default -> proxy(request, servedVersion);
         };
     }
@@ -115,21 +115,21 @@ final class ConnectEndpoint {
         ObjectNode options = Json.object();
         switch (info.subresource()) {
             case "exec", "attach" -> {
-                for (String flag : FLAGS) {
+                for (String flag : STREAM_FLAGS) {
                     if (query.has(flag) && query.flag(flag)) {
                         options.put(flag, true);
                     }
                 }
                 put(options, "container", query.first("container"));
                 if (info.subresource().equals("exec")) {
-                    options.set("command", texts(query.all("command")));
+                    options.set("command", stringArray(query.all("command")));
                 }
             }
             case "portforward" -> {
                 ArrayNode ports = Json.array();
                 query.all("ports")
                         .forEach(value -> Stream.of(value.split(",", -1))
-                                .map(ConnectEndpoint::port32)
+                                .map(ConnectEndpoint::parsePort)
                                 .forEach(ports::add));
                 if (!ports.isEmpty()) {
                     options.set("ports", ports);
@@ -148,7 +148,7 @@ final class ConnectEndpoint {
 
     /** Returns the raw path after the {@code proxy} segment, with the query. */
     static String target(ApiRequest request) {
-        return proxyPath(request.info(), request.header(ApiRequest.TARGET));
+        return proxyPath(request.info(), request.header(ApiRequest.TARGET_HEADER));
     }
 
     private static void put(ObjectNode options, String name, String text) {
@@ -158,13 +158,13 @@ final class ConnectEndpoint {
     }
 
     /** Returns JSON null for an empty list, as upstream serializes an empty required field. */
-    private static JsonNode texts(List<String> texts) {
+    private static JsonNode stringArray(List<String> texts) {
         ArrayNode list = Json.array();
         texts.forEach(list::add);
         return list.isEmpty() ? list.nullNode() : list;
     }
 
-    private static int port32(String port) {
+    private static int parsePort(String port) {
         String reason = "invalid syntax";
         if (DIGITS.matcher(port).matches()) {
             try {
@@ -177,12 +177,12 @@ final class ConnectEndpoint {
                 "cannot convert to []int32: strconv.ParseUint: parsing " + Json.quote(port) + ": " + reason);
     }
 
-    private Mono<Void> log(ApiRequest request, ServedVersion servedVersion) {
+    private Mono<Void> streamLogs(ApiRequest request, ServedVersion servedVersion) {
         validateLogOptions(request);
         ObjectNode pod = pod(servedVersion, request.info());
-        String container = container(pod, request.query());
-        if (!node(pod).isEmpty()) {
-            return nodes.log(request, agent(pod), container);
+        String container = containerName(pod, request.query());
+        if (!nodeName(pod).isEmpty()) {
+            return nodeProxy.streamLogs(request, kubeletAddress(pod), container);
         }
         ServerHttpResponse response = request.exchange().getResponse();
         response.setStatusCode(HttpStatus.NO_CONTENT);
@@ -227,7 +227,7 @@ final class ConnectEndpoint {
     /**
      * Returns the requested container. Rejects an unknown name, and requires a name if the pod has several containers.
      */
-    private static String container(ObjectNode pod, Query query) {
+    private static String containerName(ObjectNode pod, Query query) {
         List<String> names = new ArrayList<>();
         for (String list : List.of("initContainers", "containers", "ephemeralContainers")) {
             pod.path("spec")
@@ -250,22 +250,22 @@ final class ConnectEndpoint {
         return requested;
     }
 
-    private static String node(ObjectNode pod) {
+    private static String nodeName(ObjectNode pod) {
         return pod.path("spec").path("nodeName").asString("");
     }
 
     /** Returns the address of the agent on the pod's node. */
-    private NodeAddress agent(ObjectNode pod) {
-        String node = node(pod);
+    private NodeAddress kubeletAddress(ObjectNode pod) {
+        String node = nodeName(pod);
         if (node.isEmpty()) {
             throw ApiException.badRequest(
                     "pod " + pod.path("metadata").path("name").asString("") + " does not have a host assigned");
         }
         // a missing node is reported under the pods resource
-        return agent(node, PODS);
+        return kubeletAddress(node, PODS);
     }
 
-    private NodeAddress agent(String node, GroupResource missing) {
+    private NodeAddress kubeletAddress(String node, GroupResource missing) {
         CachedObject cached = catalog.get(new GroupVersionResource("", "v1", "nodes"), "", node);
         if (cached == null) {
             throw ApiException.notFound(missing, node);
@@ -282,25 +282,26 @@ final class ConnectEndpoint {
     private Mono<Void> proxy(ApiRequest request, ServedVersion servedVersion) {
         RequestInfo info = request.info();
         String kind = servedVersion.definition().singular();
-        PodProxy.Name name = PodProxy.Name.parse(info.name(), kind);
+        PodProxy.ProxyTarget name = PodProxy.ProxyTarget.parse(info.name(), kind);
         return switch (kind) {
-            case "node" -> toNode(request, agent(name.name(), NODES));
+            case "node" -> proxyToNode(request, kubeletAddress(name.name(), NODES));
             case "service" ->
-                pods.toService(request, servedVersion, object(servedVersion, info.namespace(), name.name()), name);
-            default -> pods.toPod(request, object(servedVersion, info.namespace(), name.name()), name);
+                podProxy.proxyToService(
+                        request, servedVersion, object(servedVersion, info.namespace(), name.name()), name);
+            default -> podProxy.proxyToPod(request, object(servedVersion, info.namespace(), name.name()), name);
         };
     }
 
     /** Proxies the raw request path to the node agent. */
-    private Mono<Void> toNode(ApiRequest request, NodeAddress node) {
+    private Mono<Void> proxyToNode(ApiRequest request, NodeAddress node) {
         String target = target(request);
         String path = target.startsWith("/") ? target : "/" + target;
         if (!request.header("Upgrade").isEmpty()) {
-            return nodes.upgrade(request, node, path);
+            return nodeProxy.upgrade(request, node, path);
         }
         if (!request.method().equals("GET")) {
             throw ApiException.methodNotSupported(NODES, request.info().verb());
         }
-        return nodes.get(request, node, path);
+        return nodeProxy.get(request, node, path);
     }
 }

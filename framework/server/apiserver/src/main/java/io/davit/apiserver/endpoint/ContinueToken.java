@@ -12,9 +12,9 @@ import tools.jackson.databind.JsonNode;
  * client switches servers.
  *
  * @param revision -1 to continue at the latest revision
- * @param after the last returned key, relative to the list's prefix
+ * @param lastKey the last returned key, relative to the list's prefix
  */
-record ContinueToken(long revision, String after) {
+record ContinueToken(long revision, String lastKey) {
 
     private static final String VERSION = "meta.k8s.io/v1";
 
@@ -61,9 +61,9 @@ record ContinueToken(long revision, String after) {
         return token.length() - token.length() % 4;
     }
 
-    String text() {
+    String encode() {
         byte[] json =
-                Json.bytes(Json.object().put("v", VERSION).put("rv", revision).put("start", after + "\u0000"));
+                Json.bytes(Json.object().put("v", VERSION).put("rv", revision).put("start", lastKey + "\u0000"));
         return Base64.getUrlEncoder().withoutPadding().encodeToString(json);
     }
 

@@ -32,37 +32,37 @@ final class DocumentEndpoint {
 
     /** The paths that the root lists in addition to discovery. */
     static final List<String> OTHER_PATHS = List.of(
-            OpenIdMetadata.CONFIGURATION,
+            OpenIdMetadata.CONFIGURATION_PATH,
             "/healthz",
             "/livez",
             "/metrics",
             "/metrics/slis",
-            OpenIdMetadata.KEYS,
+            OpenIdMetadata.JWKS_PATH,
             "/readyz",
             "/version",
             "/openapi/v2",
             "/openapi/v3");
 
-    private final Scheduler work = Schedulers.fromExecutor(Workers.LONG);
-    private final Scheduler checks = Schedulers.fromExecutor(Executors.newVirtualThreadPerTaskExecutor());
+    private final Scheduler documentScheduler = Schedulers.fromExecutor(Workers.LONG_TASKS);
+    private final Scheduler healthScheduler = Schedulers.fromExecutor(Executors.newVirtualThreadPerTaskExecutor());
     private final Catalog catalog;
     private final Health health;
     private final ApiServiceAvailabilityController extensions;
-    private final OpenIdMetadata issuer;
+    private final OpenIdMetadata openIdMetadata;
     private final Exposition metrics;
     private final Clock clock = Clock.systemUTC();
-    private volatile @Nullable Derived derived;
-    private volatile @Nullable Merged merged;
+    private volatile @Nullable CachedDocuments documents;
+    private volatile @Nullable MergedOpenApi mergedOpenApi;
 
     DocumentEndpoint(
             Catalog catalog,
             ApiServiceAvailabilityController extensions,
-            OpenIdMetadata issuer,
+            OpenIdMetadata openIdMetadata,
             Health health,
             Exposition metrics) {
         this.catalog = catalog;
         this.extensions = extensions;
-        this.issuer = issuer;
+        this.openIdMetadata = openIdMetadata;
         this.health = health;
         this.metrics = metrics;
     }
@@ -73,76 +73,77 @@ final class DocumentEndpoint {
             request.measurement().begin(RequestMeters.ofPath(path));
         }
         if (Health.isHealthPath(path)) {
-            return Mono.defer(() -> health(request, path)).subscribeOn(checks);
+            return Mono.defer(() -> serveHealth(request, path)).subscribeOn(healthScheduler);
         }
         if (Exposition.PATHS.contains(path)) {
             return Mono.defer(() -> send(request, metrics.document(path, request.header(HttpHeaders.ACCEPT))))
-                    .subscribeOn(work);
+                    .subscribeOn(documentScheduler);
         }
-        return isReady(path)
-                ? describe(request, path)
-                : Mono.defer(() -> describe(request, path)).subscribeOn(work);
+        return isCached(path)
+                ? serveDocument(request, path)
+                : Mono.defer(() -> serveDocument(request, path)).subscribeOn(documentScheduler);
     }
 
-    private Mono<Void> health(ApiRequest request, String path) {
+    private Mono<Void> serveHealth(ApiRequest request, String path) {
         DocumentResponse document = health.answer(path, request.query());
-        return document == null ? describe(request, path) : send(request, document);
+        return document == null ? serveDocument(request, path) : send(request, document);
     }
 
     /** Returns whether the response only needs a lookup. */
-    private boolean isReady(String path) {
-        Derived cached = derived;
-        return cached != null && cached.isOf(catalog, extensions) && !path.startsWith("/openapi");
+    private boolean isCached(String path) {
+        CachedDocuments cached = documents;
+        return cached != null && cached.isCurrent(catalog, extensions) && !path.startsWith("/openapi");
     }
 
-    private Mono<Void> describe(ApiRequest request, String path) {
-        Derived existing = derived();
+    private Mono<Void> serveDocument(ApiRequest request, String path) {
+        CachedDocuments existing = documents();
         String accept = request.header(HttpHeaders.ACCEPT);
         String ifNoneMatch = request.header(HttpHeaders.IF_NONE_MATCH);
-        DocumentResponse document = path.equals(OpenApiHandler.V2)
-                ? OpenApiHandler.v2(definitions(existing), accept, ifNoneMatch)
+        DocumentResponse document = path.equals(OpenApiHandler.V2_PATH)
+                ? OpenApiHandler.serveV2(mergedOpenApiV2(existing), accept, ifNoneMatch)
                 : OpenApiHandler.handle(
                         existing.openApi,
-                        extensions.documents(),
+                        extensions.openApiV3Urls(),
                         path,
                         request.query(),
                         accept,
                         ifNoneMatch,
                         clock.instant());
         if (document == null) {
-            document = issuer.handle(request.method(), path, request.negotiation(), request.header(HttpHeaders.HOST));
+            document = openIdMetadata.handle(
+                    request.method(), path, request.negotiation(), request.header(HttpHeaders.HOST));
         }
         if (document == null) {
-            document = existing.paths.handle(
+            document = existing.discovery.handle(
                     request.method(),
                     path,
                     request.negotiation(),
                     request.header(HttpHeaders.HOST),
                     request.header(HttpHeaders.IF_NONE_MATCH));
         }
-        return document == null ? missing(request) : send(request, document);
+        return document == null ? respondNotFound(request) : send(request, document);
     }
 
     /** Returns the OpenAPI v2 document, merged with those of extension servers. */
-    private OpenApiDocument definitions(Derived existing) {
-        List<JsonNode> foreign = extensions.definitions();
+    private OpenApiDocument mergedOpenApiV2(CachedDocuments existing) {
+        List<JsonNode> foreign = extensions.openApiV2();
         if (foreign.isEmpty()) {
             return existing.openApi.v2();
         }
-        Merged cached = merged;
+        MergedOpenApi cached = mergedOpenApi;
         if (cached == null || !cached.of().equals(existing)) {
-            cached = new Merged(existing, existing.openApi.v2().with(foreign));
-            merged = cached;
+            cached = new MergedOpenApi(existing, existing.openApi.v2().mergedWith(foreign));
+            mergedOpenApi = cached;
         }
         return cached.document();
     }
 
-    private record Merged(Derived of, OpenApiDocument document) {}
+    private record MergedOpenApi(CachedDocuments of, OpenApiDocument document) {}
 
     /** Responds to a request for an unknown path. */
-    Mono<Void> missing(ApiRequest request) {
+    Mono<Void> respondNotFound(ApiRequest request) {
         request.exchange().getResponse().getHeaders().set("X-Content-Type-Options", "nosniff");
-        return Responses.text(request, 404, Statuses.PAGE_NOT_FOUND);
+        return Responses.writeText(request, 404, Statuses.PAGE_NOT_FOUND);
     }
 
     private static Mono<Void> send(ApiRequest request, DocumentResponse document) {
@@ -155,32 +156,33 @@ final class DocumentEndpoint {
             document.headers().forEach(headers::set);
             return response.setComplete();
         }
-        Mono<Void> sent = Responses.bytes(request, document.code(), document.contentType(), document.body());
+        Mono<Void> sent = Responses.writeBytes(request, document.code(), document.contentType(), document.body());
         document.headers().forEach(headers::set);
         return sent;
     }
 
     /** Returns the documents for the currently served resources. */
-    private synchronized Derived derived() {
-        Derived cached = derived;
-        if (cached == null || !cached.isOf(catalog, extensions)) {
+    private synchronized CachedDocuments documents() {
+        CachedDocuments cached = documents;
+        if (cached == null || !cached.isCurrent(catalog, extensions)) {
             long generation = catalog.generation();
             long foreign = extensions.generation();
             List<ResourceDefinition> served = catalog.definitions();
-            cached = new Derived(
+            cached = new CachedDocuments(
                     generation,
                     foreign,
                     new DiscoveryHandler(Discovery.of(served, extensions.versions()), OTHER_PATHS),
-                    cached == null ? OpenApi.of(served) : cached.openApi.with(served));
-            derived = cached;
+                    cached == null ? OpenApi.of(served) : cached.openApi.withResources(served));
+            documents = cached;
         }
         return cached;
     }
 
-    private record Derived(long generation, long foreign, DiscoveryHandler paths, OpenApi openApi) {
+    private record CachedDocuments(
+            long generation, long extensionsGeneration, DiscoveryHandler discovery, OpenApi openApi) {
 
-        boolean isOf(Catalog catalog, ApiServiceAvailabilityController extensions) {
-            return generation == catalog.generation() && foreign == extensions.generation();
+        boolean isCurrent(Catalog catalog, ApiServiceAvailabilityController extensions) {
+            return generation == catalog.generation() && extensionsGeneration == extensions.generation();
         }
     }
 }

@@ -41,7 +41,7 @@ final class ExtensionEndpoint {
         }
         HttpServerRequest received =
                 ServerHttpRequestDecorator.getNativeRequest(request.exchange().getRequest());
-        HttpHeaders headers = received.requestHeaders().copy().remove(ApiRequest.TARGET);
+        HttpHeaders headers = received.requestHeaders().copy().remove(ApiRequest.TARGET_HEADER);
         try {
             if (headers.contains(HttpHeaderNames.UPGRADE) && received.version().equals(HttpVersion.HTTP_1_1)) {
                 return upgrade(request, server, headers, ((Connection) received).channel());
@@ -67,13 +67,13 @@ final class ExtensionEndpoint {
                         request.caller(),
                         new ExtensionClient.Request(request.method(), target(request), headers, Flux.empty()),
                         channel)
-                .flatMap(rejected -> Responses.text(request, rejected.code(), rejected.text()))
+                .flatMap(rejected -> Responses.writeText(request, rejected.code(), rejected.text()))
                 .onErrorMap(WebhookCallException.class, failure -> unavailable(server, failure.message()));
     }
 
     /** Rebuilds the target from the authorized path, so that the extension server cannot interpret it differently. */
     private static String target(ApiRequest request) {
-        String sent = request.header(ApiRequest.TARGET);
+        String sent = request.header(ApiRequest.TARGET_HEADER);
         int query = sent.indexOf('?');
         return UriUtils.encodePath(request.info().path(), StandardCharsets.UTF_8)
                 + (query < 0 ? "" : sent.substring(query));

@@ -18,11 +18,11 @@ final class Http2StreamQuota {
     private static final int MARGIN_BYTES = 64 * 1024;
 
     private final Http2Connection connection;
-    private final int id;
+    private final int streamId;
 
-    private Http2StreamQuota(Http2Connection connection, int id) {
+    private Http2StreamQuota(Http2Connection connection, int streamId) {
         this.connection = connection;
-        this.id = id;
+        this.streamId = streamId;
     }
 
     /** Returns null unless the channel is an HTTP/2 stream. */
@@ -37,8 +37,8 @@ final class Http2StreamQuota {
     }
 
     /** Returns how many more bytes may be sent, including those already queued. Must be called on the event loop. */
-    int left() {
-        Http2Stream stream = connection.stream(id);
+    int availableBytes() {
+        Http2Stream stream = connection.stream(streamId);
         if (stream == null) {
             return 0;
         }

@@ -12,12 +12,12 @@ import java.util.regex.Pattern;
  */
 final class LinkRewriter {
 
-    private static final int MAX_TAG = 64 * 1024;
+    private static final int MAX_TAG_LENGTH = 64 * 1024;
     private static final Pattern ATTRIBUTE =
             Pattern.compile("([^\\s=<>/]++)\\s*+(?:=\\s*+(?:\"([^\"]*+)\"|'([^']*+)'|([^\\s>]*+)))?");
-    private static final Set<String> LINKS =
+    private static final Set<String> LINK_ATTRIBUTES =
             Set.of("action", "background", "cite", "data", "formaction", "href", "manifest", "poster", "src");
-    private static final Set<String> RAW_TEXT = Set.of("script", "style", "textarea", "title");
+    private static final Set<String> RAW_TEXT_ELEMENTS = Set.of("script", "style", "textarea", "title");
 
     private final String prefix;
     private final StringBuilder tag = new StringBuilder();
@@ -31,7 +31,7 @@ final class LinkRewriter {
     /** The text that ends the open comment or raw text element; empty outside of them. */
     private String terminator = "";
 
-    private final StringBuilder recent = new StringBuilder();
+    private final StringBuilder recentChars = new StringBuilder();
 
     /** @param prefix the request's path up to and including {@code /proxy} */
     LinkRewriter(String prefix) {
@@ -39,12 +39,12 @@ final class LinkRewriter {
     }
 
     /** Returns the URL under which a client of the proxy reaches a link's target. */
-    String url(String link) {
+    String rewriteUrl(String link) {
         return link.startsWith("/") && !link.startsWith("//") && !link.startsWith(prefix) ? prefix + link : link;
     }
 
     /** Rewrites the next part of the document. */
-    byte[] next(byte[] part) {
+    byte[] rewriteChunk(byte[] part) {
         StringBuilder out = new StringBuilder();
         for (byte each : part) {
             char c = (char) Byte.toUnsignedInt(each);
@@ -66,8 +66,8 @@ final class LinkRewriter {
     }
 
     private void skip(char c) {
-        recent.append(Character.toLowerCase(c)).delete(0, Math.max(0, recent.length() - terminator.length()));
-        if (terminator.contentEquals(recent)) {
+        recentChars.append(Character.toLowerCase(c)).delete(0, Math.max(0, recentChars.length() - terminator.length()));
+        if (terminator.contentEquals(recentChars)) {
             terminator = "";
         }
     }
@@ -83,7 +83,7 @@ final class LinkRewriter {
         if ("<!--".contentEquals(tag)) {
             terminator = "-->";
             out.append(tag);
-        } else if (tag.length() > MAX_TAG || (tag.length() == 2 && c != '!' && !Character.isLetter(c))) {
+        } else if (tag.length() > MAX_TAG_LENGTH || (tag.length() == 2 && c != '!' && !Character.isLetter(c))) {
             out.append(tag);
         } else if (c == '>' && quote == 0) {
             rewriteTag(out);
@@ -98,12 +98,12 @@ final class LinkRewriter {
         int copied = 0;
         for (Matcher attribute = ATTRIBUTE.matcher(tag); attribute.find(); ) {
             String name = attribute.group(1).toLowerCase(Locale.ROOT);
-            if (attribute.start() == 1 && RAW_TEXT.contains(name)) {
+            if (attribute.start() == 1 && RAW_TEXT_ELEMENTS.contains(name)) {
                 terminator = "</" + name;
             }
             for (int value = 2; value <= attribute.groupCount(); value++) {
-                if (LINKS.contains(name) && attribute.group(value) != null) {
-                    out.append(tag, copied, attribute.start(value)).append(url(attribute.group(value)));
+                if (LINK_ATTRIBUTES.contains(name) && attribute.group(value) != null) {
+                    out.append(tag, copied, attribute.start(value)).append(rewriteUrl(attribute.group(value)));
                     copied = attribute.end(value);
                 }
             }

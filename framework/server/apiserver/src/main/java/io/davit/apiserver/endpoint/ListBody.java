@@ -18,16 +18,16 @@ final class ListBody {
 
     private final byte[] head;
     private final ServedObjects items;
-    private final boolean typed;
+    private final boolean omitItemTypeMeta;
     private final long length;
 
-    private ListBody(boolean typed, byte[] head, ServedObjects items) {
+    private ListBody(boolean omitItemTypeMeta, byte[] head, ServedObjects items) {
         this.head = head;
         this.items = items;
-        this.typed = typed;
+        this.omitItemTypeMeta = omitItemTypeMeta;
         long sum = head.length + END.length + Math.max(0, items.size() - 1);
         for (int i = 0; i < items.size(); i++) {
-            sum += items.length(i) - skipped(i);
+            sum += items.length(i) - skippedBytes(i);
         }
         this.length = sum;
     }
@@ -36,7 +36,7 @@ final class ListBody {
         return new ListBody(
                 !servedVersion.definition().custom(),
                 head(servedVersion.definition(), meta),
-                servedVersion.bytes(objects));
+                servedVersion.render(objects));
     }
 
     long length() {
@@ -49,7 +49,7 @@ final class ListBody {
             int to = from;
             int size = from == 0 ? head.length : 0;
             while (to < items.size() && size < CHUNK_SIZE) {
-                size += (to > 0 ? 1 : 0) + items.length(to) - skipped(to);
+                size += (to > 0 ? 1 : 0) + items.length(to) - skippedBytes(to);
                 to++;
             }
             boolean last = to == items.size();
@@ -61,7 +61,7 @@ final class ListBody {
                 if (i > 0) {
                     chunk.put((byte) ',');
                 }
-                put(chunk, i);
+                appendItem(chunk, i);
             }
             if (last) {
                 chunk.put(END);
@@ -74,9 +74,9 @@ final class ListBody {
         });
     }
 
-    private void put(ByteBuffer chunk, int index) {
+    private void appendItem(ByteBuffer chunk, int index) {
         byte[] item = items.get(index);
-        int skip = skipped(index);
+        int skip = skippedBytes(index);
         if (skip == 0) {
             chunk.put(item);
         } else {
@@ -85,8 +85,8 @@ final class ListBody {
     }
 
     /** Returns how many leading bytes (apiVersion and kind) of an item are omitted. */
-    private int skipped(int index) {
-        return typed ? items.metadataOffset(index) - 1 : 0;
+    private int skippedBytes(int index) {
+        return omitItemTypeMeta ? items.metadataOffset(index) - 1 : 0;
     }
 
     private static byte[] head(ResourceDefinition definition, ListMeta meta) {
@@ -101,8 +101,8 @@ final class ListBody {
         if (!meta.continueToken().isEmpty() || definition.custom()) {
             head.append(",\"continue\":").append(Json.quote(meta.continueToken()));
         }
-        if (meta.remaining() != null) {
-            head.append(",\"remainingItemCount\":").append(meta.remaining());
+        if (meta.remainingItemCount() != null) {
+            head.append(",\"remainingItemCount\":").append(meta.remainingItemCount());
         }
         return head.append("},\"items\":[").toString().getBytes(StandardCharsets.UTF_8);
     }

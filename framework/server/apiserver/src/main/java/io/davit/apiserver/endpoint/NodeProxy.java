@@ -38,11 +38,11 @@ import reactor.netty.http.server.WebsocketServerSpec;
  */
 final class NodeProxy {
 
-    private static final int LONGEST_REJECTION = 64 * 1024;
-    private static final String BASE64 = "base64.binary.k8s.io";
+    private static final int MAX_ERROR_BODY_BYTES = 64 * 1024;
+    private static final String BASE64_PROTOCOL = "base64.binary.k8s.io";
 
     /** The headers that negotiate a connection upgrade. */
-    private static final List<String> PROTOCOL = List.of(
+    private static final List<String> UPGRADE_HEADERS = List.of(
             "Connection",
             "Upgrade",
             "Sec-WebSocket-Key",
@@ -61,13 +61,13 @@ final class NodeProxy {
     private static final Map<String, String> STREAM_OPTIONS =
             Map.of("stdin", "input", "stdout", "output", "stderr", "error", "tty", "tty");
 
-    private final NodeClient nodes;
+    private final NodeClient nodeClient;
 
-    NodeProxy(NodeClient nodes) {
-        this.nodes = nodes;
+    NodeProxy(NodeClient nodeClient) {
+        this.nodeClient = nodeClient;
     }
 
-    Mono<Void> log(ApiRequest request, NodeAddress node, String container) {
+    Mono<Void> streamLogs(ApiRequest request, NodeAddress node, String container) {
         QueryStringEncoder target = target(request, "containerLogs", container);
         for (String option : LOG_OPTIONS) {
             if (request.query().has(option)) {
@@ -95,27 +95,28 @@ final class NodeProxy {
     private static Mono<Void> handshakeAndSend(ApiRequest request, Flux<byte[]> messages) {
         ServerHttpResponse response = request.exchange().getResponse();
         response.setStatusCode(HttpStatus.SWITCHING_PROTOCOLS);
-        return Responses.netty(response, HttpStatus.SWITCHING_PROTOCOLS.value())
+        return Responses.nettyResponse(response, HttpStatus.SWITCHING_PROTOCOLS.value())
                 .sendWebsocket(
-                        (in, out) -> out.sendObject(messages.map(bytes -> BASE64.equals(out.selectedSubprotocol())
-                                        ? new TextWebSocketFrame(
-                                                Base64.getEncoder().encodeToString(bytes))
-                                        : new BinaryWebSocketFrame(Unpooled.wrappedBuffer(bytes))))
+                        (in, out) -> out.sendObject(
+                                        messages.map(bytes -> BASE64_PROTOCOL.equals(out.selectedSubprotocol())
+                                                ? new TextWebSocketFrame(
+                                                        Base64.getEncoder().encodeToString(bytes))
+                                                : new BinaryWebSocketFrame(Unpooled.wrappedBuffer(bytes))))
                                 .then()
                                 .then(Mono.defer(() -> out.sendClose(WebSocketCloseStatus.NORMAL_CLOSURE.code(), "")))
                                 .or(in.receive().then()),
                         WebsocketServerSpec.builder()
-                                .protocols("binary.k8s.io," + BASE64)
+                                .protocols("binary.k8s.io," + BASE64_PROTOCOL)
                                 .build());
     }
 
     private Mono<Void> get(NodeAddress node, String target, BiFunction<String, Flux<byte[]>, Mono<Void>> send) {
-        return nodes.get(
+        return nodeClient.get(
                 node,
                 target,
                 response -> response.code() == HttpStatus.OK.value()
                         ? send.apply(response.contentType(), response.body())
-                        : text(response.body()).flatMap(text -> Mono.error(rejection(response.code(), text))));
+                        : readText(response.body()).flatMap(text -> Mono.error(rejection(response.code(), text))));
     }
 
     Mono<Void> exec(ApiRequest request, NodeAddress node, String container) {
@@ -129,7 +130,7 @@ final class NodeProxy {
         return upgrade(request, node, target.toString());
     }
 
-    Mono<Void> forward(ApiRequest request, NodeAddress node) {
+    Mono<Void> portForward(ApiRequest request, NodeAddress node) {
         QueryStringEncoder target = target(request, "portForward", "");
         request.query().all("ports").forEach(ports -> {
             for (String port : ports.split(",", -1)) {
@@ -154,7 +155,7 @@ final class NodeProxy {
         }
         HttpRequest proxied =
                 new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.valueOf(request.method()), target);
-        PROTOCOL.forEach(name -> {
+        UPGRADE_HEADERS.forEach(name -> {
             List<String> values = netty.requestHeaders().getAll(name);
             if (!values.isEmpty()) {
                 proxied.headers().set(name, values);
@@ -162,8 +163,9 @@ final class NodeProxy {
         });
         proxied.headers().set(HttpHeaderNames.CONTENT_LENGTH, 0);
         request.exchange().getResponse().setStatusCode(HttpStatus.SWITCHING_PROTOCOLS);
-        return nodes.upgrade(node, proxied, ((Connection) netty).channel())
-                .flatMap(rejected -> Responses.text(request, rejected.code(), rejected.text()));
+        return nodeClient
+                .upgrade(node, proxied, ((Connection) netty).channel())
+                .flatMap(rejected -> Responses.writeText(request, rejected.code(), rejected.text()));
     }
 
     private static ApiException rejection(int code, String text) {
@@ -176,9 +178,9 @@ final class NodeProxy {
         };
     }
 
-    private static Mono<String> text(Flux<byte[]> body) {
+    private static Mono<String> readText(Flux<byte[]> body) {
         return body.reduceWith(ByteArrayOutputStream::new, (all, chunk) -> {
-                    all.write(chunk, 0, Math.min(chunk.length, LONGEST_REJECTION - all.size()));
+                    all.write(chunk, 0, Math.min(chunk.length, MAX_ERROR_BODY_BYTES - all.size()));
                     return all;
                 })
                 .map(all -> all.toString(StandardCharsets.UTF_8));

@@ -36,47 +36,46 @@ import tools.jackson.databind.node.ObjectNode;
 final class PodProxy {
 
     private static final GroupVersionResource PODS = new GroupVersionResource("", "v1", "pods");
-    private static final String SECURE = "https";
+    private static final String HTTPS = "https";
 
     private final Catalog catalog;
-    private final NodeClient nodes;
-    private final Function<ObjectNode, NodeAddress> agent;
+    private final NodeClient nodeClient;
+    private final Function<ObjectNode, NodeAddress> kubeletAddress;
 
     /**
-     * @param agent resolves the agent of a pod's node
+     * @param kubeletAddress resolves the agent of a pod's node
      */
-    PodProxy(Catalog catalog, NodeClient nodes, Function<ObjectNode, NodeAddress> agent) {
+    PodProxy(Catalog catalog, NodeClient nodeClient, Function<ObjectNode, NodeAddress> kubeletAddress) {
         this.catalog = catalog;
-        this.nodes = nodes;
-        this.agent = agent;
+        this.nodeClient = nodeClient;
+        this.kubeletAddress = kubeletAddress;
     }
 
     /** The proxy target in a path: {@code name}, {@code name:port} or {@code scheme:name:port}. */
-    record Name(String scheme, String name, String port) {
+    record ProxyTarget(String scheme, String name, String port) {
 
-        static Name parse(String text, String kind) {
+        static ProxyTarget parse(String text, String kind) {
             String[] parts = text.split(":", -1);
-            boolean validScheme =
-                    parts.length < 3 || List.of("", "http", SECURE).contains(parts[0]);
+            boolean validScheme = parts.length < 3 || List.of("", "http", HTTPS).contains(parts[0]);
             if (parts.length > 3 || !validScheme) {
                 throw ApiException.badRequest("invalid " + kind + " request " + Json.quote(text));
             }
             return switch (parts.length) {
-                case 1 -> new Name("", parts[0], "");
-                case 2 -> new Name("", parts[0], parts[1]);
-                default -> new Name(parts[0], parts[1], parts[2]);
+                case 1 -> new ProxyTarget("", parts[0], "");
+                case 2 -> new ProxyTarget("", parts[0], parts[1]);
+                default -> new ProxyTarget(parts[0], parts[1], parts[2]);
             };
         }
 
         boolean isSecure() {
-            return scheme.equals(SECURE);
+            return scheme.equals(HTTPS);
         }
     }
 
     /** A port of a pod. */
     private record PodPort(ObjectNode pod, int port) {}
 
-    Mono<Void> toPod(ApiRequest request, ObjectNode pod, Name name) {
+    Mono<Void> proxyToPod(ApiRequest request, ObjectNode pod, ProxyTarget name) {
         if (pod.path("status").path("podIP").asString("").isEmpty()) {
             throw ApiException.badRequest("address not allowed");
         }
@@ -103,7 +102,7 @@ final class PodProxy {
         return 80;
     }
 
-    Mono<Void> toService(ApiRequest request, ServedVersion services, ObjectNode service, Name name) {
+    Mono<Void> proxyToService(ApiRequest request, ServedVersion services, ObjectNode service, ProxyTarget name) {
         JsonNode port = service.path("spec").path("ports").values().stream()
                 .filter(each -> name.port().isEmpty()
                         || each.path("name").asString("").equals(name.port())
@@ -161,7 +160,7 @@ final class PodProxy {
     }
 
     private Mono<Void> send(ApiRequest request, PodPort backend, boolean secure) {
-        String sent = request.header(ApiRequest.TARGET);
+        String sent = request.header(ApiRequest.TARGET_HEADER);
         String target = ConnectEndpoint.target(request);
         boolean reading = request.method().equals("GET") || request.method().equals("HEAD");
         if (!target.startsWith("/") && reading) {
@@ -173,8 +172,8 @@ final class PodProxy {
         HttpServerRequest received =
                 ServerHttpRequestDecorator.getNativeRequest(request.exchange().getRequest());
         LinkRewriter links = new LinkRewriter(sent.substring(0, sent.length() - target.length()));
-        HttpClient client = nodes.pod(
-                agent.apply(backend.pod()),
+        HttpClient client = nodeClient.podClient(
+                kubeletAddress.apply(backend.pod()),
                 backend.pod().path("metadata").path("namespace").asString(""),
                 backend.pod().path("metadata").path("name").asString(""),
                 backend.port(),
@@ -194,18 +193,18 @@ final class PodProxy {
     private static Mono<Void> redirect(ApiRequest request, String sent, String query) {
         String path = sent.substring(0, sent.length() - query.length());
         request.exchange().getResponse().getHeaders().set("Location", path + "/" + query);
-        return Responses.text(request, 301, "");
+        return Responses.writeText(request, 301, "");
     }
 
     private static void copy(HttpHeaders from, HttpHeaders to) {
         from.forEach(header -> {
-            if (!ExtensionClient.isForThisServer(header.getKey())) {
+            if (!ExtensionClient.isReservedHeader(header.getKey())) {
                 to.add(header.getKey(), header.getValue());
             }
         });
-        to.remove(ApiRequest.TARGET);
+        to.remove(ApiRequest.TARGET_HEADER);
         to.remove(HttpHeaderNames.ACCEPT_ENCODING); // links are rewritten only in uncompressed pages
         to.set("X-Forwarded-Host", from.get(HttpHeaderNames.HOST, ""));
-        to.set("X-Forwarded-Proto", SECURE);
+        to.set("X-Forwarded-Proto", HTTPS);
     }
 }

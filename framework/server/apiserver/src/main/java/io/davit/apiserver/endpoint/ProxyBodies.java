@@ -36,7 +36,7 @@ final class ProxyBodies {
         HttpHeaders headers = from.responseHeaders();
         String location = headers.get(HttpHeaderNames.LOCATION);
         if (location != null) {
-            headers.set(HttpHeaderNames.LOCATION, links.url(location));
+            headers.set(HttpHeaderNames.LOCATION, links.rewriteUrl(location));
         }
         if (!headers.get(HttpHeaderNames.CONTENT_TYPE, "").startsWith("text/html")
                 || headers.contains(HttpHeaderNames.CONTENT_ENCODING)
@@ -48,7 +48,7 @@ final class ProxyBodies {
                 request,
                 from,
                 content.asByteArray()
-                        .map(links::next)
+                        .map(links::rewriteChunk)
                         .concatWith(Mono.fromSupplier(links::finish))
                         .filter(part -> part.length > 0));
     }
@@ -66,6 +66,6 @@ final class ProxyBodies {
         boolean empty = request.method().equals("HEAD") || code == 204 || code == 304;
         return empty
                 ? response.setComplete()
-                : BackpressuredBody.send(request, Responses.netty(response, code), content);
+                : BackpressuredBody.send(request, Responses.nettyResponse(response, code), content);
     }
 }

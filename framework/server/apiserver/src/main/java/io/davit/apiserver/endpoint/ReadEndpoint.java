@@ -49,8 +49,8 @@ final class ReadEndpoint {
     /** The approximate memory overhead of an object that is also in the cache. */
     private static final int OBJECT_OVERHEAD_BYTES = 200;
 
-    private final Scheduler longWork = Schedulers.fromExecutor(Workers.LONG);
-    private final Scheduler shortWork = Schedulers.fromExecutor(Workers.SHORT);
+    private final Scheduler longTaskScheduler = Schedulers.fromExecutor(Workers.LONG_TASKS);
+    private final Scheduler shortTaskScheduler = Schedulers.fromExecutor(Workers.SHORT_TASKS);
     private final Scheduler blockingScheduler;
     private final ResponseTransforms transforms;
     private final SubresourceEndpoint subresources;
@@ -67,13 +67,13 @@ final class ReadEndpoint {
                 request.info().namespace(),
                 request.info().name(),
                 request.info().subresource());
-        if (!target.subresource().isEmpty() && !isPartOf(servedVersion, target.subresource())) {
+        if (!target.subresource().isEmpty() && !isSameKindSubresource(servedVersion, target.subresource())) {
             subresources.requireReadable(target);
             return get(request, target, cached -> subresources.get(request, target, cached));
         }
         requireVerb(servedVersion, "get");
-        NegotiatedFormat format = request.negotiation().resource();
-        return get(request, target, cached -> object(request, servedVersion, format, cached));
+        NegotiatedFormat format = request.negotiation().resourceFormat();
+        return get(request, target, cached -> sendObject(request, servedVersion, format, cached));
     }
 
     private Mono<Void> get(ApiRequest request, ResourceTarget target, Function<CachedObject, Mono<Void>> response) {
@@ -81,7 +81,7 @@ final class ReadEndpoint {
         StoredResource storedResource = target.servedVersion().stored();
         long desired = options.revision();
         if (!storedResource.isCached()) {
-            return runOn(request, longWork, () -> {
+            return runOn(request, longTaskScheduler, () -> {
                 storedResource.cache();
                 return get(request, target, response);
             });
@@ -89,25 +89,25 @@ final class ReadEndpoint {
         WatchCache cache = storedResource.cache();
         if (options.exact()) {
             return runOn(request, blockingScheduler, () -> {
-                await(request, cache, desired);
-                return response.apply(requireFound(target, at(cache, target, desired)));
+                awaitRevision(request, cache, desired);
+                return response.apply(requireFound(target, getAtRevision(cache, target, desired)));
             });
         }
-        if (desired > cache.revision() || target.servedVersion().waits()) {
+        if (desired > cache.revision() || target.servedVersion().mayBlock()) {
             return runOn(request, blockingScheduler, () -> {
-                await(request, cache, desired);
+                awaitRevision(request, cache, desired);
                 return response.apply(requireFound(target, cache.get(target.key())));
             });
         }
         CachedObject cached = requireFound(target, cache.get(target.key()));
         boolean ready = cached.size() <= MAX_INLINE_BYTES
                 || (rendersStored(target.servedVersion())
-                        && request.negotiation().resource().asStored());
-        return ready ? response.apply(cached) : runOn(request, shortWork, () -> response.apply(cached));
+                        && request.negotiation().resourceFormat().matchesStorageFormat());
+        return ready ? response.apply(cached) : runOn(request, shortTaskScheduler, () -> response.apply(cached));
     }
 
     /** Returns the object at a revision. */
-    private static @Nullable CachedObject at(WatchCache cache, ResourceTarget target, long revision) {
+    private static @Nullable CachedObject getAtRevision(WatchCache cache, ResourceTarget target, long revision) {
         try {
             return cache.getAt(target.key(), revision);
         } catch (CompactedException e) {
@@ -123,7 +123,7 @@ final class ReadEndpoint {
     }
 
     /** Returns whether the subresource is read and written as the object itself, unlike a pod's log. */
-    private static boolean isPartOf(ServedVersion servedVersion, String name) {
+    private static boolean isSameKindSubresource(ServedVersion servedVersion, String name) {
         Subresource subresource = servedVersion.definition().subresource(name);
         return subresource != null
                 && subresource.kind().equals(servedVersion.definition().kind())
@@ -132,30 +132,30 @@ final class ReadEndpoint {
 
     Mono<Void> list(ApiRequest request, ServedVersion servedVersion) {
         requireVerb(servedVersion, "list");
-        NegotiatedFormat format = request.negotiation().resource();
+        NegotiatedFormat format = request.negotiation().resourceFormat();
         ListOptions options = ListOptions.parse(request.query(), false);
         SelectionPredicate selection =
                 SelectionPredicate.of(servedVersion, request.info().namespace(), options);
-        Plan plan = Plan.of(options);
-        boolean asStored = format.asStored() && rendersStored(servedVersion);
-        Scheduler work = longWork;
+        ListPlan plan = ListPlan.of(options);
+        boolean asStored = format.matchesStorageFormat() && rendersStored(servedVersion);
+        Scheduler work = longTaskScheduler;
         if (servedVersion.stored().isCached()) {
             WatchCache cache = servedVersion.stored().cache();
             int size = cache.size(selection.keyPrefix());
-            if (plan.fromMemory(cache) && !servedVersion.waits()) {
+            if (plan.canServeFromCache(cache) && !servedVersion.mayBlock()) {
                 if (asStored && size <= MAX_INLINE_OBJECTS) {
                     return send(request, servedVersion, format, selection, plan, plan.read(cache, selection));
                 }
-                work = asStored || size <= LARGE_LIST_THRESHOLD ? shortWork : longWork;
+                work = asStored || size <= LARGE_LIST_THRESHOLD ? shortTaskScheduler : longTaskScheduler;
             }
         }
         return runOn(request, work, () -> {
             WatchCache cache = servedVersion.stored().cache();
-            if (plan.revision <= cache.revision() && !servedVersion.waits()) {
+            if (plan.revision <= cache.revision() && !servedVersion.mayBlock()) {
                 return send(request, servedVersion, format, selection, plan, plan.read(cache, selection));
             }
             return runOn(request, blockingScheduler, () -> {
-                await(request, cache, plan.revision);
+                awaitRevision(request, cache, plan.revision);
                 return send(request, servedVersion, format, selection, plan, plan.read(cache, selection));
             });
         });
@@ -166,13 +166,14 @@ final class ReadEndpoint {
         return servedVersion.codec().view().rendersStored();
     }
 
-    private Mono<Void> object(
+    private Mono<Void> sendObject(
             ApiRequest request, ServedVersion servedVersion, NegotiatedFormat format, CachedObject cached) {
-        byte[] json = servedVersion.bytes(cached);
-        if (format.asStored()) {
-            return Responses.json(request, 200, json);
+        byte[] json = servedVersion.render(cached);
+        if (format.matchesStorageFormat()) {
+            return Responses.writeJson(request, 200, json);
         }
-        return Responses.tree(request, 200, transforms.object(request, servedVersion, json, format), format);
+        return Responses.writeTree(
+                request, 200, transforms.transformObject(request, servedVersion, json, format), format);
     }
 
     private Mono<Void> send(
@@ -180,16 +181,16 @@ final class ReadEndpoint {
             ServedVersion servedVersion,
             NegotiatedFormat format,
             SelectionPredicate selection,
-            Plan plan,
+            ListPlan plan,
             Snapshot page) {
         ListMeta meta = plan.meta(page, selection);
-        if (request.trail().wantsResponse()) {
+        if (request.trail().needsResponseBody()) {
             request.trail()
                     .recordResponse(new AuditBody(
                             page.objects().size() * OBJECT_OVERHEAD_BYTES,
-                            () -> transforms.list(request, servedVersion, meta, page.objects(), format)));
+                            () -> transforms.transformList(request, servedVersion, meta, page.objects(), format)));
         }
-        if (format.asStored()) {
+        if (format.matchesStorageFormat()) {
             ListBody body = ListBody.of(servedVersion, meta, page.objects());
             return Responses.writeChunks(request, format.contentType(), body.length(), body.chunks());
         }
@@ -206,13 +207,13 @@ final class ReadEndpoint {
 
     static void requireVerb(ServedVersion servedVersion, String verb) {
         if (!servedVersion.definition().allows(verb)) {
-            throw Statuses.noSuchMethod();
+            throw Statuses.methodNotAllowed();
         }
     }
 
     /** Waits for the cache to reach a revision, with upstream's timeout. */
-    static void await(ApiRequest request, WatchCache cache, long revision) {
-        if (!cache.await(revision, request.deadline().left(TIMEOUT))) {
+    static void awaitRevision(ApiRequest request, WatchCache cache, long revision) {
+        if (!cache.await(revision, request.deadline().remaining(TIMEOUT))) {
             request.deadline().check();
             throw new ApiException(
                     Reason.TIMEOUT,
@@ -224,14 +225,14 @@ final class ReadEndpoint {
     }
 
     /** The revision, start position and limit of a list. */
-    record Plan(
+    record ListPlan(
             long revision,
             boolean exact,
             int limit,
-            @Nullable ContinueToken from,
-            boolean any) {
+            @Nullable ContinueToken continueToken,
+            boolean anyRevision) {
 
-        static Plan of(ListOptions options) {
+        static ListPlan of(ListOptions options) {
             return of(options, options.limit() > 0);
         }
 
@@ -239,11 +240,11 @@ final class ReadEndpoint {
          * Plans a deletecollection. It is always paginated, even without a limit, so a requested resourceVersion is an
          * exact match.
          */
-        static Plan ofDeletion(ListOptions options) {
+        static ListPlan forDeleteCollection(ListOptions options) {
             return of(options, true);
         }
 
-        private static Plan of(ListOptions options, boolean pages) {
+        private static ListPlan of(ListOptions options, boolean pages) {
             int limit = (int) Math.min(Math.max(options.limit(), 0), Integer.MAX_VALUE);
             if (!options.continueToken().isEmpty()) {
                 ContinueToken from = ContinueToken.parse(options.continueToken());
@@ -254,30 +255,30 @@ final class ReadEndpoint {
                 if (options.resourceVersion().equals("0")) {
                     limit = 0;
                 }
-                return new Plan(Math.max(from.revision(), 0), from.revision() > 0, limit, from, false);
+                return new ListPlan(Math.max(from.revision(), 0), from.revision() > 0, limit, from, false);
             }
             long revision = options.listRevision();
             boolean any = options.resourceVersion().equals("0");
             boolean exact = options.exact()
                     || (pages && revision > 0 && options.resourceVersionMatch().isEmpty());
-            return new Plan(revision, exact, any ? 0 : limit, null, any);
+            return new ListPlan(revision, exact, any ? 0 : limit, null, any);
         }
 
-        boolean fromMemory(WatchCache cache) {
+        boolean canServeFromCache(WatchCache cache) {
             return !exact && revision <= cache.revision();
         }
 
         Snapshot read(WatchCache cache, SelectionPredicate selection) {
-            String after = from == null ? null : selection.keyPrefix() + from.after();
+            String after = continueToken == null ? null : selection.keyPrefix() + continueToken.lastKey();
             if (!exact) {
                 return cache.list(selection.keyPrefix(), after, limit, selection);
             }
             try {
                 return cache.listAt(selection.keyPrefix(), after, limit, revision, selection);
             } catch (CompactedException e) {
-                throw from == null
+                throw continueToken == null
                         ? ApiException.expired("The resourceVersion for the provided list is too old.")
-                        : tooLate(from);
+                        : continueTokenExpired(continueToken);
             } catch (FutureRevisionException e) {
                 throw ApiException.badRequest(e.getMessage() == null ? "" : e.getMessage());
             }
@@ -287,26 +288,26 @@ final class ReadEndpoint {
          * Returns the error for an expired continue token, with a new token that resumes after the same key at the
          * latest revision.
          */
-        private static ApiException tooLate(ContinueToken from) {
+        private static ApiException continueTokenExpired(ContinueToken from) {
             return ApiException.expired(
                     "The provided continue parameter is too old to display a consistent list result. You can start a new list "
                             + "without the continue parameter, or use the continue token in this response to retrieve the "
                             + "remainder of the results. Continuing with the provided token results in an inconsistent list - "
                             + "objects that were created, modified, or deleted between the time the first chunk was returned "
                             + "and now may show up in the list.",
-                    new ContinueToken(-1, from.after()).text());
+                    new ContinueToken(-1, from.lastKey()).encode());
         }
 
         ListMeta meta(Snapshot page, SelectionPredicate selection) {
             String next = "";
             Long remaining = null;
-            if (page.more() && !selection.matchesSingle()) {
+            if (page.hasMore() && !selection.matchesSingle()) {
                 String last = page.objects().getLast().key();
                 next = new ContinueToken(
                                 page.revision(),
                                 last.substring(selection.keyPrefix().length()))
-                        .text();
-                remaining = selection.selects() ? null : page.remaining();
+                        .encode();
+                remaining = selection.hasSelector() ? null : page.remaining();
             }
             return new ListMeta(page.revision(), next, remaining);
         }

@@ -45,7 +45,10 @@ public final class RequestAuditing {
             }
         }
         return new RequestOrigin(
-                request.header("Audit-ID"), request.header(ApiRequest.TARGET), addresses, request.header("User-Agent"));
+                request.header("Audit-ID"),
+                request.header(ApiRequest.TARGET_HEADER),
+                addresses,
+                request.header("User-Agent"));
     }
 
     /** Records the body of a write, to be parsed when its audit event is written. */
@@ -66,7 +69,7 @@ public final class RequestAuditing {
                     .recordRequestBody(
                             new AuditBody(body.length, () -> withDefaults(servedVersion, subresource, sent)));
         } else {
-            request.trail().recordRequestBody(new AuditBody(body.length, () -> tree(type, codec, body)));
+            request.trail().recordRequestBody(new AuditBody(body.length, () -> decodeBody(type, codec, body)));
         }
     }
 
@@ -82,7 +85,7 @@ public final class RequestAuditing {
             }
             VersionCodec codec = servedVersion.codec();
             ObjectNode object = codec.servedToWorking(codec.decode(body).object());
-            servedVersion.strategy().defaults(object);
+            servedVersion.strategy().setDefaults(object);
             return codec.workingToServed(object);
         } catch (ApiException unreadable) {
             // the response reports the error
@@ -90,7 +93,7 @@ public final class RequestAuditing {
         }
     }
 
-    private static @Nullable JsonNode tree(String type, @Nullable KindCodec codec, byte[] body) {
+    private static @Nullable JsonNode decodeBody(String type, @Nullable KindCodec codec, byte[] body) {
         try {
             if (codec != null) {
                 return Protobuf.decode(body, codec).object();

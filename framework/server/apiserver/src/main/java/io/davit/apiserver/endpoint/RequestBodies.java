@@ -20,10 +20,10 @@ import reactor.netty.http.server.HttpServerRequest;
 public final class RequestBodies {
 
     /** Set on a connection while a request body is incomplete. */
-    public static final AttributeKey<Boolean> AWAITED = AttributeKey.valueOf(RequestBodies.class, "awaited");
+    public static final AttributeKey<Boolean> BODY_PENDING = AttributeKey.valueOf(RequestBodies.class, "awaited");
 
     /** kube-apiserver's maximum body size. */
-    static final int MAX = 3 * 1024 * 1024;
+    static final int MAX_BODY_BYTES = 3 * 1024 * 1024;
 
     private static final int MAX_INITIAL_CAPACITY = 64 * 1024;
 
@@ -34,26 +34,28 @@ public final class RequestBodies {
 
     static Mono<byte[]> read(ApiRequest request) {
         if (request.exchange().getRequest() instanceof LocalRequest local) {
-            return local.bytes().length > MAX ? Mono.error(tooLarge()) : Mono.just(local.bytes());
+            return local.bytes().length > MAX_BODY_BYTES ? Mono.error(tooLarge()) : Mono.just(local.bytes());
         }
         HttpServerRequest netty =
                 ServerHttpRequestDecorator.getNativeRequest(request.exchange().getRequest());
         long announced = request.exchange().getRequest().getHeaders().getContentLength();
-        if (announced > MAX) {
+        if (announced > MAX_BODY_BYTES) {
             return Mono.error(tooLarge());
         }
-        Attribute<Boolean> awaited = ((Connection) netty).channel().attr(AWAITED);
+        Attribute<Boolean> awaited = ((Connection) netty).channel().attr(BODY_PENDING);
         awaited.set(true);
         return netty.receive()
                 .collect(() -> new Body((int) announced), Body::add)
                 .doOnTerminate(() -> awaited.set(false))
                 .map(Body::bytes)
-                .timeout(request.deadline().left(READ_TIMEOUT), Mono.error(Deadline::timeoutError), clock((Connection)
-                        netty));
+                .timeout(
+                        request.deadline().remaining(READ_TIMEOUT),
+                        Mono.error(Deadline::timeoutError),
+                        timeoutScheduler((Connection) netty));
     }
 
     /** Schedules timeouts on the event loop, which avoids a separate timer thread. */
-    private static Scheduler clock(Connection connection) {
+    private static Scheduler timeoutScheduler(Connection connection) {
         return Schedulers.fromExecutorService(connection.channel().eventLoop());
     }
 
@@ -72,11 +74,11 @@ public final class RequestBodies {
 
         void add(ByteBuf part) {
             int more = part.readableBytes();
-            if (more > MAX - length) {
+            if (more > MAX_BODY_BYTES - length) {
                 throw tooLarge();
             }
             if (more > bytes.length - length) {
-                bytes = Arrays.copyOf(bytes, Math.max(length + more, Math.min(MAX, 2 * length)));
+                bytes = Arrays.copyOf(bytes, Math.max(length + more, Math.min(MAX_BODY_BYTES, 2 * length)));
             }
             part.readBytes(bytes, length, more);
             length += more;
@@ -88,6 +90,7 @@ public final class RequestBodies {
     }
 
     private static ApiException tooLarge() {
-        return new ApiException(Reason.REQUEST_ENTITY_TOO_LARGE, "Request entity too large: limit is " + MAX);
+        return new ApiException(
+                Reason.REQUEST_ENTITY_TOO_LARGE, "Request entity too large: limit is " + MAX_BODY_BYTES);
     }
 }

@@ -19,7 +19,7 @@ public final class RequestMetricLabels {
      * Counts a rejected request under the resource that it requested. All requests for unserved resources share one
      * label set.
      */
-    public void rejected(ApiRequest request) {
+    public void recordRejection(ApiRequest request) {
         RequestInfo info = request.info();
         if (DocumentEndpoint.OTHER_PATHS.contains(info.path())) {
             request.measurement().begin(RequestMeters.ofPath(info.path()));
@@ -28,19 +28,19 @@ public final class RequestMetricLabels {
         ServedVersion servedVersion = info.resourceRequest() ? catalog.find(info.groupVersionResource()) : null;
         request.measurement()
                 .begin(
-                        servedVersion == null || !hasPart(servedVersion, info.subresource())
+                        servedVersion == null || !hasSubresource(servedVersion, info.subresource())
                                 ? RequestMeters.ofUnserved(verb(request))
                                 : meters(request, servedVersion));
     }
 
-    private static boolean hasPart(ServedVersion servedVersion, String subresource) {
+    private static boolean hasSubresource(ServedVersion servedVersion, String subresource) {
         return subresource.isEmpty() || servedVersion.definition().subresource(subresource) != null;
     }
 
     static RequestMeters meters(ApiRequest request, ServedVersion servedVersion) {
         RequestInfo info = request.info();
         boolean dryRun = !info.readOnly() && !request.query().first("dryRun").isEmpty();
-        String verb = ConnectEndpoint.NAMES.contains(info.subresource()) ? "CONNECT" : verb(request);
+        String verb = ConnectEndpoint.SUBRESOURCES.contains(info.subresource()) ? "CONNECT" : verb(request);
         return RequestMeters.of(verb, info, servedVersion, dryRun);
     }
 
@@ -48,6 +48,6 @@ public final class RequestMetricLabels {
     static String verb(ApiRequest request) {
         String verb = request.info().verb();
         return RequestMeters.verb(
-                verb, verb.equals("patch") && WriteRequests.mediaType(request).equals(MediaTypes.APPLY));
+                verb, verb.equals("patch") && WriteRequests.mediaType(request).equals(MediaTypes.APPLY_PATCH));
     }
 }

@@ -35,8 +35,8 @@ final class ResponseTransforms {
     /** Larger JSON and YAML lists are streamed as they are encoded, without a {@code Content-Length}. */
     private static final int STREAMING_THRESHOLD = 1_000;
 
-    private static final int PARTS_AHEAD = 4;
-    private static final Scheduler LONG_WORK = Schedulers.fromExecutor(Workers.LONG);
+    private static final int PREFETCH_CHUNKS = 4;
+    private static final Scheduler LONG_TASK_SCHEDULER = Schedulers.fromExecutor(Workers.LONG_TASKS);
 
     private final Clock clock;
 
@@ -45,7 +45,7 @@ final class ResponseTransforms {
     }
 
     /** Transforms an object that is in the served version. */
-    JsonNode object(ApiRequest request, ServedVersion servedVersion, byte[] json, NegotiatedFormat format) {
+    JsonNode transformObject(ApiRequest request, ServedVersion servedVersion, byte[] json, NegotiatedFormat format) {
         if (format.transform() instanceof Transform.None) {
             return Json.parse(json);
         }
@@ -54,7 +54,8 @@ final class ResponseTransforms {
         ObjectNode printed = servedVersion.definition().custom()
                 ? rendered
                 : servedVersion.codec().workingToStored(servedVersion.codec().servedToWorking(Json.parseObject(json)));
-        return transformer(request, servedVersion, format.transform()).object(new ObjectVersions(rendered, printed));
+        return transformer(request, servedVersion, format.transform())
+                .transformObject(new ObjectVersions(rendered, printed));
     }
 
     /** Sends a list. Objects are converted one at a time, because all their trees together may not fit in memory. */
@@ -68,32 +69,34 @@ final class ResponseTransforms {
         boolean plain = format.transform() instanceof Transform.None;
         Transformer transformer = transformer(request, servedVersion, format.transform());
         if (!transformer.isStreamable(objects)) {
-            body.add(ResponseSerializer.bytes(list(request, servedVersion, meta, objects, format), format));
+            body.add(
+                    ResponseSerializer.serialize(transformList(request, servedVersion, meta, objects, format), format));
         } else {
             ObjectNode frame =
-                    plain ? frame(servedVersion.definition(), meta) : transformer.frame(metadata(meta, false));
+                    plain ? emptyList(servedVersion.definition(), meta) : transformer.emptyList(metadata(meta, false));
             if (format.encoding() == Encoding.PROTOBUF) {
                 GroupVersionKind kind = plain
                         ? servedVersion.definition().kind()
                         : GroupVersion.parse(version(frame)).kind("PartialObjectMetadata");
                 frame.remove("items");
-                ServedObjects items = servedVersion.bytes(objects);
-                return protobuf(request, format, new ProtobufList(frame, kind, items, items::length));
+                ServedObjects items = servedVersion.render(objects);
+                return sendProtobuf(request, format, new ProtobufList(frame, kind, items, items::length));
             }
             ChunkedListEncoder list = new ChunkedListEncoder(
                     frame, objects.size(), elements(servedVersion, objects, transformer, format), format);
             if (objects.size() > STREAMING_THRESHOLD) {
                 return stream(request, format, list);
             }
-            IntStream.range(0, list.parts()).mapToObj(list::part).forEach(body::add);
+            IntStream.range(0, list.chunkCount()).mapToObj(list::encodeChunk).forEach(body::add);
         }
-        return Responses.writeChunks(request, format.contentType(), body.length(), body.send());
+        return Responses.writeChunks(request, format.contentType(), body.length(), body.drain());
     }
 
     /** Takes two passes over the parts, because their total length is written first. */
-    private static Mono<Void> protobuf(ApiRequest request, NegotiatedFormat format, ProtobufList list) {
-        Flux<byte[]> parts =
-                list.isEncoded() ? Flux.range(0, list.parts()).map(list::part) : ahead(list.parts(), list::part);
+    private static Mono<Void> sendProtobuf(ApiRequest request, NegotiatedFormat format, ProtobufList list) {
+        Flux<byte[]> parts = list.isEncoded()
+                ? Flux.range(0, list.chunkCount()).map(list::chunk)
+                : encodeAhead(list.chunkCount(), list::chunk);
         return parts.reduce(0L, (sum, part) -> sum + part.length).flatMap(itemBytes -> {
             byte[] head = list.head(itemBytes);
             byte[] tail = list.tail();
@@ -107,16 +110,18 @@ final class ResponseTransforms {
 
     private static Mono<Void> stream(ApiRequest request, NegotiatedFormat format, ChunkedListEncoder list) {
         AtomicLong length = new AtomicLong();
-        Flux<byte[]> created = ahead(list.parts(), list::part)
-                .doOnNext(part -> request.measurement().size(length.addAndGet(part.length)));
+        Flux<byte[]> created = encodeAhead(list.chunkCount(), list::encodeChunk)
+                .doOnNext(part -> request.measurement().recordResponseSize(length.addAndGet(part.length)));
         return Responses.stream(request, format.contentType(), created);
     }
 
     /** Encodes the next chunks in parallel while the client reads the current one. */
-    private static Flux<byte[]> ahead(int parts, IntFunction<byte[]> part) {
+    private static Flux<byte[]> encodeAhead(int parts, IntFunction<byte[]> part) {
         return Flux.range(0, parts)
                 .flatMapSequential(
-                        number -> Mono.fromSupplier(() -> part.apply(number)).subscribeOn(LONG_WORK), PARTS_AHEAD, 1);
+                        number -> Mono.fromSupplier(() -> part.apply(number)).subscribeOn(LONG_TASK_SCHEDULER),
+                        PREFETCH_CHUNKS,
+                        1);
     }
 
     private static String version(ObjectNode frame) {
@@ -125,8 +130,8 @@ final class ResponseTransforms {
 
     private static IntFunction<ObjectNode> elements(
             ServedVersion servedVersion, List<CachedObject> objects, Transformer transformer, NegotiatedFormat format) {
-        boolean copies = transformer.showsOnlyMetadata() && format.encoding() == Encoding.JSON && !format.pretty();
-        List<byte[]> rendered = servedVersion.bytes(objects);
+        boolean copies = transformer.includesOnlyMetadata() && format.encoding() == Encoding.JSON && !format.pretty();
+        List<byte[]> rendered = servedVersion.render(objects);
         return index -> transformer.element(
                 copies
                         ? ObjectVersions.ofMetadata(servedVersion, objects.get(index), rendered.get(index))
@@ -134,7 +139,7 @@ final class ResponseTransforms {
     }
 
     /** Returns an untransformed list without its items. */
-    private static ObjectNode frame(ResourceDefinition definition, ListMeta meta) {
+    private static ObjectNode emptyList(ResourceDefinition definition, ListMeta meta) {
         ObjectNode list = Json.object()
                 .put("kind", definition.listKind())
                 .put("apiVersion", definition.groupVersion().toString());
@@ -143,7 +148,7 @@ final class ResponseTransforms {
         return list;
     }
 
-    JsonNode list(
+    JsonNode transformList(
             ApiRequest request,
             ServedVersion servedVersion,
             ListMeta meta,
@@ -152,11 +157,11 @@ final class ResponseTransforms {
         ResourceDefinition definition = servedVersion.definition();
         if (!(format.transform() instanceof Transform.None)) {
             return transformer(request, servedVersion, format.transform())
-                    .list(metadata(meta, false), toVersions(servedVersion, objects));
+                    .transformList(metadata(meta, false), toVersions(servedVersion, objects));
         }
-        ObjectNode list = frame(definition, meta);
+        ObjectNode list = emptyList(definition, meta);
         ArrayNode items = list.withArrayProperty("items");
-        for (byte[] json : servedVersion.bytes(objects)) {
+        for (byte[] json : servedVersion.render(objects)) {
             ObjectNode item = Json.parseObject(json);
             if (!definition.custom()) {
                 item.remove("kind");
@@ -174,7 +179,7 @@ final class ResponseTransforms {
     }
 
     private static List<ObjectVersions> toVersions(ServedVersion servedVersion, List<CachedObject> objects) {
-        List<byte[]> all = servedVersion.bytes(objects);
+        List<byte[]> all = servedVersion.render(objects);
         List<ObjectVersions> viewed = new ArrayList<>(objects.size());
         for (int i = 0; i < objects.size(); i++) {
             viewed.add(ObjectVersions.of(servedVersion, objects.get(i), all.get(i)));
@@ -188,8 +193,8 @@ final class ResponseTransforms {
         if (always || !meta.continueToken().isEmpty()) {
             node.put("continue", meta.continueToken());
         }
-        if (meta.remaining() != null) {
-            node.put("remainingItemCount", meta.remaining());
+        if (meta.remainingItemCount() != null) {
+            node.put("remainingItemCount", meta.remainingItemCount());
         }
         return node;
     }

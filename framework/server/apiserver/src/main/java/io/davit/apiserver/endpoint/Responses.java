@@ -36,24 +36,24 @@ public final class Responses {
     private Responses() {}
 
     /** Writes a JSON tree in the negotiated format. */
-    static Mono<Void> tree(ApiRequest request, int code, JsonNode tree, NegotiatedFormat format) {
-        byte[] body = ResponseSerializer.bytes(tree, format);
+    static Mono<Void> writeTree(ApiRequest request, int code, JsonNode tree, NegotiatedFormat format) {
+        byte[] body = ResponseSerializer.serialize(tree, format);
         request.trail().recordResponse(tree, body.length);
-        return bytes(request, code, format.contentType(), body);
+        return writeBytes(request, code, format.contentType(), body);
     }
 
     /** Writes compact JSON unchanged, followed by a newline. */
-    static Mono<Void> json(ApiRequest request, int code, byte[] json) {
-        if (request.trail().wantsResponse()) {
+    static Mono<Void> writeJson(ApiRequest request, int code, byte[] json) {
+        if (request.trail().needsResponseBody()) {
             request.trail().recordResponse(new AuditBody(json.length, () -> Json.parse(json)));
         }
-        return bytes(request, code, "application/json", ResponseSerializer.line(json));
+        return writeBytes(request, code, "application/json", ResponseSerializer.appendNewline(json));
     }
 
-    static Mono<Void> bytes(ApiRequest request, int code, String contentType, byte[] body) {
+    static Mono<Void> writeBytes(ApiRequest request, int code, String contentType, byte[] body) {
         ServerHttpResponse response = prepare(request, code, contentType);
         response.getHeaders().setContentLength(body.length);
-        request.measurement().size(body.length);
+        request.measurement().recordResponseSize(body.length);
         if (request.method().equals("HEAD")) {
             return response.setComplete();
         }
@@ -66,15 +66,17 @@ public final class Responses {
             ApiRequest request, ServerHttpResponse response, int code, Publisher<byte[]> chunks) {
         return response instanceof LocalResponse local
                 ? local.send(chunks)
-                : BackpressuredBody.send(request, netty(response, code), chunks);
+                : BackpressuredBody.send(request, nettyResponse(response, code), chunks);
     }
 
     /* Handed to Reactor Netty as it is: Spring would take it for a stream, and put a dozen operators around it. */
     private static Mono<Void> writeAll(ServerHttpResponse response, int code, byte[] body) {
-        return netty(response, code).sendObject(Unpooled.wrappedBuffer(body)).then();
+        return nettyResponse(response, code)
+                .sendObject(Unpooled.wrappedBuffer(body))
+                .then();
     }
 
-    static HttpServerResponse netty(ServerHttpResponse response, int code) {
+    static HttpServerResponse nettyResponse(ServerHttpResponse response, int code) {
         HttpServerResponse netty = ServerHttpResponseDecorator.getNativeResponse(response);
         return netty.status(code);
     }
@@ -117,15 +119,15 @@ public final class Responses {
         }
     }
 
-    static Mono<Void> text(ApiRequest request, int code, String text) {
-        return bytes(request, code, "text/plain; charset=utf-8", text.getBytes(StandardCharsets.UTF_8));
+    static Mono<Void> writeText(ApiRequest request, int code, String text) {
+        return writeBytes(request, code, "text/plain; charset=utf-8", text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Writes a body in chunks, which are produced as fast as the client reads them. */
     static Mono<Void> writeChunks(ApiRequest request, String contentType, long length, Publisher<byte[]> chunks) {
         ServerHttpResponse response = prepare(request, 200, contentType);
         response.getHeaders().setContentLength(length);
-        request.measurement().size(length);
+        request.measurement().recordResponseSize(length);
         return request.method().equals("HEAD")
                 ? response.setComplete()
                 : writeWithBackpressure(request, response, 200, chunks);
@@ -141,7 +143,7 @@ public final class Responses {
 
     /** Writes an error in the format that the request accepts. */
     public static Mono<Void> reject(ApiRequest request, ApiException rejection) {
-        NegotiatedFormat format = request.negotiation().error();
+        NegotiatedFormat format = request.negotiation().errorFormat();
         if (rejection.details().retryAfterSeconds() > 0) {
             request.exchange()
                     .getResponse()
@@ -150,17 +152,17 @@ public final class Responses {
                             HttpHeaders.RETRY_AFTER,
                             Integer.toString(rejection.details().retryAfterSeconds()));
         }
-        return tree(request, rejection.code(), Statuses.of(rejection), format);
+        return writeTree(request, rejection.code(), Statuses.of(rejection), format);
     }
 
     /** Writes an error for a request that could not be parsed. */
     public static Mono<Void> reject(ServerWebExchange exchange, ApiException rejection) {
-        NegotiatedFormat format = new Negotiation("", "", Query.EMPTY).error();
+        NegotiatedFormat format = new Negotiation("", "", Query.EMPTY).errorFormat();
         ServerHttpResponse response = exchange.getResponse();
         response.setStatusCode(HttpStatusCode.valueOf(rejection.code()));
         response.getHeaders().set(HttpHeaders.CONTENT_TYPE, format.contentType());
         return response.writeWith(
-                Mono.just(response.bufferFactory().wrap(ResponseSerializer.bytes(Statuses.of(rejection), format))));
+                Mono.just(response.bufferFactory().wrap(ResponseSerializer.serialize(Statuses.of(rejection), format))));
     }
 
     /** Sets the status code and headers, including warnings. */

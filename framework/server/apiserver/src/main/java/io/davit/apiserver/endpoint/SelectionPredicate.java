@@ -40,7 +40,7 @@ public final class SelectionPredicate implements Predicate<CachedObject> {
         LabelSelector labels = LabelSelector.parse(options.labelSelector());
         FieldSelector fields = FieldSelector.parse(options.fieldSelector());
         SelectionPredicate selection = new SelectionPredicate(servedVersion, namespace, labels, fields);
-        fields.terms().forEach(term -> selection.check(term.field()));
+        fields.terms().forEach(term -> selection.validateField(term.field()));
         return selection;
     }
 
@@ -65,7 +65,7 @@ public final class SelectionPredicate implements Predicate<CachedObject> {
         return keyPrefix;
     }
 
-    public boolean selects() {
+    public boolean hasSelector() {
         return !labels.isEverything() || !fields.isEverything();
     }
 
@@ -79,17 +79,17 @@ public final class SelectionPredicate implements Predicate<CachedObject> {
         return fields.matches(field -> switch (field) {
             case "metadata.name" -> object.name();
             case "metadata.namespace" -> servedVersion.stored().namespaceOf(object.key());
-            default -> servedVersion.selectable(object).getOrDefault(field, "");
+            default -> servedVersion.selectableFields(object).getOrDefault(field, "");
         });
     }
 
-    private void check(String field) {
+    private void validateField(String field) {
         ResourceDefinition definition = servedVersion.definition();
         boolean hasCustomFields =
                 definition.custom() || !servedVersion.fields().all().isEmpty();
         boolean namespace =
                 field.equals("metadata.namespace") && (servedVersion.stored().namespaced() || !hasCustomFields);
-        if (field.equals("metadata.name") || namespace || servedVersion.fields().include(field)) {
+        if (field.equals("metadata.name") || namespace || servedVersion.fields().contains(field)) {
             return;
         }
         if (!hasCustomFields) {

@@ -22,7 +22,7 @@ final class SnapshotEndpoint {
 
     static final String PATH = "/davit/snapshot";
 
-    private static final String ADMINISTRATORS = "system:masters";
+    private static final String SYSTEM_MASTERS = "system:masters";
     private static final int CHUNK_SIZE = 64 * 1024;
 
     private final Store store;
@@ -38,11 +38,11 @@ final class SnapshotEndpoint {
      * Secrets.
      */
     Mono<Void> save(ApiRequest request) {
-        if (!request.caller().groups().contains(ADMINISTRATORS)) {
+        if (!request.caller().groups().contains(SYSTEM_MASTERS)) {
             throw new ApiException(
                     Reason.FORBIDDEN,
                     "forbidden: User \"" + request.caller().name() + "\" cannot get path \"" + PATH
-                            + "\": only members of " + ADMINISTRATORS + " can");
+                            + "\": only members of " + SYSTEM_MASTERS + " can");
         }
         ServerHttpResponse response = Responses.prepare(request, 200, "application/zip");
         Publisher<DataBuffer> copy =

@@ -41,25 +41,26 @@ final class SubresourceEndpoint {
     /** Rejects a read of a subresource that does not support it. */
     void requireReadable(ResourceTarget target) {
         if (!target.subresource().equals("scale")) {
-            throw Statuses.noSuchPath();
+            throw Statuses.pathNotFound();
         }
     }
 
     /** Serves a GET of an object's scale. */
     Mono<Void> get(ApiRequest request, ResourceTarget target, CachedObject cached) {
-        return scale(request, 200, registry.scales().of(target, cached));
+        return respondWithScale(request, 200, registry.scales().of(target, cached));
     }
 
     /** PUT or PATCH of a scale. */
     Mono<Void> write(ApiRequest request, ResourceTarget target, byte[] body) {
-        return scale(request, 200, performWrite(request, target, body).json());
+        return respondWithScale(
+                request, 200, performWrite(request, target, body).json());
     }
 
     private WriteResult performWrite(ApiRequest request, ResourceTarget target, byte[] body) {
         if (!request.method().equals("PATCH")) {
             return registry.scales().replace(target, WriteRequests.body(request, target, body), updateOptions(request));
         }
-        if (WriteRequests.mediaType(request).equals(MediaTypes.APPLY)) {
+        if (WriteRequests.mediaType(request).equals(MediaTypes.APPLY_PATCH)) {
             PatchOptions query = PatchOptions.parse(request.query(), true);
             return registry.scales().apply(target, AppliedBody.read(body), query.force(), patchOptions(request, query));
         }
@@ -75,8 +76,8 @@ final class SubresourceEndpoint {
                 WriteRequests.options(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
         switch (target.subresource()) {
             case "token" -> {
-                NegotiatedFormat format = request.negotiation().untransformed();
-                return Responses.tree(
+                NegotiatedFormat format = request.negotiation().untransformedFormat();
+                return Responses.writeTree(
                         request,
                         201,
                         tokens.create(target, WriteRequests.body(request, target, body), options),
@@ -85,7 +86,7 @@ final class SubresourceEndpoint {
             case "binding" ->
                 registry.binding().bind(target, target, WriteRequests.body(request, target, body), options);
             case "eviction" -> registry.eviction().evict(target, WriteRequests.body(request, target, body), options);
-            default -> throw Statuses.noSuchPath();
+            default -> throw Statuses.pathNotFound();
         }
         return respondCreated(request);
     }
@@ -101,18 +102,18 @@ final class SubresourceEndpoint {
 
     private static Mono<Void> respondCreated(ApiRequest request) {
         ObjectNode status = Statuses.success(null).put("code", 201);
-        return Responses.tree(request, 201, status, request.negotiation().resource());
+        return Responses.writeTree(request, 201, status, request.negotiation().resourceFormat());
     }
 
-    private Mono<Void> scale(ApiRequest request, int code, byte[] json) {
-        NegotiatedFormat format = request.negotiation().resource();
+    private Mono<Void> respondWithScale(ApiRequest request, int code, byte[] json) {
+        NegotiatedFormat format = request.negotiation().resourceFormat();
         JsonNode scale = Json.parse(json);
         if (!(format.transform() instanceof Transform.None)) {
             Transformer transformer =
                     Transformer.of(format.transform(), request.query(), "Scale", TablePrinters.scale(), clock);
-            scale = transformer.object(new ObjectVersions(Json.parseObject(json), Json.parseObject(json)));
+            scale = transformer.transformObject(new ObjectVersions(Json.parseObject(json), Json.parseObject(json)));
         }
-        return Responses.bytes(request, code, format.contentType(), ResponseSerializer.bytes(scale, format));
+        return Responses.writeBytes(request, code, format.contentType(), ResponseSerializer.serialize(scale, format));
     }
 
     private static WriteOptions patchOptions(ApiRequest request, PatchOptions query) {

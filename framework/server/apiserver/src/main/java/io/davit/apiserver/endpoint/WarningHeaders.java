@@ -12,7 +12,7 @@ final class WarningHeaders {
     /** The maximum total length of the warnings, and the length to which each is truncated if that is exceeded. */
     private static final int MAX_TOTAL_LENGTH = 4096;
 
-    private static final int MAX_EACH = 256;
+    private static final int MAX_WARNING_LENGTH = 256;
 
     private WarningHeaders() {}
 
@@ -33,7 +33,9 @@ final class WarningHeaders {
             if (totalLength >= MAX_TOTAL_LENGTH) {
                 break;
             }
-            String cut = length(text) <= MAX_EACH ? text : text.substring(0, text.offsetByCodePoints(0, MAX_EACH));
+            String cut = length(text) <= MAX_WARNING_LENGTH
+                    ? text
+                    : text.substring(0, text.offsetByCodePoints(0, MAX_WARNING_LENGTH));
             headers.add(header(cut));
             totalLength += length(cut);
         }

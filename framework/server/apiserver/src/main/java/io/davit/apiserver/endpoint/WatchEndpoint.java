@@ -43,17 +43,17 @@ final class WatchEndpoint {
     private final Store store;
 
     /** Emits at shutdown, and when the store is disconnected: a silent watch would keep its client on stale state. */
-    private final Mono<Void> interruption;
+    private final Mono<Void> stopSignal;
 
     WatchEndpoint(Store store, Clock clock) {
         this.store = store;
-        this.interruption =
-                store.isShared() ? shutdownSignal.asMono().or(disconnection(store)) : shutdownSignal.asMono();
+        this.stopSignal =
+                store.isShared() ? shutdownSignal.asMono().or(whenDisconnected(store)) : shutdownSignal.asMono();
         this.transforms = new ResponseTransforms(clock);
     }
 
     /** All open watches share one timer. */
-    private static Mono<Void> disconnection(Store store) {
+    private static Mono<Void> whenDisconnected(Store store) {
         return Flux.interval(Duration.ofSeconds(1))
                 .onBackpressureDrop()
                 .filter(tick -> store.isDisconnected())
@@ -78,7 +78,7 @@ final class WatchEndpoint {
                     "this server cannot watch for changes: etcd is unreachable or has no leader",
                     Details.NONE.withRetryAfter(1));
         }
-        NegotiatedFormat format = request.negotiation().watch();
+        NegotiatedFormat format = request.negotiation().watchFormat();
         ListOptions options = ListOptions.parse(request.query(), true);
         SelectionPredicate selection =
                 SelectionPredicate.of(servedVersion, request.info().namespace(), options);
@@ -91,32 +91,32 @@ final class WatchEndpoint {
                 servedVersion.groupResource().resource());
         if (format.transform() instanceof Transform.MetadataList) {
             // An event cannot be a list. Upstream ends the stream at the first event; this server ends it immediately.
-            return Responses.bytes(request, 200, format.watchContentType(), new byte[0]);
+            return Responses.writeBytes(request, 200, format.watchContentType(), new byte[0]);
         }
         WatchStream stream = new WatchStream(
                         servedVersion,
                         selection.keyPrefix(),
                         selection,
-                        frames(request, servedVersion, format),
+                        encoderFor(request, servedVersion, format),
                         start(servedVersion, options, revision),
                         options.allowWatchBookmarks(),
                         timeout(options))
-                .onInitialized(request.seat()::free);
+                .onInitialized(request.seat()::release);
         return stream.prepare().then(Mono.defer(() -> respond(request, format, stream)));
     }
 
     private Mono<Void> respond(ApiRequest request, NegotiatedFormat format, WatchStream stream) {
         if (request.header("Upgrade").equalsIgnoreCase("websocket")) {
-            return socket(request, format, stream);
+            return serveWebSocket(request, format, stream);
         }
         request.trail().onResponseStarted(HttpStatus.OK.value());
         return Responses.stream(
                 request,
                 format.watchContentType(),
-                stream.batches(Responses.eventLoop(request)).takeUntilOther(interruption));
+                stream.batches(Responses.eventLoop(request)).takeUntilOther(stopSignal));
     }
 
-    private WatchEncoder frames(ApiRequest request, ServedVersion servedVersion, NegotiatedFormat format) {
+    private WatchEncoder encoderFor(ApiRequest request, ServedVersion servedVersion, NegotiatedFormat format) {
         return format.encoding() == Encoding.JSON && format.transform() instanceof Transform.None
                 ? WatchEncoder.json(servedVersion)
                 : new TransformingWatchEncoder(
@@ -126,16 +126,16 @@ final class WatchEndpoint {
     }
 
     /** Determines the starting point of the watch. */
-    private static WatchStream.Start start(ServedVersion servedVersion, ListOptions options, long revision) {
+    private static WatchStream.StartPosition start(ServedVersion servedVersion, ListOptions options, long revision) {
         Boolean initial = options.sendInitialEvents();
         if (initial != null && initial) {
-            return new WatchStream.Start(true, 0, revision, options.allowWatchBookmarks());
+            return new WatchStream.StartPosition(true, 0, revision, options.allowWatchBookmarks());
         }
         if (initial == null && revision == 0) {
-            return new WatchStream.Start(true, 0, 0, options.allowWatchBookmarks());
+            return new WatchStream.StartPosition(true, 0, 0, options.allowWatchBookmarks());
         }
         long after = revision == 0 ? servedVersion.stored().store().revision() : revision;
-        return new WatchStream.Start(false, after, 0, false);
+        return new WatchStream.StartPosition(false, after, 0, false);
     }
 
     private static Duration timeout(ListOptions options) {
@@ -152,7 +152,7 @@ final class WatchEndpoint {
     }
 
     /** Sends one event per WebSocket message, without a newline or length prefix. */
-    private Mono<Void> socket(ApiRequest request, NegotiatedFormat format, WatchStream stream) {
+    private Mono<Void> serveWebSocket(ApiRequest request, NegotiatedFormat format, WatchStream stream) {
         boolean binary = format.encoding() == Encoding.PROTOBUF;
         RequestObservation observation = request.measurement().detach();
         int code = HttpStatus.SWITCHING_PROTOCOLS.value();
@@ -160,7 +160,7 @@ final class WatchEndpoint {
         AuditContext auditContext = request.trail().detach();
         WebSocketHandler handler = session -> {
             Flux<WebSocketMessage> sent = stream.frames()
-                    .takeUntilOther(interruption)
+                    .takeUntilOther(stopSignal)
                     .map(bytes -> binary
                             ? session.binaryMessage(
                                     buffers -> buffers.wrap(Arrays.copyOfRange(bytes, Integer.BYTES, bytes.length)))

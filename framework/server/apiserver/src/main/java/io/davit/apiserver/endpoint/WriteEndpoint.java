@@ -73,7 +73,7 @@ final class WriteEndpoint {
      */
     private Mono<Void> guardStackOverflow(ApiRequest request, ServedVersion servedVersion, byte[] body) {
         try {
-            return request.measurement().span().during(() -> dispatch(request, servedVersion, body));
+            return request.measurement().span().runInScope(() -> dispatch(request, servedVersion, body));
         } catch (StackOverflowError e) {
             throw ApiException.badRequest("the request is nested too deeply to be processed");
         }
@@ -93,24 +93,25 @@ final class WriteEndpoint {
 
     /** Serves a review. Reviews cannot be rendered as Tables. */
     private Mono<Void> review(ApiRequest request, ResourceTarget target, byte[] bytes) {
-        NegotiatedFormat format = request.negotiation().untransformed();
+        NegotiatedFormat format = request.negotiation().untransformedFormat();
         CreateOptions query = CreateOptions.parse(request.query());
         WriteOptions options =
                 WriteRequests.options(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
         ObjectNode review = registry.writer().read(target, WriteRequests.body(request, target, bytes), options);
-        return Responses.tree(request, 201, reviews.evaluate(review, request.caller(), target.namespace()), format);
+        return Responses.writeTree(
+                request, 201, reviews.evaluate(review, request.caller(), target.namespace()), format);
     }
 
     private Mono<Void> create(ApiRequest request, ResourceTarget target, byte[] bytes) {
-        NegotiatedFormat format = request.negotiation().resource();
+        NegotiatedFormat format = request.negotiation().resourceFormat();
         if (!target.subresource().isEmpty()) {
             return subresources.create(request, target, bytes);
         }
         ReadEndpoint.requireVerb(target.servedVersion(), "create");
         if (target.servedVersion().definition().plural().equals("bindings")) {
-            return subresources.bind(request, target, pods(target), bytes);
+            return subresources.bind(request, target, podsTarget(target), bytes);
         }
-        if (Reviews.are(target.servedVersion().definition())) {
+        if (Reviews.isReview(target.servedVersion().definition())) {
             return review(request, target, bytes);
         }
         CreateOptions query = CreateOptions.parse(request.query());
@@ -124,17 +125,17 @@ final class WriteEndpoint {
     }
 
     /** Returns the pods resource that a namespace's {@code bindings} refer to. */
-    private ResourceTarget pods(ResourceTarget bindings) {
+    private ResourceTarget podsTarget(ResourceTarget bindings) {
         ServedVersion pods = registry.catalog().find(new GroupVersionResource("", "v1", "pods"));
         if (pods == null) {
-            throw Statuses.noSuchPath();
+            throw Statuses.pathNotFound();
         }
         return ResourceTarget.of(pods, bindings.namespace(), "");
     }
 
     private Mono<Void> update(ApiRequest request, ResourceTarget target, byte[] bytes) {
-        NegotiatedFormat format = request.negotiation().resource();
-        requireWrite(target, "update");
+        NegotiatedFormat format = request.negotiation().resourceFormat();
+        requireWriteVerb(target, "update");
         if (target.subresource().equals("scale")) {
             return subresources.write(request, target, bytes);
         }
@@ -150,13 +151,13 @@ final class WriteEndpoint {
     }
 
     private Mono<Void> patch(ApiRequest request, ResourceTarget target, byte[] bytes) {
-        NegotiatedFormat format = request.negotiation().resource();
-        requireWrite(target, "patch");
+        NegotiatedFormat format = request.negotiation().resourceFormat();
+        requireWriteVerb(target, "patch");
         if (target.subresource().equals("scale")) {
             return subresources.write(request, target, bytes);
         }
         String type = WriteRequests.mediaType(request);
-        if (type.equals(MediaTypes.APPLY)) {
+        if (type.equals(MediaTypes.APPLY_PATCH)) {
             return apply(request, target, format, bytes);
         }
         // an unknown patch type is reported before invalid options
@@ -184,24 +185,24 @@ final class WriteEndpoint {
     }
 
     private Mono<Void> delete(ApiRequest request, ResourceTarget target, byte[] bytes) {
-        NegotiatedFormat format = request.negotiation().resource();
-        requireWrite(target, "delete");
+        NegotiatedFormat format = request.negotiation().resourceFormat();
+        requireWriteVerb(target, "delete");
         DeleteOptions query = WriteRequests.deleteOptions(request, bytes);
         DeleteResult deleteResult = query.ignoreReadError()
                 ? deleteUnreadable(request, target)
-                : registry.deleter().delete(target, deletion(query), options(request, query));
+                : registry.deleter().delete(target, toDeleteRequest(query), options(request, query));
         byte[] json = deleteResult.json();
         if (json != null) {
             // upstream returns 202 for a pending deletion only with the legacy orphanDependents=false
             boolean accepted = !deleteResult.removed() && Boolean.FALSE.equals(query.orphanDependents());
-            return object(request, target.servedVersion(), format, accepted ? 202 : 200, json);
+            return respondWithObject(request, target.servedVersion(), format, accepted ? 202 : 200, json);
         }
         Details details = Details.of(
                         deleteResult.name(),
                         target.groupResource().group(),
                         target.groupResource().resource())
                 .withUid(deleteResult.uid());
-        return Responses.tree(request, 200, Statuses.success(details), format);
+        return Responses.writeTree(request, 200, Statuses.success(details), format);
     }
 
     /** Deletes an unreadable object. This needs a separate permission, because the lost content is unknown. */
@@ -225,58 +226,63 @@ final class WriteEndpoint {
         if (!servedVersion.definition().allows("deletecollection")
                 || (servedVersion.definition().namespaced()
                         && target.namespace().isEmpty())) {
-            throw Statuses.noSuchMethod();
+            throw Statuses.methodNotAllowed();
         }
-        NegotiatedFormat format = request.negotiation().resource();
+        NegotiatedFormat format = request.negotiation().resourceFormat();
         ListOptions list = ListOptions.parse(request.query(), false);
         SelectionPredicate selection = SelectionPredicate.of(servedVersion, target.namespace(), list);
         DeleteOptions query = WriteRequests.deleteOptions(request, bytes).forCollection();
         // with a limit or a continue token, only one page is deleted
-        ReadEndpoint.Plan plan = ReadEndpoint.Plan.ofDeletion(list);
-        ReadEndpoint.await(request, servedVersion.stored().cache(), plan.revision());
+        ReadEndpoint.ListPlan plan = ReadEndpoint.ListPlan.forDeleteCollection(list);
+        ReadEndpoint.awaitRevision(request, servedVersion.stored().cache(), plan.revision());
         Snapshot snapshot = plan.read(servedVersion.stored().cache(), selection);
-        registry.deleter().deleteAll(target, snapshot.objects(), deletion(query), options(request, query));
+        registry.deleter().deleteAll(target, snapshot.objects(), toDeleteRequest(query), options(request, query));
         ListMeta meta = plan.meta(snapshot, selection);
-        if (format.asStored() && !request.trail().wantsResponse()) {
+        if (format.matchesStorageFormat() && !request.trail().needsResponseBody()) {
             ListBody body = ListBody.of(servedVersion, meta, snapshot.objects());
             return Responses.writeChunks(request, format.contentType(), body.length(), body.chunks());
         }
-        return Responses.tree(
-                request, 200, transforms.list(request, servedVersion, meta, snapshot.objects(), format), format);
+        return Responses.writeTree(
+                request,
+                200,
+                transforms.transformList(request, servedVersion, meta, snapshot.objects(), format),
+                format);
     }
 
     private Mono<Void> respond(
             ApiRequest request, ResourceTarget target, NegotiatedFormat format, WriteResult writeResult) {
-        return object(request, target.servedVersion(), format, writeResult.created() ? 201 : 200, writeResult.json());
+        return respondWithObject(
+                request, target.servedVersion(), format, writeResult.created() ? 201 : 200, writeResult.json());
     }
 
-    private Mono<Void> object(
+    private Mono<Void> respondWithObject(
             ApiRequest request, ServedVersion servedVersion, NegotiatedFormat format, int code, byte[] json) {
-        if (format.asStored()) {
-            return Responses.json(request, code, json);
+        if (format.matchesStorageFormat()) {
+            return Responses.writeJson(request, code, json);
         }
-        return Responses.tree(request, code, transforms.object(request, servedVersion, json, format), format);
+        return Responses.writeTree(
+                request, code, transforms.transformObject(request, servedVersion, json, format), format);
     }
 
-    private static void requireWrite(ResourceTarget target, String verb) {
+    private static void requireWriteVerb(ResourceTarget target, String verb) {
         if (target.subresource().isEmpty()) {
             ReadEndpoint.requireVerb(target.servedVersion(), verb);
             return;
         }
         var subresource = target.servedVersion().definition().subresource(target.subresource());
         if (subresource == null) {
-            throw Statuses.noSuchPath();
+            throw Statuses.pathNotFound();
         }
         if (!subresource.verbs().contains(verb)) {
-            throw Statuses.noSuchMethod();
+            throw Statuses.methodNotAllowed();
         }
     }
 
-    private static DeleteRequest deletion(DeleteOptions query) {
+    private static DeleteRequest toDeleteRequest(DeleteOptions query) {
         return new DeleteRequest(
                 query.gracePeriodSeconds(),
                 propagation(query),
-                new Precondition(text(query.uid()), text(query.resourceVersion())));
+                new Precondition(nullToEmpty(query.uid()), nullToEmpty(query.resourceVersion())));
     }
 
     private static DeleteRequest.@Nullable Propagation propagation(DeleteOptions query) {
@@ -300,7 +306,7 @@ final class WriteEndpoint {
                 request.deadline());
     }
 
-    private static String text(@Nullable String value) {
+    private static String nullToEmpty(@Nullable String value) {
         return value == null ? "" : value;
     }
 }

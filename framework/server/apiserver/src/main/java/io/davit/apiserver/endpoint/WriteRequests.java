@@ -28,7 +28,7 @@ final class WriteRequests {
     private static final KindCodec DELETE_OPTIONS =
             Objects.requireNonNull(KindCodec.of(new GroupVersionKind("", "v1", "DeleteOptions")));
 
-    private static final int MANAGER_MAX = 128;
+    private static final int MAX_FIELD_MANAGER_LENGTH = 128;
 
     private WriteRequests() {}
 
@@ -51,13 +51,13 @@ final class WriteRequests {
 
     /** Returns the body's format. Custom resources do not support protobuf. */
     static Body.Format format(ApiRequest request, ServedVersion servedVersion) {
-        Encoding encoding = MediaTypes.body(request.header("Content-Type"));
+        Encoding encoding = MediaTypes.bodyEncoding(request.header("Content-Type"));
         return switch (encoding) {
             case JSON -> Body.Format.JSON;
             case YAML -> Body.Format.YAML;
             case PROTOBUF -> {
                 if (servedVersion.definition().custom()) {
-                    throw MediaTypes.unsupported(MediaTypes.CUSTOM_BODIES);
+                    throw MediaTypes.unsupported(MediaTypes.CUSTOM_RESOURCE_BODY_TYPES);
                 }
                 yield Body.Format.PROTOBUF;
             }
@@ -69,9 +69,9 @@ final class WriteRequests {
         if (bytes.length == 0) {
             return DeleteOptions.parse(request.query());
         }
-        JsonNode options = switch (MediaTypes.body(request.header("Content-Type"))) {
+        JsonNode options = switch (MediaTypes.bodyEncoding(request.header("Content-Type"))) {
             case JSON -> JsonDocument.read(bytes).root();
-            case YAML -> yaml(bytes);
+            case YAML -> parseYaml(bytes);
             case PROTOBUF -> Protobuf.decode(bytes, DELETE_OPTIONS).object();
         };
         if (options.isNull()) {
@@ -83,7 +83,7 @@ final class WriteRequests {
         return DeleteOptions.parse(object);
     }
 
-    private static JsonNode yaml(byte[] bytes) {
+    private static JsonNode parseYaml(byte[] bytes) {
         try {
             return YamlBody.read(bytes).root();
         } catch (YamlBody.InvalidYamlException e) {
@@ -95,7 +95,7 @@ final class WriteRequests {
         return new WriteOptions(
                 dryRun,
                 validation,
-                fieldManager.isEmpty() ? agent(request) : fieldManager,
+                fieldManager.isEmpty() ? managerFromUserAgent(request) : fieldManager,
                 request.caller(),
                 rawOptions(request),
                 request.warnings()::add,
@@ -121,10 +121,10 @@ final class WriteRequests {
     }
 
     /** Returns the default field manager: the user agent without its version. */
-    private static String agent(ApiRequest request) {
+    private static String managerFromUserAgent(ApiRequest request) {
         String agent = request.header("User-Agent");
         int slash = agent.indexOf('/');
         String name = slash < 0 ? agent : agent.substring(0, slash);
-        return name.isEmpty() ? "unknown" : name.substring(0, Math.min(name.length(), MANAGER_MAX));
+        return name.isEmpty() ? "unknown" : name.substring(0, Math.min(name.length(), MAX_FIELD_MANAGER_LENGTH));
     }
 }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class DataDirectory implements AutoCloseable {
 
     /** Includes {@code backup.key}, which disaster recovery restores before the first start. */
-    private static final Set<String> COUNTS_AS_EMPTY =
+    private static final Set<String> IGNORED_ENTRIES =
             Set.of("lock", "lost+found", "kubeconfig", "pki.new", "backup.key");
 
     private final Path path;
@@ -48,7 +48,7 @@ public final class DataDirectory implements AutoCloseable {
         Path path = requested.toAbsolutePath().normalize();
         try {
             Files.createDirectories(path);
-            rejectForeign(path, option);
+            rejectForeignDirectory(path, option);
             return new DataDirectory(path, lock(path, option));
         } catch (IOException e) {
             throw new UnusableFileException("cannot use the data directory " + path + ": " + describe(e), e);
@@ -76,13 +76,13 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    private static void rejectForeign(Path path, String option) throws IOException {
+    private static void rejectForeignDirectory(Path path, String option) throws IOException {
         try (Stream<Path> content = Files.list(path)) {
             List<String> names =
                     content.map(file -> file.getFileName().toString()).sorted().toList();
             boolean ours = names.contains("store") || names.contains("pki");
             Optional<String> foreign = names.stream()
-                    .filter(name -> !COUNTS_AS_EMPTY.contains(name))
+                    .filter(name -> !IGNORED_ENTRIES.contains(name))
                     .filter(name -> !(name.equals("backups") && names.contains("backup.key")))
                     .findFirst();
             if (!ours && foreign.isPresent()) {
@@ -97,7 +97,7 @@ public final class DataDirectory implements AutoCloseable {
                 path.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
         FileLock lock = tryLock(channel);
         if (lock == null) {
-            String owner = owner(channel);
+            String owner = lockOwner(channel);
             channel.close();
             throw new UnusableFileException("the data directory " + path + " is in use by another Davit" + owner
                     + ": stop that one, or choose another directory with " + option);
@@ -116,7 +116,7 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    private static String owner(FileChannel channel) throws IOException {
+    private static String lockOwner(FileChannel channel) throws IOException {
         ByteBuffer text = ByteBuffer.allocate(20);
         channel.read(text, 0);
         String pid = new String(text.array(), 0, text.position(), StandardCharsets.US_ASCII);

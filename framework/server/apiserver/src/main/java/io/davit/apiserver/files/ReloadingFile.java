@@ -48,7 +48,7 @@ public final class ReloadingFile<T> implements AutoCloseable {
     }
 
     /** Returns the current content. */
-    public T now() {
+    public T get() {
         return current.value;
     }
 
@@ -66,7 +66,7 @@ public final class ReloadingFile<T> implements AutoCloseable {
         try {
             while (true) {
                 Thread.sleep(interval);
-                rejected = renew(rejected);
+                rejected = reload(rejected);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -74,7 +74,7 @@ public final class ReloadingFile<T> implements AutoCloseable {
     }
 
     /** Reloads the file. Rejected content is not retried until it changes. */
-    private String renew(String rejected) {
+    private String reload(String rejected) {
         String text = "";
         try {
             text = file.get();

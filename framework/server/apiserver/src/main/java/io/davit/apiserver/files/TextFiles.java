@@ -12,7 +12,7 @@ import java.nio.file.Path;
 /** Reads text files as editors and spreadsheets save them: in UTF-8, or in UTF-16 with a byte-order mark. */
 public final class TextFiles {
 
-    private static final char MARK = '\uFEFF';
+    private static final char BYTE_ORDER_MARK = '\uFEFF';
 
     private TextFiles() {}
 
@@ -25,9 +25,11 @@ public final class TextFiles {
     public static String read(String name, Path file) {
         try {
             byte[] bytes = Files.readAllBytes(file);
-            String text =
-                    encoding(bytes).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-            return !text.isEmpty() && text.charAt(0) == MARK ? text.substring(1) : text;
+            String text = detectCharset(bytes)
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(bytes))
+                    .toString();
+            return !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK ? text.substring(1) : text;
         } catch (NoSuchFileException e) {
             throw new UnusableFileException(name + " " + file + " does not exist", e);
         } catch (CharacterCodingException e) {
@@ -38,7 +40,7 @@ public final class TextFiles {
         }
     }
 
-    private static Charset encoding(byte[] bytes) {
+    private static Charset detectCharset(byte[] bytes) {
         int first = bytes.length < 2 ? 0 : (bytes[0] & 0xff) << 8 | (bytes[1] & 0xff);
         return first == 0xFEFF || first == 0xFFFE ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
     }

@@ -46,7 +46,7 @@ public final class TokenFile {
                 continue;
             }
             String location = "line " + number + " of the token file " + file;
-            List<String> columns = columns(location, line);
+            List<String> columns = splitColumns(location, line);
             if (columns.stream().allMatch(String::isEmpty)) {
                 continue;
             }
@@ -66,12 +66,12 @@ public final class TokenFile {
             if (!seen.add(columns.getFirst())) {
                 throw new UnusableFileException(location + " repeats the token of an earlier line");
             }
-            tokens.add(token(columns));
+            tokens.add(parseToken(columns));
         }
         return tokens;
     }
 
-    private static StaticToken token(List<String> columns) {
+    private static StaticToken parseToken(List<String> columns) {
         List<String> groups = new ArrayList<>();
         if (columns.size() > 3) {
             for (String group : columns.get(3).split(",")) {
@@ -84,15 +84,15 @@ public final class TokenFile {
     }
 
     /** Splits a CSV line (RFC 4180). A quoted column may contain separators and doubled quotes. */
-    private static List<String> columns(String location, String line) {
-        char separator = separator(line);
+    private static List<String> splitColumns(String location, String line) {
+        char separator = detectSeparator(line);
         List<String> columns = new ArrayList<>();
         int at = 0;
         while (at <= line.length()) {
-            int start = afterBlanks(line, at, separator);
+            int start = skipBlanks(line, at, separator);
             if (start < line.length() && line.charAt(start) == '"') {
                 StringBuilder column = new StringBuilder();
-                at = quote(location, line, start + 1, separator, column);
+                at = readQuoted(location, line, start + 1, separator, column);
                 columns.add(column.toString());
             } else {
                 int next = line.indexOf(separator, at);
@@ -110,7 +110,7 @@ public final class TokenFile {
     }
 
     /** Detects the separator: a comma, unless only semicolons or tabs yield enough columns. */
-    private static char separator(String line) {
+    private static char detectSeparator(String line) {
         String stripped = line.replaceAll("\"[^\"]*\"", "");
         for (char separator : new char[] {',', ';', '\t'}) {
             if (stripped.chars().filter(letter -> letter == separator).count() >= 2) {
@@ -121,11 +121,11 @@ public final class TokenFile {
     }
 
     /** Reads to the closing quote; returns where the next column begins. */
-    private static int quote(String location, String line, int start, char separator, StringBuilder column) {
+    private static int readQuoted(String location, String line, int start, char separator, StringBuilder column) {
         int at = start;
         while (at < line.length()) {
             char letter = line.charAt(at);
-            int next = afterBlanks(line, at + 1, separator);
+            int next = skipBlanks(line, at + 1, separator);
             if (letter != '"') {
                 column.append(letter);
                 at++;
@@ -141,7 +141,7 @@ public final class TokenFile {
         throw new UnusableFileException(location + " has a double quote that is not closed");
     }
 
-    private static int afterBlanks(String line, int start, char separator) {
+    private static int skipBlanks(String line, int start, char separator) {
         int at = start;
         while (at < line.length() && line.charAt(at) != separator && " \t".indexOf(line.charAt(at)) >= 0) {
             at++;

@@ -17,7 +17,7 @@ import reactor.core.publisher.MonoSink;
 public final class Flow {
 
     /** The maximum time in a queue: a quarter of the default request timeout. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration MAX_QUEUE_WAIT = Duration.ofSeconds(15);
 
     private final FlowSchema schema;
     private final PriorityLevel level;
@@ -73,13 +73,13 @@ public final class Flow {
      *
      * @return the seat, or a {@code TooManyRequests} error if the request is rejected
      */
-    public Mono<Seat> await(Caller caller, RequestInfo request, int width, EventLoop loop) {
+    public Mono<Seat> awaitSeat(Caller caller, RequestInfo request, int width, EventLoop loop) {
         onQueueFull.run();
-        String flow = schema.flow(caller, request);
-        return Mono.create(sink -> join(flow, width, loop, sink));
+        String flow = schema.flowDistinguisher(caller, request);
+        return Mono.create(sink -> enqueue(flow, width, loop, sink));
     }
 
-    private void join(String flow, int width, EventLoop loop, MonoSink<Seat> sink) {
+    private void enqueue(String flow, int width, EventLoop loop, MonoSink<Seat> sink) {
         if (level.spec().queues() == 0) {
             // the limit of a saturated level may have just been raised
             Seat seat = level.tryAcquire(meters, width);
@@ -90,23 +90,23 @@ public final class Flow {
             }
             return;
         }
-        QueuedRequest queuedRequest = level.join(schema.name(), flow, meters, width, loop, sink);
+        QueuedRequest queuedRequest = level.enqueue(schema.name(), flow, meters, width, loop, sink);
         if (queuedRequest == null) {
             reject(sink, "queue-full");
             return;
         }
         Future<?> end = loop.schedule(
                 () -> {
-                    if (level.leave(queuedRequest)) {
+                    if (level.dequeue(queuedRequest)) {
                         reject(sink, "time-out");
                     }
                 },
-                TIMEOUT.toMillis(),
+                MAX_QUEUE_WAIT.toMillis(),
                 TimeUnit.MILLISECONDS);
         sink.onCancel(() -> {
-            Seat seat = level.leave(queuedRequest) ? null : queuedRequest.seat;
+            Seat seat = level.dequeue(queuedRequest) ? null : queuedRequest.seat;
             if (seat != null) {
-                seat.free();
+                seat.release();
             }
         });
         sink.onDispose(() -> end.cancel(false));

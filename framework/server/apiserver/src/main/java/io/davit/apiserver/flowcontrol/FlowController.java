@@ -28,39 +28,39 @@ public final class FlowController implements AutoCloseable {
     private static final String GROUP = "flowcontrol.apiserver.k8s.io";
 
     /** The minimum interval between borrowing adjustments. */
-    private static final Duration PERIOD = Duration.ofSeconds(10);
+    private static final Duration BORROWING_PERIOD = Duration.ofSeconds(10);
 
     private static final int OBJECTS_PER_SEAT = 100;
     private static final int MAX_SEATS = 10;
 
     private final Catalog catalog;
-    private final int seats;
+    private final int totalSeats;
     private final Duration timeout;
     private final ServedVersion schemas;
     private final ServedVersion levels;
     private final Map<String, PriorityLevel> levelsByName = new HashMap<>();
-    private volatile Image image = new Image(-1, -1, List.of(), List.of(), List.of());
+    private volatile Config config = new Config(-1, -1, List.of(), List.of(), List.of());
     private volatile long lastRedistribution = System.nanoTime();
 
     /** The configuration that was derived from the objects at the given change counts. */
-    private record Image(
+    private record Config(
             long schemaChanges,
             long levelChanges,
             List<Flow> flows,
             List<PriorityLevel> limitedLevels,
-            List<SeatLimits> shares) {}
+            List<SeatLimits> seatLimits) {}
 
     /**
-     * @param seats the total concurrency limit of all priority levels
+     * @param totalSeats the total concurrency limit of all priority levels
      * @param timeout the request timeout
      */
-    public FlowController(Catalog catalog, int seats, Duration timeout) {
+    public FlowController(Catalog catalog, int totalSeats, Duration timeout) {
         this.catalog = catalog;
-        this.seats = seats;
+        this.totalSeats = totalSeats;
         this.timeout = timeout;
         this.schemas = servedVersion("flowschemas");
         this.levels = servedVersion("prioritylevelconfigurations");
-        image();
+        config();
     }
 
     private ServedVersion servedVersion(String resource) {
@@ -74,7 +74,7 @@ public final class FlowController implements AutoCloseable {
 
     /** Returns the flow of the first matching FlowSchema. */
     public Flow of(Caller caller, RequestInfo request) {
-        List<Flow> flows = image().flows();
+        List<Flow> flows = config().flows();
         for (Flow flow : flows) {
             if (flow.matches(caller, request)) {
                 return flow;
@@ -84,7 +84,7 @@ public final class FlowController implements AutoCloseable {
     }
 
     /** Estimates how many seats a request occupies. Large lists occupy several. */
-    public int width(RequestInfo request) {
+    public int estimateSeats(RequestInfo request) {
         if (!request.verb().equals("list") || !request.name().isEmpty()) {
             return 1;
         }
@@ -96,21 +96,21 @@ public final class FlowController implements AutoCloseable {
         return Math.clamp(Math.ceilDiv(objects, OBJECTS_PER_SEAT), 1, MAX_SEATS);
     }
 
-    private Image image() {
-        Image existing = image;
-        return existing.schemaChanges() == cache(schemas).changes()
-                        && existing.levelChanges() == cache(levels).changes()
+    private Config config() {
+        Config existing = config;
+        return existing.schemaChanges() == cache(schemas).changeCount()
+                        && existing.levelChanges() == cache(levels).changeCount()
                 ? existing
-                : read();
+                : readConfig();
     }
 
     private static WatchCache cache(ServedVersion servedVersion) {
         return servedVersion.stored().cache();
     }
 
-    private synchronized Image read() {
-        long schemaChanges = cache(schemas).changes();
-        long levelChanges = cache(levels).changes();
+    private synchronized Config readConfig() {
+        long schemaChanges = cache(schemas).changeCount();
+        long levelChanges = cache(levels).changeCount();
         Map<String, PriorityLevelSpec> specs =
                 new HashMap<>(Map.of(PriorityLevelSpec.CATCH_ALL.name(), PriorityLevelSpec.CATCH_ALL));
         objects(levels).stream()
@@ -119,7 +119,7 @@ public final class FlowController implements AutoCloseable {
         levelsByName.keySet().retainAll(specs.keySet());
         specs.forEach((name, spec) -> levelsByName
                 .computeIfAbsent(name, any -> new PriorityLevel(spec))
-                .spec(spec));
+                .setSpec(spec));
 
         List<Flow> flows = new ArrayList<>(objects(schemas).stream()
                 .map(each -> FlowSchema.of(each.tree()))
@@ -134,14 +134,14 @@ public final class FlowController implements AutoCloseable {
                 .filter(each -> !each.spec().exempt())
                 .toList();
         List<SeatLimits> shares = limitedLevels.stream()
-                .map(each -> SeatLimits.of(each.spec(), seats, all))
+                .map(each -> SeatLimits.of(each.spec(), totalSeats, all))
                 .toList();
-        image = new Image(schemaChanges, levelChanges, List.copyOf(flows), limitedLevels, shares);
-        show(limitedLevels, shares);
+        config = new Config(schemaChanges, levelChanges, List.copyOf(flows), limitedLevels, shares);
+        updateGauges(limitedLevels, shares);
         for (int i = 0; i < shares.size(); i++) {
-            limitedLevels.get(i).seats(shares.get(i).nominal());
+            limitedLevels.get(i).setSeats(shares.get(i).nominal());
         }
-        return image;
+        return config;
     }
 
     private Flow flow(FlowSchema schema) {
@@ -154,40 +154,41 @@ public final class FlowController implements AutoCloseable {
 
     /** Redistributes the seats. Runs only when a request finds no free seat. */
     private void redistributeSeats() {
-        if (System.nanoTime() - lastRedistribution >= PERIOD.toNanos()) {
-            divide();
+        if (System.nanoTime() - lastRedistribution >= BORROWING_PERIOD.toNanos()) {
+            allocateSeats();
         }
     }
 
-    private synchronized void divide() {
+    private synchronized void allocateSeats() {
         lastRedistribution = System.nanoTime();
-        List<PriorityLevel> limitedLevels = image.limitedLevels();
-        int[] peaks = limitedLevels.stream().mapToInt(PriorityLevel::peak).toArray();
+        List<PriorityLevel> limitedLevels = config.limitedLevels();
+        int[] peaks =
+                limitedLevels.stream().mapToInt(PriorityLevel::pollPeakDemand).toArray();
         double[] needs =
                 limitedLevels.stream().mapToDouble(PriorityLevel::seatDemand).toArray();
-        int[] now = SeatLimits.divide(image.shares(), peaks, needs);
+        int[] now = SeatLimits.allocate(config.seatLimits(), peaks, needs);
         for (int i = 0; i < now.length; i++) {
-            limitedLevels.get(i).seats(now[i]);
+            limitedLevels.get(i).setSeats(now[i]);
         }
     }
 
     /** Removes this server's seats from the metrics, which all servers in the JVM share. */
     @Override
     public synchronized void close() {
-        levelsByName.values().forEach(level -> level.seats(0));
+        levelsByName.values().forEach(level -> level.setSeats(0));
     }
 
-    private static void show(List<PriorityLevel> limitedLevels, List<SeatLimits> shares) {
+    private static void updateGauges(List<PriorityLevel> limitedLevels, List<SeatLimits> shares) {
         for (int i = 0; i < shares.size(); i++) {
             String name = limitedLevels.get(i).spec().name();
-            show(FlowMetrics.NOMINAL_SEATS, name, shares.get(i).nominal());
-            show(FlowMetrics.MIN_SEATS, name, shares.get(i).min());
-            show(FlowMetrics.MAX_SEATS, name, shares.get(i).max());
+            updateGauges(FlowMetrics.NOMINAL_SEATS, name, shares.get(i).nominal());
+            updateGauges(FlowMetrics.MIN_SEATS, name, shares.get(i).min());
+            updateGauges(FlowMetrics.MAX_SEATS, name, shares.get(i).max());
         }
     }
 
-    private static void show(Gauge gauge, String level, int value) {
-        LongAdder cell = gauge.with(level);
+    private static void updateGauges(Gauge gauge, String level, int value) {
+        LongAdder cell = gauge.withLabels(level);
         cell.reset();
         cell.add(value);
     }

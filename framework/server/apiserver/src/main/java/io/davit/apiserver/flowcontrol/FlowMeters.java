@@ -10,7 +10,7 @@ final class FlowMeters {
     final LongAdder dispatched;
     final LongAdder waiting;
     final Distribution waitDuration;
-    final Distribution waitedInVain;
+    final Distribution rejectedWaitDuration;
 
     private final String level;
     private final String schema;
@@ -21,13 +21,13 @@ final class FlowMeters {
     FlowMeters(String level, String schema) {
         this.level = level;
         this.schema = schema;
-        this.dispatched = FlowMetrics.DISPATCHED.with(level, schema);
-        this.waiting = FlowMetrics.WAITING.with(level, schema);
-        this.waitDuration = FlowMetrics.WAITED.with(level, schema, "true");
-        this.waitedInVain = FlowMetrics.WAITED.with(level, schema, "false");
-        this.executing = FlowMetrics.EXECUTING.with(level, schema);
-        this.seats = FlowMetrics.EXECUTING_SEATS.with(level, schema);
-        this.executionDuration = FlowMetrics.EXECUTED.with(level, schema, "regular");
+        this.dispatched = FlowMetrics.DISPATCHED.withLabels(level, schema);
+        this.waiting = FlowMetrics.WAITING.withLabels(level, schema);
+        this.waitDuration = FlowMetrics.WAIT_DURATION.withLabels(level, schema, "true");
+        this.rejectedWaitDuration = FlowMetrics.WAIT_DURATION.withLabels(level, schema, "false");
+        this.executing = FlowMetrics.EXECUTING.withLabels(level, schema);
+        this.seats = FlowMetrics.EXECUTING_SEATS.withLabels(level, schema);
+        this.executionDuration = FlowMetrics.EXECUTION_DURATION.withLabels(level, schema, "regular");
     }
 
     void recordStart(int width) {
@@ -43,6 +43,6 @@ final class FlowMeters {
     }
 
     void recordRejection(String reason) {
-        FlowMetrics.REJECTED.with(level, schema, reason).increment();
+        FlowMetrics.REJECTED.withLabels(level, schema, reason).increment();
     }
 }

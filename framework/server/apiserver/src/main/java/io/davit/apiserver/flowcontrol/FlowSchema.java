@@ -21,7 +21,7 @@ record FlowSchema(String name, String uid, String level, int precedence, String 
     static final Comparator<FlowSchema> ORDER =
             Comparator.comparingInt(FlowSchema::precedence).thenComparing(FlowSchema::name);
 
-    private static final String ALL = "*";
+    private static final String WILDCARD = "*";
 
     static FlowSchema of(ObjectNode object) {
         JsonNode spec = object.path("spec");
@@ -31,7 +31,7 @@ record FlowSchema(String name, String uid, String level, int precedence, String 
                 text(spec.path("priorityLevelConfiguration"), "name"),
                 spec.path("matchingPrecedence").asInt(1000),
                 text(spec.path("distinguisherMethod"), "type"),
-                all(spec, "rules").map(Rule::of).toList());
+                elements(spec, "rules").map(Rule::of).toList());
     }
 
     boolean matches(Caller caller, RequestInfo request) {
@@ -44,7 +44,7 @@ record FlowSchema(String name, String uid, String level, int precedence, String 
     }
 
     /** Returns the flow distinguisher of a request. */
-    String flow(Caller caller, RequestInfo request) {
+    String flowDistinguisher(Caller caller, RequestInfo request) {
         return switch (distinguisher) {
             case "ByUser" -> caller.name();
             case "ByNamespace" -> request.namespace();
@@ -57,16 +57,16 @@ record FlowSchema(String name, String uid, String level, int precedence, String 
 
         static Rule of(JsonNode rule) {
             return new Rule(
-                    all(rule, "subjects").map(Subject::of).toList(),
-                    all(rule, "resourceRules").map(Resources::of).toList(),
-                    all(rule, "nonResourceRules").map(Paths::of).toList());
+                    elements(rule, "subjects").map(Subject::of).toList(),
+                    elements(rule, "resourceRules").map(Resources::of).toList(),
+                    elements(rule, "nonResourceRules").map(Paths::of).toList());
         }
 
         boolean matches(Caller caller, RequestInfo request) {
-            return any(subjects, each -> each.is(caller))
+            return anyMatch(subjects, each -> each.matches(caller))
                     && (request.resourceRequest()
-                            ? any(resources, each -> each.match(request))
-                            : any(paths, each -> each.match(request)));
+                            ? anyMatch(resources, each -> each.match(request))
+                            : anyMatch(paths, each -> each.match(request)));
         }
     }
 
@@ -87,54 +87,61 @@ record FlowSchema(String name, String uid, String level, int precedence, String 
             };
         }
 
-        boolean is(Caller caller) {
+        boolean matches(Caller caller) {
             if (group) {
-                return name.equals(ALL) || caller.groups().contains(name);
+                return name.equals(WILDCARD) || caller.groups().contains(name);
             }
-            return name.endsWith(ALL)
+            return name.endsWith(WILDCARD)
                     ? caller.name().startsWith(name.substring(0, name.length() - 1))
                     : name.equals(caller.name());
         }
     }
 
     private record Resources(
-            List<String> verbs, List<String> groups, List<String> resources, boolean cluster, List<String> namespaces) {
+            List<String> verbs,
+            List<String> groups,
+            List<String> resources,
+            boolean clusterScope,
+            List<String> namespaces) {
 
         static Resources of(JsonNode rule) {
             return new Resources(
-                    texts(rule, "verbs"),
-                    texts(rule, "apiGroups"),
-                    texts(rule, "resources"),
+                    strings(rule, "verbs"),
+                    strings(rule, "apiGroups"),
+                    strings(rule, "resources"),
                     rule.path("clusterScope").asBoolean(false),
-                    texts(rule, "namespaces"));
+                    strings(rule, "namespaces"));
         }
 
         boolean match(RequestInfo request) {
             String part = request.subresource();
-            return has(verbs, request.verb())
-                    && has(groups, request.group())
-                    && has(resources, part.isEmpty() ? request.resource() : request.resource() + "/" + part)
-                    && (request.namespace().isEmpty() ? cluster : has(namespaces, request.namespace()));
+            return containsOrWildcard(verbs, request.verb())
+                    && containsOrWildcard(groups, request.group())
+                    && containsOrWildcard(
+                            resources, part.isEmpty() ? request.resource() : request.resource() + "/" + part)
+                    && (request.namespace().isEmpty()
+                            ? clusterScope
+                            : containsOrWildcard(namespaces, request.namespace()));
         }
     }
 
     private record Paths(List<String> verbs, List<String> paths) {
 
         static Paths of(JsonNode rule) {
-            return new Paths(texts(rule, "verbs"), texts(rule, "nonResourceURLs"));
+            return new Paths(strings(rule, "verbs"), strings(rule, "nonResourceURLs"));
         }
 
         boolean match(RequestInfo request) {
-            return has(verbs, request.verb()) && any(paths, each -> is(each, request.path()));
+            return containsOrWildcard(verbs, request.verb()) && anyMatch(paths, each -> matches(each, request.path()));
         }
 
-        private static boolean is(String rule, String path) {
-            return rule.endsWith(ALL) ? path.startsWith(rule.substring(0, rule.length() - 1)) : rule.equals(path);
+        private static boolean matches(String rule, String path) {
+            return rule.endsWith(WILDCARD) ? path.startsWith(rule.substring(0, rule.length() - 1)) : rule.equals(path);
         }
     }
 
     /** Avoids a stream, because this runs for every request. */
-    private static <T> boolean any(List<T> all, Predicate<T> desired) {
+    private static <T> boolean anyMatch(List<T> all, Predicate<T> desired) {
         for (T each : all) {
             if (desired.test(each)) {
                 return true;
@@ -143,16 +150,16 @@ record FlowSchema(String name, String uid, String level, int precedence, String 
         return false;
     }
 
-    private static boolean has(List<String> rule, String value) {
-        return rule.contains(ALL) || rule.contains(value);
+    private static boolean containsOrWildcard(List<String> rule, String value) {
+        return rule.contains(WILDCARD) || rule.contains(value);
     }
 
-    private static Stream<JsonNode> all(JsonNode node, String field) {
+    private static Stream<JsonNode> elements(JsonNode node, String field) {
         return node.path(field).valueStream();
     }
 
-    private static List<String> texts(JsonNode node, String field) {
-        return all(node, field).map(each -> each.asString("")).toList();
+    private static List<String> strings(JsonNode node, String field) {
+        return elements(node, field).map(each -> each.asString("")).toList();
     }
 
     private static String text(JsonNode node, String field) {

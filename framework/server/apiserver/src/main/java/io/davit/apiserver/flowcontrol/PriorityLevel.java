@@ -38,16 +38,16 @@ final class PriorityLevel {
     private int seats;
     private int seatsInUse;
     private int seatsWaiting;
-    private int peak;
+    private int peakDemand;
     private double seatDemand;
-    private double now;
+    private double currentVirtualTime;
     private double averageNanos = 1e6;
 
     /** A FIFO queue of waiting requests. */
     static final class Queue {
 
         private final int index;
-        private final Deque<QueuedRequest> line = new ArrayDeque<>();
+        private final Deque<QueuedRequest> requests = new ArrayDeque<>();
         private int running;
         private double virtualTime;
 
@@ -58,14 +58,14 @@ final class PriorityLevel {
 
     PriorityLevel(PriorityLevelSpec spec) {
         this.spec = spec;
-        this.seatsGauge = FlowMetrics.SEATS.with(spec.name());
+        this.seatsGauge = FlowMetrics.SEATS.withLabels(spec.name());
     }
 
     synchronized PriorityLevelSpec spec() {
         return spec;
     }
 
-    synchronized void spec(PriorityLevelSpec other) {
+    synchronized void setSpec(PriorityLevelSpec other) {
         spec = other;
     }
 
@@ -73,35 +73,35 @@ final class PriorityLevel {
     @Nullable
     Seat tryAcquire(FlowMeters meters, int width) {
         synchronized (this) {
-            if (!nonEmptyQueues.isEmpty() || !fits(width)) {
+            if (!nonEmptyQueues.isEmpty() || !hasCapacityFor(width)) {
                 return null;
             }
-            sit(width);
+            occupySeats(width);
         }
-        return seat(meters, width, null);
+        return newSeat(meters, width, null);
     }
 
-    private boolean fits(int width) {
+    private boolean hasCapacityFor(int width) {
         // a request that is wider than the level runs alone
         return seatsInUse + width <= seats || (seatsInUse == 0 && seats > 0);
     }
 
-    private void sit(int width) {
+    private void occupySeats(int width) {
         seatsInUse += width;
-        peak = Math.max(peak, seatsInUse + seatsWaiting);
+        peakDemand = Math.max(peakDemand, seatsInUse + seatsWaiting);
     }
 
-    private Seat seat(FlowMeters meters, int width, @Nullable Queue queue) {
+    private Seat newSeat(FlowMeters meters, int width, @Nullable Queue queue) {
         meters.recordStart(width);
         long startTime = System.nanoTime();
         return new Seat(() -> {
             long nanos = System.nanoTime() - startTime;
             meters.recordFinish(width, nanos);
-            free(width, nanos, queue);
+            releaseSeats(width, nanos, queue);
         });
     }
 
-    private void free(int width, long nanos, @Nullable Queue queue) {
+    private void releaseSeats(int width, long nanos, @Nullable Queue queue) {
         List<QueuedRequest> next;
         synchronized (this) {
             seatsInUse -= width;
@@ -110,7 +110,7 @@ final class PriorityLevel {
                 charge(queue, (nanos - averageNanos) * width);
             }
             averageNanos += SMOOTHING_FACTOR * (nanos - averageNanos);
-            next = call();
+            next = dispatchQueued();
         }
         notifyDispatched(next);
     }
@@ -126,20 +126,21 @@ final class PriorityLevel {
     }
 
     /** Dispatches queued requests to free seats. */
-    private List<QueuedRequest> call() {
+    private List<QueuedRequest> dispatchQueued() {
         List<QueuedRequest> called = new ArrayList<>();
-        while (!nonEmptyQueues.isEmpty() && fits(nonEmptyQueues.first().line.getFirst().width)) {
+        while (!nonEmptyQueues.isEmpty()
+                && hasCapacityFor(nonEmptyQueues.first().requests.getFirst().width)) {
             Queue queue = nonEmptyQueues.removeFirst();
-            QueuedRequest queuedRequest = queue.line.removeFirst();
-            now = Math.max(now, queue.virtualTime);
+            QueuedRequest queuedRequest = queue.requests.removeFirst();
+            currentVirtualTime = Math.max(currentVirtualTime, queue.virtualTime);
             queue.virtualTime += averageNanos * queuedRequest.width;
             queue.running++;
-            if (!queue.line.isEmpty()) {
+            if (!queue.requests.isEmpty()) {
                 nonEmptyQueues.add(queue);
             }
             seatsWaiting -= queuedRequest.width;
-            sit(queuedRequest.width);
-            queuedRequest.seat = seat(queuedRequest.meters, queuedRequest.width, queue);
+            occupySeats(queuedRequest.width);
+            queuedRequest.seat = newSeat(queuedRequest.meters, queuedRequest.width, queue);
             called.add(queuedRequest);
         }
         return called;
@@ -148,7 +149,7 @@ final class PriorityLevel {
     private static void notifyDispatched(List<QueuedRequest> called) {
         for (QueuedRequest queuedRequest : called) {
             queuedRequest.meters.waiting.decrement();
-            queuedRequest.meters.waitDuration.add(System.nanoTime() - queuedRequest.since);
+            queuedRequest.meters.waitDuration.add(System.nanoTime() - queuedRequest.enqueueTime);
             Seat seat = queuedRequest.seat;
             if (seat != null) {
                 queuedRequest.dispatch(seat);
@@ -162,56 +163,57 @@ final class PriorityLevel {
      * @param thread the executor on which the request resumes
      */
     @Nullable
-    QueuedRequest join(String schema, String flow, FlowMeters meters, int width, Executor thread, MonoSink<Seat> sink) {
+    QueuedRequest enqueue(
+            String schema, String flow, FlowMeters meters, int width, Executor thread, MonoSink<Seat> sink) {
         QueuedRequest queuedRequest;
         List<QueuedRequest> next;
         synchronized (this) {
             Queue shortest = null;
             for (int index : ShuffleSharding.of(schema, flow, spec.queues(), spec.handSize())) {
                 Queue queue = queues.getOrDefault(index, new Queue(index));
-                if (shortest == null || queue.line.size() < shortest.line.size()) {
+                if (shortest == null || queue.requests.size() < shortest.requests.size()) {
                     shortest = queue;
                 }
             }
-            if (shortest == null || shortest.line.size() >= spec.queueLength()) {
+            if (shortest == null || shortest.requests.size() >= spec.queueLength()) {
                 return null;
             }
             queues.put(shortest.index, shortest);
-            if (shortest.line.isEmpty()) {
-                shortest.virtualTime = Math.max(shortest.virtualTime, now);
+            if (shortest.requests.isEmpty()) {
+                shortest.virtualTime = Math.max(shortest.virtualTime, currentVirtualTime);
             }
             queuedRequest = new QueuedRequest(meters, width, shortest, thread, sink);
-            shortest.line.addLast(queuedRequest);
+            shortest.requests.addLast(queuedRequest);
             nonEmptyQueues.add(shortest);
             seatsWaiting += width;
-            peak = Math.max(peak, seatsInUse + seatsWaiting);
+            peakDemand = Math.max(peakDemand, seatsInUse + seatsWaiting);
             meters.waiting.increment();
             // a seat may have been freed since the request last checked
-            next = call();
+            next = dispatchQueued();
         }
         notifyDispatched(next);
         return queuedRequest;
     }
 
     /** Removes a request from its queue. Returns false if it was already dispatched. */
-    synchronized boolean leave(QueuedRequest queuedRequest) {
-        if (queuedRequest.seat != null || !queuedRequest.queue.line.remove(queuedRequest)) {
+    synchronized boolean dequeue(QueuedRequest queuedRequest) {
+        if (queuedRequest.seat != null || !queuedRequest.queue.requests.remove(queuedRequest)) {
             return false;
         }
         seatsWaiting -= queuedRequest.width;
-        if (queuedRequest.queue.line.isEmpty()) {
+        if (queuedRequest.queue.requests.isEmpty()) {
             nonEmptyQueues.remove(queuedRequest.queue);
             charge(queuedRequest.queue, 0);
         }
         queuedRequest.meters.waiting.decrement();
-        queuedRequest.meters.waitedInVain.add(System.nanoTime() - queuedRequest.since);
+        queuedRequest.meters.rejectedWaitDuration.add(System.nanoTime() - queuedRequest.enqueueTime);
         return true;
     }
 
     /** Returns the peak seat demand since the previous call. */
-    synchronized int peak() {
-        int max = peak;
-        peak = seatsInUse + seatsWaiting;
+    synchronized int pollPeakDemand() {
+        int max = peakDemand;
+        peakDemand = seatsInUse + seatsWaiting;
         seatDemand = Math.max(max, DEMAND_DECAY * seatDemand + (1 - DEMAND_DECAY) * max);
         return max;
     }
@@ -221,12 +223,12 @@ final class PriorityLevel {
     }
 
     /** Sets the current concurrency limit. */
-    void seats(int number) {
+    void setSeats(int number) {
         List<QueuedRequest> next;
         synchronized (this) {
             seatsGauge.add((long) number - seats);
             seats = number;
-            next = call();
+            next = dispatchQueued();
         }
         notifyDispatched(next);
     }

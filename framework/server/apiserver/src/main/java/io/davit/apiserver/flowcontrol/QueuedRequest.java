@@ -9,33 +9,33 @@ final class QueuedRequest {
 
     final FlowMeters meters;
     final int width;
-    final long since = System.nanoTime();
+    final long enqueueTime = System.nanoTime();
     final PriorityLevel.Queue queue;
 
-    private final Executor thread;
+    private final Executor executor;
     private final MonoSink<Seat> sink;
 
     @Nullable
     Seat seat;
 
     /**
-     * @param thread the executor on which the request resumes
+     * @param executor the executor on which the request resumes
      */
-    QueuedRequest(FlowMeters meters, int width, PriorityLevel.Queue queue, Executor thread, MonoSink<Seat> sink) {
+    QueuedRequest(FlowMeters meters, int width, PriorityLevel.Queue queue, Executor executor, MonoSink<Seat> sink) {
         this.meters = meters;
         this.width = width;
         this.queue = queue;
-        this.thread = thread;
+        this.executor = executor;
         this.sink = sink;
     }
 
     /** Resumes the request on its own executor, not on the thread that freed the seat. */
     void dispatch(Seat assigned) {
         try {
-            thread.execute(() -> sink.success(assigned));
+            executor.execute(() -> sink.success(assigned));
         } catch (RuntimeException e) {
             // the server has stopped
-            assigned.free();
+            assigned.release();
         }
     }
 }

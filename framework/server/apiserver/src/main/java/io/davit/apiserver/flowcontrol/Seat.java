@@ -16,7 +16,7 @@ public final class Seat {
     }
 
     /** Releases the seat. Only the first call has an effect. */
-    public void free() {
+    public void release() {
         if (this != NONE && held.compareAndSet(true, false)) {
             onRelease.run();
         }

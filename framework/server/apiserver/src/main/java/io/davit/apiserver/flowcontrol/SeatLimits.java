@@ -40,13 +40,13 @@ record SeatLimits(int nominal, int min, int max) {
      * @param peaks the recent peak demand of each level
      * @param needs the smoothed demand of each level
      */
-    static int[] divide(List<SeatLimits> shares, int[] peaks, double[] needs) {
+    static int[] allocate(List<SeatLimits> shares, int[] peaks, double[] needs) {
         int seats = shares.stream().mapToInt(SeatLimits::nominal).sum();
         double low = 0;
         double high = seats + 1.0;
         for (int i = 0; i < 50; i++) {
             double middle = (low + high) / 2;
-            if (sum(shares, peaks, needs, middle) < seats) {
+            if (totalSeatsAt(shares, peaks, needs, middle) < seats) {
                 low = middle;
             } else {
                 high = middle;
@@ -54,20 +54,20 @@ record SeatLimits(int nominal, int min, int max) {
         }
         int[] divided = new int[shares.size()];
         for (int i = 0; i < divided.length; i++) {
-            divided[i] = (int) Math.round(shares.get(i).at(high, peaks[i], needs[i]));
+            divided[i] = (int) Math.round(shares.get(i).seatsAt(high, peaks[i], needs[i]));
         }
         return divided;
     }
 
-    private static double sum(List<SeatLimits> shares, int[] peaks, double[] needs, double multiple) {
+    private static double totalSeatsAt(List<SeatLimits> shares, int[] peaks, double[] needs, double multiple) {
         double sum = 0;
         for (int i = 0; i < shares.size(); i++) {
-            sum += shares.get(i).at(multiple, peaks[i], needs[i]);
+            sum += shares.get(i).seatsAt(multiple, peaks[i], needs[i]);
         }
         return sum;
     }
 
-    private double at(double multiple, int peak, double need) {
+    private double seatsAt(double multiple, int peak, double need) {
         int floor = Math.max(min, Math.min(nominal, peak));
         // a level without demand gets the leftover seats
         double desired = multiple * Math.max(Math.max(need, floor), 0.001);

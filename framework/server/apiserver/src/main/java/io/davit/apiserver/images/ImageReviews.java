@@ -36,11 +36,11 @@ public final class ImageReviews implements ImagePolicy {
     /**
      * The configuration of the backend.
      *
-     * @param allowed the cache TTL of approvals; zero disables caching
-     * @param rejected the cache TTL of denials
-     * @param allowsFailures whether images are allowed when the backend is unavailable
+     * @param allowTtl the cache TTL of approvals; zero disables caching
+     * @param denyTtl the cache TTL of denials
+     * @param defaultAllow whether images are allowed when the backend is unavailable
      */
-    public record Settings(WebhookTarget target, Duration allowed, Duration rejected, boolean allowsFailures) {}
+    public record Settings(WebhookTarget target, Duration allowTtl, Duration denyTtl, boolean defaultAllow) {}
 
     public ImageReviews(Settings settings, Clock clock) {
         this.settings = settings;
@@ -58,20 +58,18 @@ public final class ImageReviews implements ImagePolicy {
                     .put("kind", "ImageReview");
             review.set("spec", spec);
             try {
-                status = client.status(review, timeout);
+                status = client.fetchStatus(review, timeout);
             } catch (UncheckedIOException e) {
                 return onFailure(String.valueOf(e.getMessage()));
             }
-            cache.put(request, status, isAllowed(status) ? settings.allowed() : settings.rejected());
+            cache.put(request, status, isAllowed(status) ? settings.allowTtl() : settings.denyTtl());
         }
         return verdict(status);
     }
 
     private Verdict onFailure(String reason) {
-        LOG.warn("image policy webhook failed allowed={} reason={}", settings.allowsFailures(), reason);
-        return settings.allowsFailures()
-                ? new Verdict("", Map.of("failed-open", "true"))
-                : new Verdict(reason, Map.of());
+        LOG.warn("image policy webhook failed allowed={} reason={}", settings.defaultAllow(), reason);
+        return settings.defaultAllow() ? new Verdict("", Map.of("failed-open", "true")) : new Verdict(reason, Map.of());
     }
 
     private static Verdict verdict(JsonNode status) {

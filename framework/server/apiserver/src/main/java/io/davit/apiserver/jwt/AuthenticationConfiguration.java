@@ -74,7 +74,7 @@ final class AuthenticationConfiguration implements Authenticator {
 
     private static void checkUnique(Issuer issuer, Collection<String> seen, Set<String> documents, Section entry) {
         FieldPath path = entry.at("issuer");
-        if (issuer.url().equals(TokenSubresource.API_SERVER)) {
+        if (issuer.url().equals(TokenSubresource.API_SERVER_AUDIENCE)) {
             entry.errors()
                     .invalid(path.child("url"), issuer.url(), "must differ from this server's service account issuer");
         }
@@ -148,7 +148,7 @@ final class AuthenticationConfiguration implements Authenticator {
 
     private @Nullable Identity identity(JwtAuthenticator users, JWSObject token) {
         try {
-            return Identity.of(users.user(token));
+            return Identity.of(users.authenticate(token));
         } catch (InvalidTokenException e) {
             logRejection(users.issuer().url(), e);
             return null;

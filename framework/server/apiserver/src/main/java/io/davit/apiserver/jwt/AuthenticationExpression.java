@@ -20,9 +20,10 @@ import tools.jackson.databind.JsonNode;
 final class AuthenticationExpression {
 
     /** Declares {@code claims} as a map, because claims vary by issuer. */
-    private static final Declarations CLAIMS = Declarations.none().with("claims", Type.map(Type.STRING, Type.DYN));
+    private static final Declarations CLAIMS_DECLARATIONS =
+            Declarations.none().with("claims", Type.map(Type.STRING, Type.DYN));
 
-    private static final Declarations USER = Declarations.none().with("user", PolicyTypes.USER_INFO);
+    private static final Declarations USER_DECLARATIONS = Declarations.none().with("user", PolicyTypes.USER_INFO);
 
     private final String variable;
     private final Program program;
@@ -33,18 +34,18 @@ final class AuthenticationExpression {
     }
 
     /** Compiles a claim mapping. Records an error and returns null if it does not compile. */
-    static @Nullable AuthenticationExpression mapping(String text, FieldPath path, FieldErrors errors) {
-        return compile(text, "claims", CLAIMS, List.of(), path, errors);
+    static @Nullable AuthenticationExpression compileMapping(String text, FieldPath path, FieldErrors errors) {
+        return compile(text, "claims", CLAIMS_DECLARATIONS, List.of(), path, errors);
     }
 
     /** Compiles a claim validation rule. */
-    static @Nullable AuthenticationExpression claimRule(String text, FieldPath path, FieldErrors errors) {
-        return compile(text, "claims", CLAIMS, List.of(Type.BOOL), path, errors);
+    static @Nullable AuthenticationExpression compileClaimRule(String text, FieldPath path, FieldErrors errors) {
+        return compile(text, "claims", CLAIMS_DECLARATIONS, List.of(Type.BOOL), path, errors);
     }
 
     /** Compiles a user validation rule. */
-    static @Nullable AuthenticationExpression userRule(String text, FieldPath path, FieldErrors errors) {
-        return compile(text, "user", USER, List.of(Type.BOOL), path, errors);
+    static @Nullable AuthenticationExpression compileUserRule(String text, FieldPath path, FieldErrors errors) {
+        return compile(text, "user", USER_DECLARATIONS, List.of(Type.BOOL), path, errors);
     }
 
     private static @Nullable AuthenticationExpression compile(
@@ -67,13 +68,13 @@ final class AuthenticationExpression {
         };
     }
 
-    boolean holds(JsonNode input, Budget budget) {
-        return value(input, budget).isTrue();
+    boolean evaluateBoolean(JsonNode input, Budget budget) {
+        return evaluate(input, budget).isTrue();
     }
 
     /** Evaluates the expression to a string. */
-    String text(JsonNode input, Budget budget) {
-        Value value = value(input, budget);
+    String evaluateString(JsonNode input, Budget budget) {
+        Value value = evaluate(input, budget);
         String text = value.text();
         if (text == null) {
             throw new InvalidTokenException(
@@ -83,11 +84,11 @@ final class AuthenticationExpression {
     }
 
     /** Evaluates the expression to a string or a list of strings. An empty string or null yields an empty list. */
-    List<String> texts(JsonNode input, Budget budget) {
-        return Claims.texts(value(input, budget).toJson(), "an expression");
+    List<String> evaluateStrings(JsonNode input, Budget budget) {
+        return Claims.readStrings(evaluate(input, budget).toJson(), "an expression");
     }
 
-    private Value value(JsonNode input, Budget budget) {
+    private Value evaluate(JsonNode input, Budget budget) {
         return switch (program.evaluate(Map.of(variable, input), budget)) {
             case Outcome.Result result -> result.value();
             case Outcome.Failed failed -> throw new InvalidTokenException("an expression failed: " + failed.message());

@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
 record ClaimMapping(String claim, String prefix, @Nullable AuthenticationExpression expression) {
 
     private static final String EMAIL = "email";
-    private static final String VERIFIED = "email_verified";
+    private static final String EMAIL_VERIFIED = "email_verified";
 
     /**
      * @param prefixed whether a claim requires a prefix, which may be empty
@@ -36,30 +36,30 @@ record ClaimMapping(String claim, String prefix, @Nullable AuthenticationExpress
         }
         AuthenticationExpression expression = text.isEmpty()
                 ? null
-                : AuthenticationExpression.mapping(text, section.at("expression"), section.errors());
+                : AuthenticationExpression.compileMapping(text, section.at("expression"), section.errors());
         return new ClaimMapping(claim, prefix == null ? "" : prefix, expression);
     }
 
-    String text(JsonNode claims, Budget budget) {
+    String mapToString(JsonNode claims, Budget budget) {
         if (expression != null) {
-            return expression.text(claims, budget);
+            return expression.evaluateString(claims, budget);
         }
         if (claim.isEmpty()) {
             return "";
         }
         if (claim.equals(EMAIL)
-                && claims.has(VERIFIED)
-                && !claims.path(VERIFIED).asBoolean(false)) {
+                && claims.has(EMAIL_VERIFIED)
+                && !claims.path(EMAIL_VERIFIED).asBoolean(false)) {
             throw new InvalidTokenException("the email address is not verified");
         }
-        String text = Claims.text(claims, claim);
+        String text = Claims.readString(claims, claim);
         return text.isEmpty() ? "" : prefix + text;
     }
 
-    List<String> texts(JsonNode claims, Budget budget) {
+    List<String> mapToStrings(JsonNode claims, Budget budget) {
         return expression != null
-                ? expression.texts(claims, budget)
-                : Claims.texts(claims.path(claim), "the claim " + claim).stream()
+                ? expression.evaluateStrings(claims, budget)
+                : Claims.readStrings(claims.path(claim), "the claim " + claim).stream()
                         .map(each -> prefix + each)
                         .toList();
     }

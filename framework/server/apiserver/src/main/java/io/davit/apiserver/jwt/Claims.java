@@ -9,7 +9,7 @@ final class Claims {
 
     private Claims() {}
 
-    static String text(JsonNode claims, String name) {
+    static String readString(JsonNode claims, String name) {
         JsonNode claim = claims.path(name);
         if (!claim.isString()) {
             throw new InvalidTokenException(
@@ -19,7 +19,7 @@ final class Claims {
     }
 
     /** Reads a string or a list of strings. A null, empty or missing value yields an empty list. */
-    static List<String> texts(JsonNode value, String description) {
+    static List<String> readStrings(JsonNode value, String description) {
         if (value.isMissingNode() || value.isNull()) {
             return List.of();
         }

@@ -20,8 +20,8 @@ import java.util.Set;
  */
 record Issuer(String url, Set<String> audiences, IssuerKeys keys) {
 
-    private static final String ANY = "MatchAny";
-    private static final String WELL_KNOWN = "/.well-known/openid-configuration";
+    private static final String MATCH_ANY = "MatchAny";
+    private static final String WELL_KNOWN_PATH = "/.well-known/openid-configuration";
 
     static Issuer read(Section section) {
         String url = section.text("url");
@@ -35,11 +35,11 @@ record Issuer(String url, Set<String> audiences, IssuerKeys keys) {
         if (url.isEmpty()) {
             errors.required(section.at("url"), "URL is required");
         } else {
-            check(url, section.at("url"), errors);
+            checkUrl(url, section.at("url"), errors);
         }
         if (!discovery.isEmpty()) {
-            check(discovery, section.at("discoveryURL"), errors);
-            if (withoutSlash(discovery).equals(withoutSlash(url))) {
+            checkUrl(discovery, section.at("discoveryURL"), errors);
+            if (stripTrailingSlash(discovery).equals(stripTrailingSlash(url))) {
                 errors.invalid(section.at("discoveryURL"), discovery, "discoveryURL must be different from URL");
             }
         }
@@ -51,11 +51,11 @@ record Issuer(String url, Set<String> audiences, IssuerKeys keys) {
         if (!errors.isEmpty()) {
             return new Issuer(url, Set.of(), new IssuerKeys(url, URI.create("https:///"), List.of()));
         }
-        URI document = URI.create(discovery.isEmpty() ? withoutSlash(url) + WELL_KNOWN : discovery);
+        URI document = URI.create(discovery.isEmpty() ? stripTrailingSlash(url) + WELL_KNOWN_PATH : discovery);
         return new Issuer(url, Set.copyOf(audiences), new IssuerKeys(url, document, trusted));
     }
 
-    private static void check(String url, FieldPath path, FieldErrors errors) {
+    private static void checkUrl(String url, FieldPath path, FieldErrors errors) {
         try {
             URI uri = new URI(url);
             if (!"https".equals(uri.getScheme())) {
@@ -91,7 +91,7 @@ record Issuer(String url, Set<String> audiences, IssuerKeys keys) {
             }
         }
         boolean one = audiences.size() <= 1 && policy.isEmpty();
-        if (!one && !policy.equals(ANY)) {
+        if (!one && !policy.equals(MATCH_ANY)) {
             section.errors()
                     .invalid(
                             section.at("audienceMatchPolicy"),
@@ -115,7 +115,7 @@ record Issuer(String url, Set<String> audiences, IssuerKeys keys) {
         }
     }
 
-    private static String withoutSlash(String url) {
+    private static String stripTrailingSlash(String url) {
         return url.endsWith("/") ? url.substring(0, url.length() - 1) : url;
     }
 }

@@ -38,9 +38,9 @@ final class JwtAuthenticator {
             JWSAlgorithm.PS512);
 
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
-    private static final Pattern EMAIL =
+    private static final Pattern EMAIL_CLAIM_PATTERN =
             Pattern.compile("claims\\s*(\\.\\s*\\??\\s*email(?![A-Za-z0-9_])|\\[\\s*\\??\\s*['\"]email['\"]\\s*])");
-    private static final Pattern VERIFIED = Pattern.compile(
+    private static final Pattern EMAIL_VERIFIED_PATTERN = Pattern.compile(
             "claims\\s*(\\.\\s*\\??\\s*email_verified(?![A-Za-z0-9_])|\\[\\s*\\??\\s*['\"]email_verified['\"]\\s*])");
 
     private final Issuer issuer;
@@ -48,7 +48,7 @@ final class JwtAuthenticator {
     private final UserMapping mapping;
     private final List<JwtValidationRule> userRules;
     private final Clock clock;
-    private final DefaultJOSEProcessor<SecurityContext> signatures = new DefaultJOSEProcessor<>();
+    private final DefaultJOSEProcessor<SecurityContext> joseProcessor = new DefaultJOSEProcessor<>();
 
     private JwtAuthenticator(
             Issuer issuer,
@@ -61,19 +61,19 @@ final class JwtAuthenticator {
         this.mapping = mapping;
         this.userRules = userRules;
         this.clock = clock;
-        signatures.setJWSKeySelector(
+        joseProcessor.setJWSKeySelector(
                 new JWSVerificationKeySelector<>(ALGORITHMS, issuer.keys().cachingSource()));
-        signatures.setJWSTypeVerifier((type, context) -> {
+        joseProcessor.setJWSTypeVerifier((type, context) -> {
             // issuers use different types for ID and access tokens; the audience identifies the recipient
         });
     }
 
     static JwtAuthenticator read(Section section, Clock clock) {
         Issuer issuer = Issuer.read(section.section("issuer"));
-        List<JwtValidationRule> claimRules = JwtValidationRule.ofClaims(section.sections("claimValidationRules"));
+        List<JwtValidationRule> claimRules = JwtValidationRule.readClaimRules(section.sections("claimValidationRules"));
         Section mappings = section.section("claimMappings");
         UserMapping mapping = UserMapping.read(mappings);
-        List<JwtValidationRule> userRules = JwtValidationRule.ofUsers(section.sections("userValidationRules"));
+        List<JwtValidationRule> userRules = JwtValidationRule.readUserRules(section.sections("userValidationRules"));
         section.end();
         checkEmail(section, mappings.section("username").text("expression"));
         return new JwtAuthenticator(issuer, claimRules, mapping, userRules, clock);
@@ -81,15 +81,18 @@ final class JwtAuthenticator {
 
     /** An email address must be verified, or anyone could claim it. */
     private static void checkEmail(Section section, String username) {
-        if (!EMAIL.matcher(username).find() || VERIFIED.matcher(username).find()) {
+        if (!EMAIL_CLAIM_PATTERN.matcher(username).find()
+                || EMAIL_VERIFIED_PATTERN.matcher(username).find()) {
             return;
         }
         boolean checked = section.sections("claimValidationRules").stream()
-                        .anyMatch(each ->
-                                VERIFIED.matcher(each.text("expression")).find())
+                        .anyMatch(each -> EMAIL_VERIFIED_PATTERN
+                                .matcher(each.text("expression"))
+                                .find())
                 || section.section("claimMappings").sections("extra").stream()
-                        .anyMatch(each ->
-                                VERIFIED.matcher(each.text("valueExpression")).find());
+                        .anyMatch(each -> EMAIL_VERIFIED_PATTERN
+                                .matcher(each.text("valueExpression"))
+                                .find());
         if (!checked) {
             FieldErrors errors = section.errors();
             errors.invalid(
@@ -105,12 +108,12 @@ final class JwtAuthenticator {
     }
 
     /** Returns the token's user. May block while fetching the issuer's keys. */
-    Caller user(JWSObject token) {
+    Caller authenticate(JWSObject token) {
         ObjectNode claims = verify(token);
-        check(claims);
+        validateClaims(claims);
         Budget budget = Budget.perObject();
         claimRules.forEach(each -> each.check(claims, budget));
-        Caller user = mapping.user(claims, budget);
+        Caller user = mapping.toUser(claims, budget);
         ObjectNode userInfo = userInfo(user);
         userRules.forEach(each -> each.check(userInfo, budget));
         return user;
@@ -118,7 +121,7 @@ final class JwtAuthenticator {
 
     private ObjectNode verify(JWSObject token) {
         try {
-            return Json.parseObject(signatures.process(token, null).toBytes());
+            return Json.parseObject(joseProcessor.process(token, null).toBytes());
         } catch (BadJOSEException e) {
             throw new InvalidTokenException("the token is not signed with a key of the issuer");
         } catch (JOSEException e) {
@@ -126,9 +129,9 @@ final class JwtAuthenticator {
         }
     }
 
-    private void check(JsonNode claims) {
+    private void validateClaims(JsonNode claims) {
         Instant now = clock.instant();
-        List<String> audiences = Claims.texts(claims.path("aud"), "the claim aud");
+        List<String> audiences = Claims.readStrings(claims.path("aud"), "the claim aud");
         if (!claims.path("iss").asString("").equals(issuer.url())) {
             throw new InvalidTokenException("the token has a different issuer");
         }
@@ -136,15 +139,15 @@ final class JwtAuthenticator {
             throw new InvalidTokenException(
                     "the token's audiences " + audiences + " match none of the configured audiences");
         }
-        if (!now.isBefore(time(claims, "exp", Instant.EPOCH))) {
+        if (!now.isBefore(timeClaim(claims, "exp", Instant.EPOCH))) {
             throw new InvalidTokenException("the token has expired or has no expiration time");
         }
-        if (now.plus(CLOCK_SKEW).isBefore(time(claims, "nbf", Instant.EPOCH))) {
+        if (now.plus(CLOCK_SKEW).isBefore(timeClaim(claims, "nbf", Instant.EPOCH))) {
             throw new InvalidTokenException("the token is not valid yet");
         }
     }
 
-    private static Instant time(JsonNode claims, String name, Instant fallback) {
+    private static Instant timeClaim(JsonNode claims, String name, Instant fallback) {
         JsonNode time = claims.path(name);
         return time.isNumber() ? Instant.ofEpochSecond((long) time.asDouble()) : fallback;
     }

@@ -19,13 +19,13 @@ import tools.jackson.databind.JsonNode;
 record JwtValidationRule(
         String claim, String requiredValue, @Nullable AuthenticationExpression expression, String message) {
 
-    private interface Compiled {
+    private interface ExpressionCompiler {
         @Nullable
         AuthenticationExpression of(String text, FieldPath path, FieldErrors errors);
     }
 
-    static List<JwtValidationRule> ofClaims(List<Section> sections) {
-        List<JwtValidationRule> rules = read(sections, true, AuthenticationExpression::claimRule);
+    static List<JwtValidationRule> readClaimRules(List<Section> sections) {
+        List<JwtValidationRule> rules = read(sections, true, AuthenticationExpression::compileClaimRule);
         Set<String> claims = new HashSet<>();
         for (int i = 0; i < sections.size(); i++) {
             String claim = rules.get(i).claim;
@@ -36,11 +36,11 @@ record JwtValidationRule(
         return rules;
     }
 
-    static List<JwtValidationRule> ofUsers(List<Section> sections) {
-        return read(sections, false, AuthenticationExpression::userRule);
+    static List<JwtValidationRule> readUserRules(List<Section> sections) {
+        return read(sections, false, AuthenticationExpression::compileUserRule);
     }
 
-    private static List<JwtValidationRule> read(List<Section> sections, boolean ofClaims, Compiled compiler) {
+    private static List<JwtValidationRule> read(List<Section> sections, boolean ofClaims, ExpressionCompiler compiler) {
         List<JwtValidationRule> rules = new ArrayList<>();
         Set<String> texts = new HashSet<>();
         for (Section section : sections) {
@@ -81,10 +81,10 @@ record JwtValidationRule(
 
     /** Throws if the claims or the user violate the rule. */
     void check(JsonNode input, Budget budget) {
-        if (expression != null && !expression.holds(input, budget)) {
+        if (expression != null && !expression.evaluateBoolean(input, budget)) {
             throw new InvalidTokenException("a validation rule failed: " + message);
         }
-        if (!claim.isEmpty() && !Claims.text(input, claim).equals(requiredValue)) {
+        if (!claim.isEmpty() && !Claims.readString(input, claim).equals(requiredValue)) {
             throw new InvalidTokenException("the claim " + claim + " does not have the required value");
         }
     }

@@ -19,11 +19,11 @@ public final class ReloadingJwtAuthenticator implements Authenticator, AutoClose
     /** The cache TTL of authenticated tokens, as in kube-apiserver. */
     private static final Duration CACHE_TTL = Duration.ofSeconds(10);
 
-    private final ReloadingFile<Current> file;
+    private final ReloadingFile<LoadedConfig> file;
 
-    private record Current(AuthenticationConfiguration configuration, Authenticator users) {}
+    private record LoadedConfig(AuthenticationConfiguration configuration, Authenticator authenticator) {}
 
-    private ReloadingJwtAuthenticator(ReloadingFile<Current> file) {
+    private ReloadingJwtAuthenticator(ReloadingFile<LoadedConfig> file) {
         this.file = file;
     }
 
@@ -44,28 +44,28 @@ public final class ReloadingJwtAuthenticator implements Authenticator, AutoClose
 
     /** Returns whether the file configures anonymous access. */
     public boolean configuresAnonymous() {
-        return file.now().configuration.anonymous() != null;
+        return file.get().configuration.anonymous() != null;
     }
 
     /** Returns whether anonymous users may request the path; true if the file does not configure anonymous access. */
     public boolean allowsAnonymous(String path) {
-        Predicate<String> allowed = file.now().configuration.anonymous();
+        Predicate<String> allowed = file.get().configuration.anonymous();
         return allowed == null || allowed.test(path);
     }
 
     /** Returns the issuers that the file currently configures. */
     public List<TrustedIssuer> issuers() {
-        return file.now().configuration.issuers();
+        return file.get().configuration.issuers();
     }
 
     @Override
     public boolean waits(Credentials credentials) {
-        return file.now().users.waits(credentials);
+        return file.get().authenticator.waits(credentials);
     }
 
     @Override
     public @Nullable Identity identify(Credentials credentials) {
-        return file.now().users.identify(credentials);
+        return file.get().authenticator.identify(credentials);
     }
 
     @Override
@@ -73,9 +73,9 @@ public final class ReloadingJwtAuthenticator implements Authenticator, AutoClose
         file.close();
     }
 
-    private static Current read(String text, Clock clock) {
+    private static LoadedConfig read(String text, Clock clock) {
         AuthenticationConfiguration configuration = AuthenticationConfiguration.parse(text, clock);
-        return new Current(
+        return new LoadedConfig(
                 configuration, new CachingTokenAuthenticator(configuration, CACHE_TTL, Duration.ZERO, clock));
     }
 }

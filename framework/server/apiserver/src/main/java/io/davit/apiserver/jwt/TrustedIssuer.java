@@ -67,9 +67,9 @@ public final class TrustedIssuer {
      *
      * @throws InvalidTokenException if the token is invalid or violates a rule
      */
-    public Caller user(String token) {
+    public Caller authenticate(String token) {
         try {
-            return authenticator.user(JWSObject.parse(token));
+            return authenticator.authenticate(JWSObject.parse(token));
         } catch (ParseException e) {
             throw new InvalidTokenException("the token is not a signed JWT");
         }

@@ -16,8 +16,8 @@ import tools.jackson.databind.JsonNode;
 record UserMapping(
         ClaimMapping username, ClaimMapping groups, ClaimMapping uid, Map<String, AuthenticationExpression> extra) {
 
-    private static final Pattern KEY = Pattern.compile("[a-z0-9]([-a-z0-9.]*[a-z0-9])?/[^%]+");
-    private static final Pattern RESERVED = Pattern.compile("([^/]*\\.)?(kubernetes\\.io|k8s\\.io)/.*");
+    private static final Pattern EXTRA_KEY = Pattern.compile("[a-z0-9]([-a-z0-9.]*[a-z0-9])?/[^%]+");
+    private static final Pattern RESERVED_EXTRA_KEY = Pattern.compile("([^/]*\\.)?(kubernetes\\.io|k8s\\.io)/.*");
 
     static UserMapping read(Section section) {
         Section name = section.section("username");
@@ -28,22 +28,22 @@ record UserMapping(
         ClaimMapping groups = ClaimMapping.read(section.section("groups"), true);
         ClaimMapping uid = ClaimMapping.read(section.section("uid"), false);
         Map<String, AuthenticationExpression> extra = new LinkedHashMap<>();
-        section.sections("extra").forEach(each -> extra(each, extra));
+        section.sections("extra").forEach(each -> readExtra(each, extra));
         section.end();
         return new UserMapping(username, groups, uid, extra);
     }
 
-    private static void extra(Section section, Map<String, AuthenticationExpression> into) {
+    private static void readExtra(Section section, Map<String, AuthenticationExpression> into) {
         String key = section.text("key");
         String text = section.text("valueExpression");
         section.end();
         FieldPath path = section.at("key");
-        if (!KEY.matcher(key).matches()) {
+        if (!EXTRA_KEY.matcher(key).matches()) {
             section.errors()
                     .invalid(path, key, "must be a domain-prefixed path in lower case (such as \"acme.io/foo\")");
         } else if (!key.equals(key.toLowerCase(Locale.ROOT))) {
             section.errors().invalid(path, key, "key must be lowercase");
-        } else if (RESERVED.matcher(key).matches()) {
+        } else if (RESERVED_EXTRA_KEY.matcher(key).matches()) {
             section.errors()
                     .invalid(path, key, "k8s.io, kubernetes.io and their subdomains are reserved for Kubernetes use");
         } else if (into.containsKey(key)) {
@@ -54,24 +54,24 @@ record UserMapping(
             return;
         }
         AuthenticationExpression expression =
-                AuthenticationExpression.mapping(text, section.at("valueExpression"), section.errors());
+                AuthenticationExpression.compileMapping(text, section.at("valueExpression"), section.errors());
         if (expression != null) {
             into.putIfAbsent(key, expression);
         }
     }
 
-    Caller user(JsonNode claims, Budget budget) {
-        String name = username.text(claims, budget);
+    Caller toUser(JsonNode claims, Budget budget) {
+        String name = username.mapToString(claims, budget);
         if (name.isEmpty()) {
             throw new InvalidTokenException("the user name is empty");
         }
         Map<String, List<String>> more = new TreeMap<>();
         extra.forEach((key, expression) -> {
-            List<String> values = expression.texts(claims, budget);
+            List<String> values = expression.evaluateStrings(claims, budget);
             if (!values.isEmpty()) {
                 more.put(key, values);
             }
         });
-        return new Caller(name, uid.text(claims, budget), groups.texts(claims, budget), more);
+        return new Caller(name, uid.mapToString(claims, budget), groups.mapToStrings(claims, budget), more);
     }
 }

@@ -26,11 +26,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Exposition {
 
-    private static final String ALL = "/metrics";
-    private static final String HEALTH = "/metrics/slis";
+    private static final String METRICS_PATH = "/metrics";
+    private static final String SLI_METRICS_PATH = "/metrics/slis";
 
     /** The paths of the metrics endpoints. */
-    public static final List<String> PATHS = List.of(ALL, HEALTH);
+    public static final List<String> PATHS = List.of(METRICS_PATH, SLI_METRICS_PATH);
 
     private final Catalog catalog;
     private final Health health;
@@ -63,7 +63,7 @@ public final class Exposition {
     public DocumentResponse document(String path, String accept) {
         ExpositionFormatWriter writer = ExpositionFormats.init().findWriter(accept);
         EscapingScheme escaping = EscapingScheme.fromAcceptHeader(accept);
-        PrometheusRegistry registry = path.equals(HEALTH) ? results() : registry();
+        PrometheusRegistry registry = path.equals(SLI_METRICS_PATH) ? results() : registry();
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         try {
             writer.write(body, registry.scrape(), escaping);

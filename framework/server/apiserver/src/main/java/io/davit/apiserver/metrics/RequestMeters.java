@@ -22,23 +22,23 @@ import org.springframework.http.HttpStatusCode;
 public final class RequestMeters {
 
     private static final int MAX_SERIES = 10_000;
-    private static final Set<String> LONG_RUNNING = Set.of("WATCH", "CONNECT");
-    private static final GroupVersionResource NONE = new GroupVersionResource("", "", "");
-    private static final Map<Kind, RequestMeters> CACHE = new ConcurrentHashMap<>();
+    private static final Set<String> LONG_RUNNING_VERBS = Set.of("WATCH", "CONNECT");
+    private static final GroupVersionResource NO_RESOURCE = new GroupVersionResource("", "", "");
+    private static final Map<RequestLabels, RequestMeters> CACHE = new ConcurrentHashMap<>();
 
-    private final Kind kind;
+    private final RequestLabels requestLabels;
     private final Distribution duration;
     private final @Nullable Distribution sliDuration;
-    private final @Nullable Distribution sizes;
-    private final LongAdder open;
-    private final Map<HttpStatusCode, LongAdder> codes = new ConcurrentHashMap<>();
+    private final @Nullable Distribution responseSizes;
+    private final LongAdder openRequests;
+    private final Map<HttpStatusCode, LongAdder> countersByCode = new ConcurrentHashMap<>();
 
     /**
      * The labels of a request.
      *
      * @param scope {@code resource}, {@code namespace} or {@code cluster}; empty for non-resource requests
      */
-    private record Kind(
+    private record RequestLabels(
             String verb,
             GroupVersionResource resource,
             String subresource,
@@ -46,8 +46,8 @@ public final class RequestMeters {
             String component,
             String dryRun) {
 
-        static Kind of(String verb, RequestInfo request, GroupVersionResource resource, String dryRun) {
-            return new Kind(verb, resource, request.subresource(), scopeOf(request), "apiserver", dryRun);
+        static RequestLabels of(String verb, RequestInfo request, GroupVersionResource resource, String dryRun) {
+            return new RequestLabels(verb, resource, request.subresource(), scopeOf(request), "apiserver", dryRun);
         }
 
         /** Returns the label values, followed by the given ones. */
@@ -66,16 +66,16 @@ public final class RequestMeters {
         }
     }
 
-    private RequestMeters(Kind kind) {
-        boolean longRunning = LONG_RUNNING.contains(kind.verb);
-        boolean read = kind.verb.equals("GET") || kind.verb.equals("LIST");
-        this.kind = kind;
-        this.duration = Metrics.REQUEST_DURATION.with(kind.labels(kind.dryRun));
-        this.sliDuration = longRunning ? null : Metrics.REQUEST_SLI_DURATION.with(kind.labels());
-        this.sizes = read ? Metrics.RESPONSE_SIZES.with(kind.labels()) : null;
-        this.open = longRunning
-                ? Metrics.LONG_RUNNING_REQUESTS.with(kind.labels())
-                : Metrics.INFLIGHT_REQUESTS.with(read ? "readOnly" : "mutating");
+    private RequestMeters(RequestLabels requestLabels) {
+        boolean longRunning = LONG_RUNNING_VERBS.contains(requestLabels.verb);
+        boolean read = requestLabels.verb.equals("GET") || requestLabels.verb.equals("LIST");
+        this.requestLabels = requestLabels;
+        this.duration = Metrics.REQUEST_DURATION.withLabels(requestLabels.labels(requestLabels.dryRun));
+        this.sliDuration = longRunning ? null : Metrics.REQUEST_SLI_DURATION.withLabels(requestLabels.labels());
+        this.responseSizes = read ? Metrics.RESPONSE_SIZES.withLabels(requestLabels.labels()) : null;
+        this.openRequests = longRunning
+                ? Metrics.LONG_RUNNING_REQUESTS.withLabels(requestLabels.labels())
+                : Metrics.INFLIGHT_REQUESTS.withLabels(read ? "readOnly" : "mutating");
     }
 
     /**
@@ -84,20 +84,20 @@ public final class RequestMeters {
      * @param verb as returned by {@link #verb}
      */
     public static RequestMeters of(String verb, RequestInfo request, ServedVersion servedVersion, boolean dryRun) {
-        return of(Kind.of(verb, request, servedVersion.definition().resource(), dryRun ? "All" : ""));
+        return of(RequestLabels.of(verb, request, servedVersion.definition().resource(), dryRun ? "All" : ""));
     }
 
     /** Returns the meters for a non-resource path, regardless of the method. The set of paths must be small. */
     public static RequestMeters ofPath(String path) {
-        return of(new Kind("GET", NONE, path, "", "", ""));
+        return of(new RequestLabels("GET", NO_RESOURCE, path, "", "", ""));
     }
 
     /** Returns the meters for resources that are not served. */
     public static RequestMeters ofUnserved(String verb) {
-        return of(new Kind(verb, NONE, "", "", "apiserver", ""));
+        return of(new RequestLabels(verb, NO_RESOURCE, "", "", "apiserver", ""));
     }
 
-    private static RequestMeters of(Kind kind) {
+    private static RequestMeters of(RequestLabels kind) {
         RequestMeters cached = CACHE.get(kind);
         if (cached != null) {
             return cached;
@@ -128,34 +128,37 @@ public final class RequestMeters {
     }
 
     void recordStart() {
-        open.increment();
+        openRequests.increment();
     }
 
     void recordFinish(@Nullable HttpStatusCode code, long nanos, long size) {
-        open.decrement();
+        openRequests.decrement();
         if (code == null) {
             return;
         }
-        LongAdder count = codes.get(code);
-        (count == null ? count(code) : count).increment();
+        LongAdder count = countersByCode.get(code);
+        (count == null ? counterFor(code) : count).increment();
         duration.add(nanos);
         if (sliDuration != null) {
             sliDuration.add(nanos);
         }
-        if (sizes != null) {
-            sizes.add(size);
+        if (responseSizes != null) {
+            responseSizes.add(size);
         }
     }
 
-    private LongAdder count(HttpStatusCode code) {
-        return codes.computeIfAbsent(
-                code, any -> Metrics.REQUESTS.with(kind.labels(kind.dryRun, Integer.toString(code.value()))));
+    private LongAdder counterFor(HttpStatusCode code) {
+        return countersByCode.computeIfAbsent(
+                code,
+                any -> Metrics.REQUESTS.withLabels(
+                        requestLabels.labels(requestLabels.dryRun, Integer.toString(code.value()))));
     }
 
     /** Counts a request that was rejected or terminated by a server limit. */
     public static void recordTermination(String verb, RequestInfo request, String code) {
         Metrics.TERMINATED_REQUESTS
-                .with(Kind.of(verb, request, request.groupVersionResource(), "").labels(code))
+                .withLabels(RequestLabels.of(verb, request, request.groupVersionResource(), "")
+                        .labels(code))
                 .increment();
     }
 }

@@ -28,7 +28,7 @@ public final class RequestObservation {
     }
 
     /** Attaches the request's trace span. */
-    public void trace(Span requestSpan) {
+    public void attachSpan(Span requestSpan) {
         span = requestSpan;
     }
 
@@ -37,7 +37,7 @@ public final class RequestObservation {
     }
 
     /** Records the response size. */
-    public void size(long bytes) {
+    public void recordResponseSize(long bytes) {
         size = bytes;
     }
 

@@ -32,7 +32,7 @@ final class ServerMetricsCollector implements MultiCollector {
     @Override
     public MetricSnapshots collect() {
         return new MetricSnapshots(metrics.stream()
-                .filter(metric -> !metric.cells().isEmpty())
+                .filter(metric -> !metric.series().isEmpty())
                 .map(ServerMetricsCollector::snapshot)
                 .toList());
     }
@@ -50,7 +50,7 @@ final class ServerMetricsCollector implements MultiCollector {
         CounterSnapshot.Builder all = CounterSnapshot.builder()
                 .name(counter.name().replaceFirst("_total$", ""))
                 .help(counter.help());
-        counter.cells()
+        counter.series()
                 .forEach((values, count) -> all.dataPoint(CounterDataPointSnapshot.builder()
                         .labels(labels(counter, values))
                         .value((double) count.sum())
@@ -60,7 +60,7 @@ final class ServerMetricsCollector implements MultiCollector {
 
     private static MetricSnapshot snapshot(Gauge gauge) {
         GaugeSnapshot.Builder all = GaugeSnapshot.builder().name(gauge.name()).help(gauge.help());
-        gauge.cells()
+        gauge.series()
                 .forEach((values, count) -> all.dataPoint(GaugeDataPointSnapshot.builder()
                         .labels(labels(gauge, values))
                         .value((double) count.sum())
@@ -75,7 +75,7 @@ final class ServerMetricsCollector implements MultiCollector {
         HistogramSnapshot.Builder all =
                 HistogramSnapshot.builder().name(histogram.name()).help(histogram.help());
         histogram
-                .cells()
+                .series()
                 .forEach((values, cell) -> all.dataPoint(HistogramDataPointSnapshot.builder()
                         .labels(labels(histogram, values))
                         .classicHistogramBuckets(ClassicHistogramBuckets.of(bounds, cell.counts()))

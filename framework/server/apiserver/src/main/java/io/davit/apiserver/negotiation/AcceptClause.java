@@ -13,7 +13,7 @@ import java.util.Map;
  */
 record AcceptClause(String type, String subtype, double quality, Map<String, String> parameters) {
 
-    private static final int SMALL = 12;
+    private static final int INSERTION_SORT_THRESHOLD = 12;
 
     private static final Comparator<AcceptClause> BEST_FIRST = Comparator.comparingDouble(
                     (AcceptClause clause) -> -clause.quality)
@@ -24,7 +24,7 @@ record AcceptClause(String type, String subtype, double quality, Map<String, Str
     static List<AcceptClause> parse(String header) {
         List<AcceptClause> clauses = new ArrayList<>();
         for (String part : header.split(",")) {
-            clause(part.strip(), clauses);
+            parseClause(part.strip(), clauses);
         }
         sort(clauses);
         return clauses;
@@ -35,9 +35,9 @@ record AcceptClause(String type, String subtype, double quality, Map<String, Str
                 || type.equals(encoding.type()) && (subtype.equals("*") || subtype.equals(encoding.subtype()));
     }
 
-    private static void clause(String text, List<AcceptClause> clauses) {
+    private static void parseClause(String text, List<AcceptClause> clauses) {
         String[] parts = text.split(";", -1);
-        String[] names = pair(parts[0], "/");
+        String[] names = splitPair(parts[0], "/");
         String type = names[0].strip();
         boolean isWildcard = type.equals("*") && names[1].isEmpty();
         if (names.length > 2 || !isWildcard && names[1].isEmpty()) {
@@ -46,12 +46,12 @@ record AcceptClause(String type, String subtype, double quality, Map<String, Str
         double quality = 1;
         Map<String, String> parameters = new LinkedHashMap<>();
         for (int i = 1; i < parts.length; i++) {
-            String[] parameter = pair(parts[i], "=");
+            String[] parameter = splitPair(parts[i], "=");
             if (parameter.length > 2 || parameter[1].isEmpty()) {
                 continue;
             }
             if (parameter[0].strip().equals("q")) {
-                quality = quality(parameter[1]);
+                quality = parseQuality(parameter[1]);
             } else {
                 parameters.put(parameter[0].strip(), parameter[1].strip());
             }
@@ -60,7 +60,7 @@ record AcceptClause(String type, String subtype, double quality, Map<String, Str
     }
 
     /** Splits the text into a pair. One trailing separator is ignored; further text yields more parts. */
-    private static String[] pair(String text, String separator) {
+    private static String[] splitPair(String text, String separator) {
         String[] parts = text.split(separator, 3);
         return switch (parts.length) {
             case 1 -> new String[] {parts[0], ""};
@@ -70,7 +70,7 @@ record AcceptClause(String type, String subtype, double quality, Map<String, Str
     }
 
     /** Parses a 32-bit float as Go does. An invalid number has the lowest quality. */
-    private static double quality(String text) {
+    private static double parseQuality(String text) {
         boolean isJavaOnlySyntax = text.isEmpty()
                 || text.strip().length() < text.length()
                 || "fFdD".indexOf(text.charAt(text.length() - 1)) >= 0;
@@ -87,18 +87,18 @@ record AcceptClause(String type, String subtype, double quality, Map<String, Str
      * type. For the short headers of real clients, its result equals that of an insertion sort.
      */
     private static void sort(List<AcceptClause> clauses) {
-        if (clauses.size() > SMALL) {
+        if (clauses.size() > INSERTION_SORT_THRESHOLD) {
             clauses.sort(BEST_FIRST);
             return;
         }
         for (int i = 1; i < clauses.size(); i++) {
-            for (int j = i; j > 0 && clauses.get(j).before(clauses.get(j - 1)); j--) {
+            for (int j = i; j > 0 && clauses.get(j).precedes(clauses.get(j - 1)); j--) {
                 clauses.set(j, clauses.set(j - 1, clauses.get(j)));
             }
         }
     }
 
-    private boolean before(AcceptClause other) {
+    private boolean precedes(AcceptClause other) {
         return quality > other.quality
                 || !type.equals("*") && other.type.equals("*")
                 || !subtype.equals("*") && other.subtype.equals("*");

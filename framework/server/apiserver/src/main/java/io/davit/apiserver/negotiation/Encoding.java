@@ -25,7 +25,7 @@ public enum Encoding {
     }
 
     /** Returns whether watches support this encoding. */
-    boolean streams() {
+    boolean supportsStreaming() {
         return this != YAML;
     }
 }

@@ -17,32 +17,32 @@ public final class MediaTypes {
     public static final Details EMPTY_DETAILS = Details.of("", "", "");
 
     /** The response types of built-in objects and discovery. */
-    public static final List<String> OBJECT =
+    public static final List<String> OBJECT_TYPES =
             Arrays.stream(Encoding.values()).map(Encoding::mediaType).toList();
 
     /** The response types of built-in collections. */
-    public static final List<String> COLLECTION;
+    public static final List<String> COLLECTION_TYPES;
 
     /** The request body types of custom resources. */
-    public static final List<String> CUSTOM_BODIES = OBJECT.subList(0, 2);
+    public static final List<String> CUSTOM_RESOURCE_BODY_TYPES = OBJECT_TYPES.subList(0, 2);
 
     /** The body of a server-side apply. */
-    public static final String APPLY = "application/apply-patch+yaml";
+    public static final String APPLY_PATCH = "application/apply-patch+yaml";
 
     /** The patch types of built-in resources. */
-    public static final List<String> PATCHES = List.of(
+    public static final List<String> PATCH_TYPES = List.of(
             "application/json-patch+json",
             "application/merge-patch+json",
             "application/strategic-merge-patch+json",
-            APPLY);
+            APPLY_PATCH);
 
-    static final String ALL = String.join(", ", OBJECT);
+    static final String ALL = String.join(", ", OBJECT_TYPES);
 
     static {
-        List<String> types = new ArrayList<>(OBJECT);
+        List<String> types = new ArrayList<>(OBJECT_TYPES);
         types.add("application/json;stream=watch");
         types.add("application/vnd.kubernetes.protobuf;stream=watch");
-        COLLECTION = List.copyOf(types);
+        COLLECTION_TYPES = List.copyOf(types);
     }
 
     private MediaTypes() {}
@@ -51,7 +51,7 @@ public final class MediaTypes {
      * Returns the encoding of a request body, by default JSON. Parameters are ignored but must be well-formed. An
      * unsupported type is a 415.
      */
-    public static Encoding body(String contentType) {
+    public static Encoding bodyEncoding(String contentType) {
         if (contentType.isEmpty()) {
             return Encoding.JSON;
         }
@@ -61,15 +61,15 @@ public final class MediaTypes {
                 return encoding;
             }
         }
-        throw unsupported(OBJECT);
+        throw unsupported(OBJECT_TYPES);
     }
 
     /** Rejects an unknown patch type for a built-in resource, as upstream's router does. */
     public static void checkPatch(String contentType) {
         int semicolon = contentType.indexOf(';');
         String type = (semicolon < 0 ? contentType : contentType.substring(0, semicolon)).strip();
-        if (!PATCHES.contains(type)) {
-            throw unsupportedByPath();
+        if (!PATCH_TYPES.contains(type)) {
+            throw unsupportedByRoute();
         }
     }
 
@@ -82,7 +82,7 @@ public final class MediaTypes {
     }
 
     /** Returns the short 415 error of upstream's router. */
-    public static ApiException unsupportedByPath() {
+    public static ApiException unsupportedByRoute() {
         return new ApiException(
                 Reason.UNSUPPORTED_MEDIA_TYPE,
                 Reason.UNSUPPORTED_MEDIA_TYPE.code(),

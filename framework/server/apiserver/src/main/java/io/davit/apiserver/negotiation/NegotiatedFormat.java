@@ -4,7 +4,7 @@ package io.davit.apiserver.negotiation;
 public record NegotiatedFormat(Encoding encoding, Transform transform, boolean pretty) {
 
     /** Returns whether this is compact JSON, the storage format. */
-    public boolean asStored() {
+    public boolean matchesStorageFormat() {
         return encoding == Encoding.JSON && transform instanceof Transform.None && !pretty;
     }
 

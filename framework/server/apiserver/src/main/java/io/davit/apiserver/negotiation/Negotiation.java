@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record Negotiation(String accept, String userAgent, Query query, boolean protobuf) {
 
-    private static final List<String> PEOPLES_AGENTS = List.of("curl", "Wget", "Mozilla/5.0");
-    private static final String NONE_ACCEPTED = "only the following media types are accepted: ";
+    private static final List<String> INTERACTIVE_USER_AGENTS = List.of("curl", "Wget", "Mozilla/5.0");
+    private static final String NOT_ACCEPTABLE_PREFIX = "only the following media types are accepted: ";
 
     public Negotiation(String accept, String userAgent, Query query) {
         this(accept, userAgent, query, true);
@@ -31,35 +31,36 @@ public record Negotiation(String accept, String userAgent, Query query, boolean 
         return new Negotiation(accept, userAgent, query, false);
     }
 
-    private enum Form {
+    private enum ResponseKind {
         PLAIN,
         RESOURCE,
         DISCOVERY
     }
 
     /** Negotiates the format of an object or list: any encoding, and the {@code meta.k8s.io} transformations. */
-    public NegotiatedFormat resource() {
-        NegotiatedFormat selected = choose(Form.RESOURCE);
+    public NegotiatedFormat resourceFormat() {
+        NegotiatedFormat selected = negotiate(ResponseKind.RESOURCE);
         if (selected == null) {
             throw notAcceptable();
         }
         return selected;
     }
 
-    /** Negotiates the format of a watch: like {@link #resource}, but only encodings that support framing. */
-    public NegotiatedFormat watch() {
-        NegotiatedFormat selected = resource();
-        if (!selected.encoding().streams()) {
+    /** Negotiates the format of a watch: like {@link #resourceFormat}, but only encodings that support framing. */
+    public NegotiatedFormat watchFormat() {
+        NegotiatedFormat selected = resourceFormat();
+        if (!selected.encoding().supportsStreaming()) {
             throw new ApiException(
                     Reason.NOT_ACCEPTABLE,
-                    NONE_ACCEPTED + "application/json;stream=watch, application/vnd.kubernetes.protobuf;stream=watch");
+                    NOT_ACCEPTABLE_PREFIX
+                            + "application/json;stream=watch, application/vnd.kubernetes.protobuf;stream=watch");
         }
         return selected;
     }
 
     /** Negotiates the format of a document without transformations, such as discovery. */
-    public NegotiatedFormat untransformed() {
-        NegotiatedFormat selected = choose(Form.PLAIN);
+    public NegotiatedFormat untransformedFormat() {
+        NegotiatedFormat selected = negotiate(ResponseKind.PLAIN);
         if (selected == null) {
             throw notAcceptable();
         }
@@ -67,14 +68,14 @@ public record Negotiation(String accept, String userAgent, Query query, boolean 
     }
 
     /** Negotiates the format of an error: the requested one if it has no transformation, otherwise indented JSON. */
-    public NegotiatedFormat error() {
-        NegotiatedFormat selected = choose(Form.PLAIN);
+    public NegotiatedFormat errorFormat() {
+        NegotiatedFormat selected = negotiate(ResponseKind.PLAIN);
         return selected == null ? new NegotiatedFormat(Encoding.JSON, Transform.NONE, true) : selected;
     }
 
     /** Negotiates the format of aggregated discovery. Returns null if the client accepts no supported version. */
-    public @Nullable NegotiatedFormat aggregatedDiscovery() {
-        return accept.isEmpty() ? null : choose(Form.DISCOVERY);
+    public @Nullable NegotiatedFormat aggregatedDiscoveryFormat() {
+        return accept.isEmpty() ? null : negotiate(ResponseKind.DISCOVERY);
     }
 
     /**
@@ -98,9 +99,9 @@ public record Negotiation(String accept, String userAgent, Query query, boolean 
                 MediaTypes.EMPTY_DETAILS);
     }
 
-    private @Nullable NegotiatedFormat choose(Form form) {
+    private @Nullable NegotiatedFormat negotiate(ResponseKind form) {
         // fast path for the most common headers
-        if (accept.isEmpty() || form != Form.DISCOVERY && accept.equals(Encoding.JSON.mediaType())) {
+        if (accept.isEmpty() || form != ResponseKind.DISCOVERY && accept.equals(Encoding.JSON.mediaType())) {
             return new NegotiatedFormat(Encoding.JSON, Transform.NONE, isPretty());
         }
         for (AcceptClause clause : AcceptClause.parse(accept)) {
@@ -117,14 +118,14 @@ public record Negotiation(String accept, String userAgent, Query query, boolean 
     }
 
     /** Returns the transformation that the clause requests, or null if it is unsupported. */
-    private @Nullable Transform transform(AcceptClause clause, Encoding encoding, Form form) {
+    private @Nullable Transform transform(AcceptClause clause, Encoding encoding, ResponseKind form) {
         String kind = clause.parameters().get("as");
         String group = clause.parameters().getOrDefault("g", "");
         String version = clause.parameters().getOrDefault("v", "");
         String stream = clause.parameters().getOrDefault("stream", "");
         String serverVersion = clause.parameters().getOrDefault("sv", "");
-        if (!serverVersion.isEmpty() && !(form == Form.RESOURCE && serverVersion.equals("v1"))
-                || !stream.isEmpty() && !(encoding.streams() && stream.equals("watch"))) {
+        if (!serverVersion.isEmpty() && !(form == ResponseKind.RESOURCE && serverVersion.equals("v1"))
+                || !stream.isEmpty() && !(encoding.supportsStreaming() && stream.equals("watch"))) {
             return null;
         }
         boolean requestsTransform = kind != null || !group.isEmpty() || !version.isEmpty();
@@ -136,14 +137,15 @@ public record Negotiation(String accept, String userAgent, Query query, boolean 
                         : null;
             case RESOURCE -> {
                 if (requestsTransform) {
-                    yield meta(kind, group, version, encoding);
+                    yield metaTransform(kind, group, version, encoding);
                 }
                 yield encoding == Encoding.PROTOBUF && !protobuf ? null : Transform.NONE;
             }
         };
     }
 
-    private static @Nullable Transform meta(@Nullable String kind, String group, String version, Encoding encoding) {
+    private static @Nullable Transform metaTransform(
+            @Nullable String kind, String group, String version, Encoding encoding) {
         if (kind == null || !group.equals("meta.k8s.io") || !version.equals("v1") && !version.equals("v1beta1")) {
             return null;
         }
@@ -160,7 +162,7 @@ public record Negotiation(String accept, String userAgent, Query query, boolean 
         if (!requested.isEmpty()) {
             return List.of("1", "t", "T", "true", "TRUE", "True").contains(requested);
         }
-        for (String agent : PEOPLES_AGENTS) {
+        for (String agent : INTERACTIVE_USER_AGENTS) {
             if (userAgent.startsWith(agent)) {
                 return true;
             }
@@ -169,6 +171,6 @@ public record Negotiation(String accept, String userAgent, Query query, boolean 
     }
 
     private static ApiException notAcceptable() {
-        return new ApiException(Reason.NOT_ACCEPTABLE, NONE_ACCEPTED + MediaTypes.ALL);
+        return new ApiException(Reason.NOT_ACCEPTABLE, NOT_ACCEPTABLE_PREFIX + MediaTypes.ALL);
     }
 }

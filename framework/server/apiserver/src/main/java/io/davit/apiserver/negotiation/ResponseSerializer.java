@@ -35,16 +35,16 @@ public final class ResponseSerializer {
      * Serializes a document as compact JSON with a trailing newline, two-space indented JSON without one, YAML with
      * sorted keys, or enveloped protobuf.
      */
-    public static byte[] bytes(JsonNode document, NegotiatedFormat format) {
+    public static byte[] serialize(JsonNode document, NegotiatedFormat format) {
         return switch (format.encoding()) {
-            case JSON -> format.pretty() ? PRETTY.writeValueAsBytes(document) : line(Json.bytes(document));
+            case JSON -> format.pretty() ? PRETTY.writeValueAsBytes(document) : appendNewline(Json.bytes(document));
             case YAML -> YAML.writeValueAsBytes(sorted(document));
             case PROTOBUF -> Protobuf.encode(withApiVersion(document));
         };
     }
 
     /** Appends a newline. */
-    public static byte[] line(byte[] json) {
+    public static byte[] appendNewline(byte[] json) {
         byte[] line = java.util.Arrays.copyOf(json, json.length + 1);
         line[json.length] = '\n';
         return line;

@@ -16,14 +16,14 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record NodeAddress(String host, int port, String fingerprint) {
 
-    private static final String CERTIFICATE = "davit.io/kubelet-certificate";
+    private static final String CERTIFICATE_ANNOTATION = "davit.io/kubelet-certificate";
 
     /** The address types in order of preference, internal ones first. */
-    private static final List<String> TYPES =
+    private static final List<String> PREFERRED_ADDRESS_TYPES =
             List.of("InternalDNS", "InternalIP", "ExternalDNS", "ExternalIP", "Hostname");
 
     private static final int DEFAULT_PORT = 10_250;
-    private static final String LOCAL = "localhost";
+    private static final String LOCALHOST = "localhost";
 
     /** Reads the address of a Node. The host is empty if it has none. */
     public static NodeAddress of(ObjectNode node) {
@@ -32,13 +32,15 @@ public record NodeAddress(String host, int port, String fingerprint) {
                 .path("kubeletEndpoint")
                 .path("Port")
                 .asInt(0);
-        String fingerprint =
-                node.path("metadata").path("annotations").path(CERTIFICATE).asString("");
+        String fingerprint = node.path("metadata")
+                .path("annotations")
+                .path(CERTIFICATE_ANNOTATION)
+                .asString("");
         return new NodeAddress(host(status.path("addresses")), port == 0 ? DEFAULT_PORT : port, fingerprint);
     }
 
     private static String host(JsonNode addresses) {
-        for (String type : TYPES) {
+        for (String type : PREFERRED_ADDRESS_TYPES) {
             for (JsonNode address : addresses) {
                 if (address.path("type").asString("").equals(type)) {
                     return address.path("address").asString("");
@@ -52,9 +54,9 @@ public record NodeAddress(String host, int port, String fingerprint) {
      * Returns the socket address. Names under {@code localhost} map to loopback, which resolvers are not required to do
      * (RFC 6761).
      */
-    InetSocketAddress socket() {
+    InetSocketAddress socketAddress() {
         try {
-            if (host.equals(LOCAL) || host.endsWith("." + LOCAL)) {
+            if (host.equals(LOCALHOST) || host.endsWith("." + LOCALHOST)) {
                 return new InetSocketAddress(InetAddress.getByAddress(host, new byte[] {127, 0, 0, 1}), port);
             }
             byte[] address = NetUtil.createByteArrayFromIpAddressString(host);

@@ -39,12 +39,12 @@ public final class NodeClient implements AutoCloseable {
             .build();
 
     private final Keyring keyring;
-    private final Map<String, SslContext> contexts = new ConcurrentHashMap<>();
-    private volatile @Nullable Credential user;
+    private final Map<String, SslContext> sslContexts = new ConcurrentHashMap<>();
+    private volatile @Nullable Credential clientCertificate;
 
     public NodeClient(Keyring keyring) {
         this.keyring = keyring;
-        keyring.whenRenewed(this::forget);
+        keyring.whenRenewed(this::clearCredentials);
     }
 
     /**
@@ -63,7 +63,7 @@ public final class NodeClient implements AutoCloseable {
     public Mono<Void> get(NodeAddress node, String target, Function<NodeResponse, Publisher<Void>> reader) {
         return HttpClients.withPool(connections)
                 .secure(spec -> spec.sslContext(tls(node)))
-                .remoteAddress(node::socket)
+                .remoteAddress(node::socketAddress)
                 .headers(headers -> headers.set(HttpHeaderNames.HOST, node.authority()))
                 .get()
                 .uri(target)
@@ -81,11 +81,11 @@ public final class NodeClient implements AutoCloseable {
      */
     public Mono<Tunnel.Rejection> upgrade(NodeAddress node, HttpRequest request, Channel client) {
         request.headers().set(HttpHeaderNames.HOST, node.authority());
-        return Tunnel.open(node.socket(), allocator -> handler(node, allocator), request, client)
+        return Tunnel.open(node.socketAddress(), allocator -> sslHandler(node, allocator), request, client)
                 .onErrorMap(failure -> unreachable("Upgrade", node, request.uri(), failure));
     }
 
-    private SslHandler handler(NodeAddress node, ByteBufAllocator allocator) {
+    private SslHandler sslHandler(NodeAddress node, ByteBufAllocator allocator) {
         return tls(node).newHandler(allocator, node.host(), node.port());
     }
 
@@ -94,12 +94,12 @@ public final class NodeClient implements AutoCloseable {
      *
      * @param secure whether the pod uses TLS; its certificate is not verified
      */
-    public HttpClient pod(NodeAddress node, String namespace, String pod, int port, boolean secure) {
+    public HttpClient podClient(NodeAddress node, String namespace, String pod, int port, boolean secure) {
         String target = "/portForward/" + namespace + "/" + pod + "?port=" + port;
         HttpClient client = HttpClient.newConnection()
-                .remoteAddress(node::socket)
+                .remoteAddress(node::socketAddress)
                 .doOnChannelInit((observer, channel, address) -> channel.pipeline()
-                        .addFirst(handler(node, channel.alloc()), new PortForward(node.authority(), target)));
+                        .addFirst(sslHandler(node, channel.alloc()), new PortForward(node.authority(), target)));
         return secure
                 ? client.secure(spec -> spec.sslContext(ServiceTls.context(ClientTls.trustingAnybody(null))))
                 : client;
@@ -111,28 +111,30 @@ public final class NodeClient implements AutoCloseable {
         }
         String url = "https://" + node.authority() + target;
         return ApiException.internal(
-                verb + " " + Json.quote(url) + ": " + ConnectionFailures.describe(failure, node.socket()));
+                verb + " " + Json.quote(url) + ": " + ConnectionFailures.describe(failure, node.socketAddress()));
     }
 
     private SslContext tls(NodeAddress node) {
-        return contexts.computeIfAbsent(
+        return sslContexts.computeIfAbsent(
                 node.fingerprint(),
                 pin -> ServiceTls.context(
-                        pin.isEmpty() ? ClientTls.trustingAnybody(user()) : ClientTls.trustingOnly(pin, user())));
+                        pin.isEmpty()
+                                ? ClientTls.trustingAnybody(clientCertificate())
+                                : ClientTls.trustingOnly(pin, clientCertificate())));
     }
 
-    private synchronized Credential user() {
-        Credential cached = user;
+    private synchronized Credential clientCertificate() {
+        Credential cached = clientCertificate;
         if (cached == null) {
             cached = keyring.client(USER, List.of(Keyring.ADMINISTRATORS));
-            user = cached;
+            clientCertificate = cached;
         }
         return cached;
     }
 
-    private synchronized void forget() {
-        user = null;
-        contexts.clear();
+    private synchronized void clearCredentials() {
+        clientCertificate = null;
+        sslContexts.clear();
     }
 
     @Override

@@ -40,19 +40,19 @@ final class PortForward extends ChannelDuplexHandler {
 
     private static final String PROTOCOL = "v4.channel.k8s.io";
     private static final int MAX_FRAME_BYTES = 4 << 20;
-    private static final int LONGEST_REJECTION = 64 * 1024;
+    private static final int MAX_ERROR_BODY_BYTES = 64 * 1024;
     private static final int TIMEOUT_SECONDS = 10;
 
-    private static final byte DATA = 0;
-    private static final byte ERROR = 1;
+    private static final byte DATA_CHANNEL = 0;
+    private static final byte ERROR_CHANNEL = 1;
 
     private final WebSocketClientHandshaker handshaker;
     private final EmbeddedChannel socket =
-            new EmbeddedChannel(new HttpClientCodec(), new HttpObjectAggregator(LONGEST_REJECTION));
+            new EmbeddedChannel(new HttpClientCodec(), new HttpObjectAggregator(MAX_ERROR_BODY_BYTES));
     private boolean open;
     private boolean finished;
     private boolean delivered;
-    private int announced;
+    private int portHeadersRead;
 
     /** @param target path and query of the node's port-forward, for a single port */
     PortForward(String authority, String target) {
@@ -139,12 +139,12 @@ final class PortForward extends ChannelDuplexHandler {
     /** The first message of each stream is the number of the port. */
     private void onFrame(ChannelHandlerContext node, ByteBuf content) {
         byte stream = content.readByte();
-        if (announced < 2) {
-            announced++;
-        } else if (stream == DATA) {
+        if (portHeadersRead < 2) {
+            portHeadersRead++;
+        } else if (stream == DATA_CHANNEL) {
             delivered = true;
             node.fireChannelRead(content.readRetainedSlice(content.readableBytes()));
-        } else if (stream == ERROR && content.isReadable()) {
+        } else if (stream == ERROR_CHANNEL && content.isReadable()) {
             fail(node, content.toString(StandardCharsets.UTF_8));
         }
     }
@@ -190,8 +190,8 @@ final class PortForward extends ChannelDuplexHandler {
             node.write(bytes, promise);
             return;
         }
-        socket.writeOutbound(
-                new BinaryWebSocketFrame(Unpooled.wrappedBuffer(Unpooled.wrappedBuffer(new byte[] {DATA}), bytes)));
+        socket.writeOutbound(new BinaryWebSocketFrame(
+                Unpooled.wrappedBuffer(Unpooled.wrappedBuffer(new byte[] {DATA_CHANNEL}), bytes)));
         flush(node, promise);
     }
 

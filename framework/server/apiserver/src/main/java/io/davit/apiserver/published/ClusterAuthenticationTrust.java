@@ -25,16 +25,16 @@ public final class ClusterAuthenticationTrust {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterAuthenticationTrust.class);
 
-    private static final GroupVersionResource MAPS = new GroupVersionResource("", "v1", "configmaps");
+    private static final GroupVersionResource CONFIG_MAPS = new GroupVersionResource("", "v1", "configmaps");
 
     /** The ConfigMap's name; it is in {@code kube-system}. */
     public static final String NAME = "extension-apiserver-authentication";
 
     /** The key of the client CA bundle. */
-    public static final String CLIENTS = "client-ca-file";
+    public static final String CLIENT_CA_KEY = "client-ca-file";
 
     /** The key of the front proxy CA bundle. */
-    public static final String PROXIES = "requestheader-client-ca-file";
+    public static final String REQUEST_HEADER_CA_KEY = "requestheader-client-ca-file";
 
     private ClusterAuthenticationTrust() {}
 
@@ -48,10 +48,10 @@ public final class ClusterAuthenticationTrust {
     public static void publish(
             Registry registry, X509Certificate clients, X509Certificate frontProxy, @Nullable TrustedProxies proxies) {
         try {
-            new PublishedObject(registry, MAPS, "kube-system", NAME).write(map -> {
+            new PublishedObject(registry, CONFIG_MAPS, "kube-system", NAME).write(map -> {
                 ObjectNode data = map.withObjectProperty("data");
-                data.put(CLIENTS, Pem.certificates(List.of(clients)));
-                trust(data, TrustedProxies.with(frontProxy, proxies));
+                data.put(CLIENT_CA_KEY, Pem.certificates(List.of(clients)));
+                putRequestHeaderConfig(data, TrustedProxies.with(frontProxy, proxies));
                 return map;
             });
         } catch (ApiException e) {
@@ -59,16 +59,16 @@ public final class ClusterAuthenticationTrust {
         }
     }
 
-    private static void trust(ObjectNode data, TrustedProxies proxies) {
-        data.put(PROXIES, Pem.certificates(proxies.authorities()));
-        data.put("requestheader-allowed-names", list(proxies.names()));
-        data.put("requestheader-username-headers", list(proxies.userHeaders()));
-        data.put("requestheader-uid-headers", list(proxies.uidHeaders()));
-        data.put("requestheader-group-headers", list(proxies.groupHeaders()));
-        data.put("requestheader-extra-headers-prefix", list(proxies.extraPrefixes()));
+    private static void putRequestHeaderConfig(ObjectNode data, TrustedProxies proxies) {
+        data.put(REQUEST_HEADER_CA_KEY, Pem.certificates(proxies.authorities()));
+        data.put("requestheader-allowed-names", toJsonArray(proxies.names()));
+        data.put("requestheader-username-headers", toJsonArray(proxies.userHeaders()));
+        data.put("requestheader-uid-headers", toJsonArray(proxies.uidHeaders()));
+        data.put("requestheader-group-headers", toJsonArray(proxies.groupHeaders()));
+        data.put("requestheader-extra-headers-prefix", toJsonArray(proxies.extraPrefixes()));
     }
 
-    private static String list(List<String> texts) {
+    private static String toJsonArray(List<String> texts) {
         ArrayNode list = Json.array();
         texts.forEach(list::add);
         return Json.text(list);

@@ -28,7 +28,7 @@ public final class KubernetesEndpoints {
 
     private static final String NAME = "kubernetes";
     private static final GroupVersionResource ENDPOINTS = new GroupVersionResource("", "v1", "endpoints");
-    private static final GroupVersionResource SLICES =
+    private static final GroupVersionResource ENDPOINT_SLICES =
             new GroupVersionResource("discovery.k8s.io", "v1", "endpointslices");
 
     private KubernetesEndpoints() {}
@@ -52,7 +52,7 @@ public final class KubernetesEndpoints {
             } else {
                 endpoints.write(object -> endpoints(object, servers));
             }
-            slices(registry, servers);
+            publishSlices(registry, servers);
         } catch (ApiException e) {
             LOG.warn("failed to update the endpoints of the kubernetes Service reason={}", e.message());
         }
@@ -68,13 +68,13 @@ public final class KubernetesEndpoints {
                     ObjectNode subset = subsets.addObject();
                     ArrayNode addresses = subset.putArray("addresses");
                     ips(group).forEach(ip -> addresses.addObject().put("ip", ip));
-                    port(subset, port);
+                    setPort(subset, port);
                 });
         return object;
     }
 
     /** Writes one EndpointSlice per port and address type. Usually all servers share one. */
-    private static void slices(Registry registry, Collection<Address> servers) {
+    private static void publishSlices(Registry registry, Collection<Address> servers) {
         Map<String, List<Address>> groups = servers.stream()
                 .collect(Collectors.groupingBy(
                         each -> each.type() + " " + each.port(), TreeMap::new, Collectors.toList()));
@@ -88,15 +88,15 @@ public final class KubernetesEndpoints {
                         group));
         for (String old : existingSlices(registry)) {
             if (!byName.containsKey(old)) {
-                new PublishedObject(registry, SLICES, "default", old).delete();
+                new PublishedObject(registry, ENDPOINT_SLICES, "default", old).delete();
             }
         }
         byName.forEach((name, group) ->
-                new PublishedObject(registry, SLICES, "default", name).write(object -> slice(object, group)));
+                new PublishedObject(registry, ENDPOINT_SLICES, "default", name).write(object -> slice(object, group)));
     }
 
     private static List<String> existingSlices(Registry registry) {
-        StoredResource slices = registry.catalog().require(SLICES).stored();
+        StoredResource slices = registry.catalog().require(ENDPOINT_SLICES).stored();
         return slices.cache().list(slices.keyPrefix("default")).objects().stream()
                 .map(CachedObject::name)
                 .filter(name -> name.equals(NAME) || name.startsWith(NAME + "-ipv"))
@@ -112,7 +112,7 @@ public final class KubernetesEndpoints {
             endpoint.putArray("addresses").add(ip);
             endpoint.putObject("conditions").put("ready", true);
         }
-        port(object, servers.getFirst().port());
+        setPort(object, servers.getFirst().port());
         return object;
     }
 
@@ -120,7 +120,7 @@ public final class KubernetesEndpoints {
         return servers.stream().map(Address::ip).collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private static void port(ObjectNode object, int port) {
+    private static void setPort(ObjectNode object, int port) {
         object.putArray("ports")
                 .addObject()
                 .put("name", "https")

@@ -24,11 +24,11 @@ public final class LegacyTokenTracker {
 
     private static final Logger LOG = LoggerFactory.getLogger(LegacyTokenTracker.class);
 
-    private static final GroupVersionResource MAPS = new GroupVersionResource("", "v1", "configmaps");
+    private static final GroupVersionResource CONFIG_MAPS = new GroupVersionResource("", "v1", "configmaps");
     private static final GroupVersionResource SECRETS = new GroupVersionResource("", "v1", "secrets");
-    private static final String TRACKING = "kube-apiserver-legacy-service-account-token-tracking";
-    private static final String SINCE = "since";
-    private static final String LAST_USED = "kubernetes.io/legacy-token-last-used";
+    private static final String TRACKING_CONFIG_MAP = "kube-apiserver-legacy-service-account-token-tracking";
+    private static final String SINCE_KEY = "since";
+    private static final String LAST_USED_LABEL = "kubernetes.io/legacy-token-last-used";
 
     private final Registry registry;
     private final Clock clock;
@@ -44,9 +44,9 @@ public final class LegacyTokenTracker {
     /** Records in a ConfigMap when tracking began. */
     public void startTracking() {
         try {
-            new PublishedObject(registry, MAPS, "kube-system", TRACKING).write(map -> {
+            new PublishedObject(registry, CONFIG_MAPS, "kube-system", TRACKING_CONFIG_MAP).write(map -> {
                 ObjectNode data = map.withObjectProperty("data");
-                return data.has(SINCE) ? map : withText(map, data, SINCE);
+                return data.has(SINCE_KEY) ? map : withCurrentDate(map, data, SINCE_KEY);
             });
         } catch (ApiException e) {
             LOG.warn("failed to record the start of legacy token tracking reason={}", e.message());
@@ -64,8 +64,10 @@ public final class LegacyTokenTracker {
     private void write(String namespace, String secret) {
         try {
             new PublishedObject(registry, SECRETS, namespace, secret)
-                    .change(object -> withText(
-                            object, object.withObjectProperty("metadata").withObjectProperty("labels"), LAST_USED));
+                    .update(object -> withCurrentDate(
+                            object,
+                            object.withObjectProperty("metadata").withObjectProperty("labels"),
+                            LAST_USED_LABEL));
         } catch (ApiException e) {
             LOG.debug(
                     "failed to record the use of a legacy token namespace={} secret={} reason={}",
@@ -75,7 +77,7 @@ public final class LegacyTokenTracker {
         }
     }
 
-    private ObjectNode withText(ObjectNode object, ObjectNode part, String field) {
+    private ObjectNode withCurrentDate(ObjectNode object, ObjectNode part, String field) {
         part.put(field, today().toString());
         return object;
     }

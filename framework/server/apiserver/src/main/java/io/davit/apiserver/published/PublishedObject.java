@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** An object that the server keeps up to date. */
 public final class PublishedObject {
 
-    private static final String MANAGER = "kube-apiserver";
+    private static final String FIELD_MANAGER = "kube-apiserver";
 
     private final Registry registry;
     private final ResourceTarget target;
@@ -36,7 +36,7 @@ public final class PublishedObject {
     public void write(UnaryOperator<ObjectNode> content) {
         CachedObject existing = target.servedVersion().stored().cache().get(target.key());
         if (existing == null ? !create(content) : !isCurrent(existing, content)) {
-            change(content);
+            update(content);
         }
     }
 
@@ -51,7 +51,7 @@ public final class PublishedObject {
         ObjectNode created = Json.object();
         created.putObject("metadata").put("name", target.name());
         try {
-            registry.writer().create(target, Body.of(content.apply(created)), WriteOptions.system(MANAGER));
+            registry.writer().create(target, Body.of(content.apply(created)), WriteOptions.system(FIELD_MANAGER));
             return true;
         } catch (ApiException e) {
             if (e.reason() != Reason.ALREADY_EXISTS) {
@@ -63,14 +63,14 @@ public final class PublishedObject {
     }
 
     /** Updates an existing object. */
-    void change(UnaryOperator<ObjectNode> content) {
+    void update(UnaryOperator<ObjectNode> content) {
         registry.writer()
                 .update(
                         target,
-                        existing -> Decoded.clean(content.apply(existing.deepCopy())),
+                        existing -> Decoded.withoutErrors(content.apply(existing.deepCopy())),
                         Precondition.NONE,
                         false,
-                        WriteOptions.system(MANAGER));
+                        WriteOptions.system(FIELD_MANAGER));
     }
 
     public void delete() {
@@ -78,7 +78,7 @@ public final class PublishedObject {
             return;
         }
         try {
-            registry.deleter().delete(target, DeleteRequest.PLAIN, WriteOptions.system(MANAGER));
+            registry.deleter().delete(target, DeleteRequest.DEFAULT, WriteOptions.system(FIELD_MANAGER));
         } catch (ApiException e) {
             if (e.reason() != Reason.NOT_FOUND) {
                 throw e;

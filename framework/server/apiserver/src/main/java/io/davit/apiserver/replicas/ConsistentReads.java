@@ -19,23 +19,23 @@ import org.jspecify.annotations.Nullable;
 public final class ConsistentReads {
 
     private final Registry registry;
-    private final boolean shared;
+    private final boolean sharedStore;
 
     /** Completes for requests that arrive while a call to the store is in flight. */
-    private @Nullable CompletableFuture<Void> next;
+    private @Nullable CompletableFuture<Void> nextBatch;
 
     private boolean syncing;
 
     public ConsistentReads(Registry registry) {
         this.registry = registry;
-        this.shared = registry.store().isShared();
+        this.sharedStore = registry.store().isShared();
     }
 
     /**
      * Returns whether the request must observe other servers' latest writes. A read with a resourceVersion need not.
      */
     public boolean mustCatchUp(RequestInfo info, Query query) {
-        if (!shared || !(info.path().startsWith("/api") || info.path().startsWith("/openapi"))) {
+        if (!sharedStore || !(info.path().startsWith("/api") || info.path().startsWith("/openapi"))) {
             return false;
         }
         boolean content = info.readOnly() && !query.first("resourceVersion").isEmpty();
@@ -44,14 +44,14 @@ public final class ConsistentReads {
 
     /** Completes when this server has caught up, or exceptionally if it cannot. */
     public synchronized CompletableFuture<Void> whenCaughtUp() {
-        if (next == null) {
-            next = new CompletableFuture<>();
+        if (nextBatch == null) {
+            nextBatch = new CompletableFuture<>();
         }
         if (!syncing) {
             syncing = true;
             Thread.ofVirtual().name("catch-up").start(this::sync);
         }
-        return next;
+        return nextBatch;
     }
 
     private void sync() {
@@ -66,8 +66,8 @@ public final class ConsistentReads {
     }
 
     private synchronized @Nullable CompletableFuture<Void> takeNextBatch() {
-        CompletableFuture<Void> batch = next;
-        next = null;
+        CompletableFuture<Void> batch = nextBatch;
+        nextBatch = null;
         syncing = batch != null;
         return batch;
     }

@@ -40,9 +40,9 @@ public final class ServerLease implements AutoCloseable {
 
     private static final GroupVersionResource LEASES = new GroupVersionResource("coordination.k8s.io", "v1", "leases");
     private static final String NAMESPACE = "kube-system";
-    private static final String IDENTITY = "apiserver.kubernetes.io/identity";
-    private static final String ADDRESS = "davit.io/address";
-    private static final String ACCOUNT_KEY = "davit.io/account-key";
+    private static final String IDENTITY_LABEL = "apiserver.kubernetes.io/identity";
+    private static final String ADDRESS_ANNOTATION = "davit.io/address";
+    private static final String ACCOUNT_KEY_ANNOTATION = "davit.io/account-key";
 
     private static final Duration RENEW_INTERVAL = Duration.ofSeconds(5);
     private static final Duration LEASE_DURATION = Duration.ofSeconds(15);
@@ -56,9 +56,9 @@ public final class ServerLease implements AutoCloseable {
     private final Thread thread = Thread.ofVirtual().name("server-lease").unstarted(this::run);
 
     /** The observed Leases by key. Expiry is measured on the local clock, from when a renewal was observed. */
-    private Map<String, Seen> observed = new HashMap<>();
+    private Map<String, ObservedLease> observedLeases = new HashMap<>();
 
-    private record Seen(long revision, long since) {}
+    private record ObservedLease(long revision, long observedAt) {}
 
     /**
      * @param address the advertised address; its IP is empty if there is none
@@ -74,7 +74,7 @@ public final class ServerLease implements AutoCloseable {
     }
 
     /** Holds the Lease until closed. */
-    public static ServerLease hold(Registry registry, Address address, AccountKeys accountKeys, Clock clock) {
+    public static ServerLease acquire(Registry registry, Address address, AccountKeys accountKeys, Clock clock) {
         ServerLease lease = new ServerLease(registry, address, accountKeys, clock, System::nanoTime);
         lease.tryToRenew();
         lease.thread.start();
@@ -85,15 +85,15 @@ public final class ServerLease implements AutoCloseable {
      * Returns the signing key IDs of the servers on the store that are running or have just stopped, one per server.
      */
     static List<String> accountKeys(Registry registry, Instant now) {
-        return all(registry)
+        return listLeases(registry)
                 .filter(lease -> isHeld(lease, now))
-                .map(lease -> annotation(lease, ACCOUNT_KEY))
+                .map(lease -> annotation(lease, ACCOUNT_KEY_ANNOTATION))
                 .toList();
     }
 
     /** Returns whether this server runs the singleton tasks, which is the case if its Lease sorts first. */
-    public boolean isFirst() {
-        return all(registry)
+    public boolean isLeader() {
+        return listLeases(registry)
                 .map(lease -> Meta.of(lease.tree()).name())
                 .min(Comparator.naturalOrder())
                 .filter(name::equals)
@@ -105,10 +105,10 @@ public final class ServerLease implements AutoCloseable {
         return !renewed.isEmpty() && Instant.parse(renewed).plus(LEASE_DURATION).isAfter(now);
     }
 
-    private static Stream<CachedObject> all(Registry registry) {
+    private static Stream<CachedObject> listLeases(Registry registry) {
         StoredResource leases = registry.catalog().require(LEASES).stored();
         return leases.cache().list(leases.keyPrefix(NAMESPACE)).objects().stream()
-                .filter(lease -> lease.labels().containsKey(IDENTITY));
+                .filter(lease -> lease.labels().containsKey(IDENTITY_LABEL));
     }
 
     private static String annotation(CachedObject lease, String name) {
@@ -155,36 +155,36 @@ public final class ServerLease implements AutoCloseable {
     /** Renews this server's Lease and deletes expired ones. */
     synchronized void renew() {
         ownLease().write(this::withRenewTime);
-        Map<String, Seen> now = new HashMap<>();
-        all(registry).forEach(lease -> {
-            Seen before = observed.get(lease.key());
-            Seen state = before != null && before.revision == lease.revision()
+        Map<String, ObservedLease> now = new HashMap<>();
+        listLeases(registry).forEach(lease -> {
+            ObservedLease before = observedLeases.get(lease.key());
+            ObservedLease state = before != null && before.revision == lease.revision()
                     ? before
-                    : new Seen(lease.revision(), nanoTime.getAsLong());
-            if (nanoTime.getAsLong() - state.since < LEASE_DURATION.toNanos()) {
+                    : new ObservedLease(lease.revision(), nanoTime.getAsLong());
+            if (nanoTime.getAsLong() - state.observedAt < LEASE_DURATION.toNanos()) {
                 now.put(lease.key(), state);
             } else {
                 // a Lease that was renewed concurrently is kept
                 registry.catalog().require(LEASES).stored().store().compareAndSet(lease.key(), lease.revision(), null);
             }
         });
-        observed = now;
+        observedLeases = now;
         publish();
     }
 
     private void publish() {
         KubernetesEndpoints.publish(
                 registry,
-                all(registry)
-                        .map(lease -> annotation(lease, ADDRESS))
+                listLeases(registry)
+                        .map(lease -> annotation(lease, ADDRESS_ANNOTATION))
                         .distinct()
                         .sorted()
-                        .flatMap(text -> address(text).stream())
+                        .flatMap(text -> parseAddress(text).stream())
                         .toList());
     }
 
     /** Parses an address from a Lease; empty if it is malformed. */
-    private static Optional<Address> address(String text) {
+    private static Optional<Address> parseAddress(String text) {
         String[] parts = text.split(" ", 2);
         try {
             Ip ip = Ip.lenient(parts[0]);
@@ -199,11 +199,11 @@ public final class ServerLease implements AutoCloseable {
 
     private ObjectNode withRenewTime(ObjectNode lease) {
         Meta meta = Meta.of(lease);
-        meta.label(IDENTITY, "kube-apiserver");
+        meta.label(IDENTITY_LABEL, "kube-apiserver");
         ObjectNode annotations = meta.node().withObjectProperty("annotations");
-        annotations.put(ACCOUNT_KEY, accountKeys.fingerprint());
+        annotations.put(ACCOUNT_KEY_ANNOTATION, accountKeys.fingerprint());
         if (!address.isEmpty()) {
-            annotations.put(ADDRESS, address);
+            annotations.put(ADDRESS_ANNOTATION, address);
         }
         lease.withObjectProperty("spec")
                 .put("holderIdentity", name)

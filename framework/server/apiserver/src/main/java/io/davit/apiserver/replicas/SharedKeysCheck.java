@@ -21,26 +21,27 @@ import tools.jackson.databind.JsonNode;
  */
 public final class SharedKeysCheck {
 
-    private static final GroupVersionResource MAPS = new GroupVersionResource("", "v1", "configmaps");
+    private static final GroupVersionResource CONFIG_MAPS = new GroupVersionResource("", "v1", "configmaps");
 
     private SharedKeysCheck() {}
 
     /**
      * @throws StoreException if other running servers use different keys
      */
-    public static void require(Registry registry, Keyring keyring, Instant now) {
-        CachedObject map = registry.catalog().get(MAPS, "kube-system", ClusterAuthenticationTrust.NAME);
+    public static void verify(Registry registry, Keyring keyring, Instant now) {
+        CachedObject map = registry.catalog().get(CONFIG_MAPS, "kube-system", ClusterAuthenticationTrust.NAME);
         List<String> accountKeys = ServerLease.accountKeys(registry, now);
         if (map == null || accountKeys.isEmpty()) {
             return;
         }
         JsonNode theirs = map.tree().path("data");
-        if (!isOf(
+        if (!hasSamePublicKey(
                         keyring.authority(),
-                        theirs.path(ClusterAuthenticationTrust.CLIENTS).asString(""))
-                || !isOf(
+                        theirs.path(ClusterAuthenticationTrust.CLIENT_CA_KEY).asString(""))
+                || !hasSamePublicKey(
                         keyring.frontProxy().authority(),
-                        theirs.path(ClusterAuthenticationTrust.PROXIES).asString(""))
+                        theirs.path(ClusterAuthenticationTrust.REQUEST_HEADER_CA_KEY)
+                                .asString(""))
                 || !accountKeys.stream().allMatch(keyring.accountKeys()::trusts)) {
             throw new StoreException(
                     "the other servers on this store use a different CA or different service account keys. Copy ca.*, front-proxy-ca.* and"
@@ -49,7 +50,7 @@ public final class SharedKeysCheck {
     }
 
     /** Compares public keys, because a renewed certificate keeps its key. */
-    private static boolean isOf(X509Certificate ours, String theirs) {
+    private static boolean hasSamePublicKey(X509Certificate ours, String theirs) {
         try {
             List<X509Certificate> published = Pem.certificates(theirs.getBytes(StandardCharsets.US_ASCII));
             return published.stream().anyMatch(each -> each.getPublicKey().equals(ours.getPublicKey()));

@@ -35,7 +35,7 @@ public record GetOptions(String resourceVersion, String resourceVersionMatch) {
 
     /** Returns the resourceVersion as a number, or 0 if it is unset. */
     public long revision() {
-        String problem = resourceVersion.isEmpty() ? "" : GoNumber.unsignedProblem(resourceVersion);
+        String problem = resourceVersion.isEmpty() ? "" : GoNumber.validateUnsigned(resourceVersion);
         if (!problem.isEmpty()) {
             throw ApiException.badRequest("invalid resource version: resourceVersion: Invalid value: "
                     + Json.quote(resourceVersion) + ": " + problem);

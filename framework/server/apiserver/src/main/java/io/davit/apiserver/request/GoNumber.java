@@ -14,21 +14,21 @@ final class GoNumber {
     static long parseInt(String text) {
         boolean signed = text.startsWith("-") || text.startsWith("+");
         if (!isDigits(signed ? text.substring(1) : text)) {
-            throw ApiException.badRequest(syntax("ParseInt", text));
+            throw ApiException.badRequest(syntaxError("ParseInt", text));
         }
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException e) {
-            throw ApiException.badRequest(range("ParseInt", text));
+            throw ApiException.badRequest(rangeError("ParseInt", text));
         }
     }
 
     /** Validates an unsigned 64-bit number. Returns the error, or an empty string. */
-    static String unsignedProblem(String text) {
+    static String validateUnsigned(String text) {
         if (!isDigits(text)) {
-            return syntax("ParseUint", text);
+            return syntaxError("ParseUint", text);
         }
-        return text.length() > 19 && !fits(text) ? range("ParseUint", text) : "";
+        return text.length() > 19 && !isInRange(text) ? rangeError("ParseUint", text) : "";
     }
 
     /** Parses an unsigned decimal number, clamped to {@link Long#MAX_VALUE}. An empty string is 0. */
@@ -43,7 +43,7 @@ final class GoNumber {
         }
     }
 
-    private static boolean fits(String digits) {
+    private static boolean isInRange(String digits) {
         int start = 0;
         while (start < digits.length() - 1 && digits.charAt(start) == '0') {
             start++;
@@ -56,11 +56,11 @@ final class GoNumber {
         return !text.isEmpty() && text.chars().allMatch(c -> c >= '0' && c <= '9');
     }
 
-    private static String syntax(String function, String text) {
+    private static String syntaxError(String function, String text) {
         return "strconv." + function + ": parsing " + Json.quote(text) + ": invalid syntax";
     }
 
-    private static String range(String function, String text) {
+    private static String rangeError(String function, String text) {
         return "strconv." + function + ": parsing " + Json.quote(text) + ": value out of range";
     }
 }

@@ -101,7 +101,7 @@ public record ListOptions(
     }
 
     private String revisionProblem() {
-        return resourceVersion.isEmpty() ? "" : GoNumber.unsignedProblem(resourceVersion);
+        return resourceVersion.isEmpty() ? "" : GoNumber.validateUnsigned(resourceVersion);
     }
 
     /** Clamps numbers beyond 63 bits, which no store will ever reach. */
@@ -132,7 +132,7 @@ public record ListOptions(
                 errors.notSupported(VersionMatch.FIELD, resourceVersionMatch, List.of(VersionMatch.NOT_OLDER_THAN));
             }
         }
-        if (!continueToken.isEmpty() && (!resourceVersionMatch.isEmpty() || beginsWithAll())) {
+        if (!continueToken.isEmpty() && (!resourceVersionMatch.isEmpty() || impliesInitialEvents())) {
             errors.forbidden(VersionMatch.FIELD, "resourceVersionMatch is forbidden when continue is provided");
         }
     }
@@ -141,7 +141,7 @@ public record ListOptions(
      * A watch with an unset or 0 resourceVersion sends initial events, as if {@code sendInitialEvents} and a match had
      * been set.
      */
-    private boolean beginsWithAll() {
+    private boolean impliesInitialEvents() {
         return sendInitialEvents == null && (resourceVersion.isEmpty() || resourceVersion.equals("0"));
     }
 }

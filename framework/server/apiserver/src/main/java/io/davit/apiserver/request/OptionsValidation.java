@@ -15,8 +15,8 @@ final class OptionsValidation {
 
     static final String GROUP = "meta.k8s.io";
 
-    private static final String ALL = "All";
-    private static final int FIELD_MANAGER_MAX = 128;
+    private static final String DRY_RUN_ALL = "All";
+    private static final int MAX_FIELD_MANAGER_LENGTH = 128;
     private static final Set<String> FIELD_VALIDATIONS = Set.of("", "Ignore", "Strict", "Warn");
 
     private OptionsValidation() {}
@@ -29,8 +29,8 @@ final class OptionsValidation {
 
     static void checkFieldManager(String manager, FieldErrors errors) {
         FieldPath path = FieldPath.of("fieldManager");
-        if (manager.getBytes(StandardCharsets.UTF_8).length > FIELD_MANAGER_MAX) {
-            errors.tooLong(path, FIELD_MANAGER_MAX);
+        if (manager.getBytes(StandardCharsets.UTF_8).length > MAX_FIELD_MANAGER_LENGTH) {
+            errors.tooLong(path, MAX_FIELD_MANAGER_LENGTH);
         }
         int position = 0;
         for (int character : manager.codePoints().toArray()) {
@@ -43,10 +43,10 @@ final class OptionsValidation {
     }
 
     static void checkDryRun(List<String> dryRun, FieldErrors errors) {
-        if (!dryRun.stream().allMatch(ALL::equals)) {
+        if (!dryRun.stream().allMatch(DRY_RUN_ALL::equals)) {
             ArrayNode value = Json.array();
             dryRun.forEach(value::add);
-            errors.notSupported(FieldPath.of("dryRun"), value, List.of(ALL));
+            errors.notSupported(FieldPath.of("dryRun"), value, List.of(DRY_RUN_ALL));
         }
     }
 

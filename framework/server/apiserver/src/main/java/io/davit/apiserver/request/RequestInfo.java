@@ -46,10 +46,11 @@ public record RequestInfo(
         List<String> parts) {
 
     private static final Set<String> NAMESPACE_SUBRESOURCES = Set.of("status", "finalize");
-    private static final Set<String> VERBS_IN_PATHS = Set.of("proxy", "watch");
+    private static final Set<String> PATH_VERBS = Set.of("proxy", "watch");
 
-    private static final Set<String> LONG_VERBS = Set.of("watch", "proxy");
-    private static final Set<String> LONG_SUBRESOURCES = Set.of("attach", "exec", "log", "portforward", "proxy");
+    private static final Set<String> LONG_RUNNING_VERBS = Set.of("watch", "proxy");
+    private static final Set<String> LONG_RUNNING_SUBRESOURCES =
+            Set.of("attach", "exec", "log", "portforward", "proxy");
 
     public RequestInfo {
         parts = List.copyOf(parts);
@@ -76,7 +77,7 @@ public record RequestInfo(
         List<String> rest = parts.subList(grouped ? 3 : 2, parts.size());
 
         String verb = verb(method);
-        if (VERBS_IN_PATHS.contains(rest.getFirst())) {
+        if (PATH_VERBS.contains(rest.getFirst())) {
             if (rest.size() < 2) {
                 throw ApiException.badRequest("unable to determine kind and namespace from url, " + path);
             }
@@ -96,7 +97,7 @@ public record RequestInfo(
         boolean selects = false;
         if (name.isEmpty() && verb.equals("get")) {
             verb = query.flag("watch") ? "watch" : "list";
-            name = SelectedName.in(query);
+            name = SelectedName.fromQuery(query);
             selects = true;
         } else if (name.isEmpty() && verb.equals("delete")) {
             verb = "deletecollection";
@@ -156,7 +157,7 @@ public record RequestInfo(
 
     /** Returns whether the request is long-running, and so exempt from the request timeout. */
     public boolean isLongRunning() {
-        return LONG_VERBS.contains(verb) || LONG_SUBRESOURCES.contains(subresource);
+        return LONG_RUNNING_VERBS.contains(verb) || LONG_RUNNING_SUBRESOURCES.contains(subresource);
     }
 
     /** Returns whether the request is read-only: get, list, watch, or a GET or HEAD of a non-resource path. */

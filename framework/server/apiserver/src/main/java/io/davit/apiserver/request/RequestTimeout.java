@@ -28,11 +28,11 @@ public final class RequestTimeout {
         Duration limit = one && max.compareTo(MAX_WRITE_TIMEOUT) > 0 ? MAX_WRITE_TIMEOUT : max;
         String requested = query.first("timeout");
         if (requested.isEmpty()) {
-            return Deadline.in(limit);
+            return Deadline.after(limit);
         }
         try {
             Duration timeout = Durations.parse(requested);
-            return Deadline.in(timeout.isPositive() && timeout.compareTo(limit) < 0 ? timeout : limit);
+            return Deadline.after(timeout.isPositive() && timeout.compareTo(limit) < 0 ? timeout : limit);
         } catch (UnreadableException e) {
             throw ApiException.badRequest("invalid timeout specified in the request URL - " + e.message());
         }

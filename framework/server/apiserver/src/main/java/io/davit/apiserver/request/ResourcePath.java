@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param namespace null when the path has none; empty for {@code namespaces//<resource>}, which means all
  * @param name null for a collection
  * @param subresource null for the object itself
- * @param rest what follows the subresource, without its slash; null when nothing does
+ * @param remainingPath what follows the subresource, without its slash; null when nothing does
  */
 public record ResourcePath(
         GroupVersion groupVersion,
@@ -29,7 +29,7 @@ public record ResourcePath(
         String resource,
         @Nullable String name,
         @Nullable String subresource,
-        @Nullable String rest) {
+        @Nullable String remainingPath) {
 
     /**
      * Parses a decoded path. Returns null if it matches none of the patterns.

@@ -12,7 +12,7 @@ import java.util.Set;
  */
 public final class Routing {
 
-    private static final Set<String> ACROSS_NAMESPACES = Set.of("list", "watch");
+    private static final Set<String> ALL_NAMESPACES_VERBS = Set.of("list", "watch");
     private static final String NAME_INVALID = "Name parameter invalid: ";
 
     private Routing() {}
@@ -21,11 +21,11 @@ public final class Routing {
     public static void checkBuiltInRoute(String method, ResourcePath path, ResourceDefinition definition) {
         Set<String> verbs = path.watch() ? watchVerbs(path, definition) : verbs(path, definition);
         if (verbs.isEmpty()) {
-            throw Statuses.noSuchPath();
+            throw Statuses.pathNotFound();
         }
         boolean proxied = "proxy".equals(path.subresource()) && (method.equals("HEAD") || method.equals("OPTIONS"));
         if (!proxied && !verbs.contains(verb(method, path))) {
-            throw Statuses.noSuchMethod();
+            throw Statuses.methodNotAllowed();
         }
         if ("".equals(path.namespace()) && (path.name() != null || !method.equals("GET"))) {
             throw ApiException.badRequest("Namespace parameter required.");
@@ -39,9 +39,9 @@ public final class Routing {
      * Throws the errors of upstream's custom resource handler. Returns false if that handler would not serve the
      * request.
      */
-    public static boolean custom(RequestInfo request, ResourceDefinition definition) {
+    public static boolean checkCustomResourceRoute(RequestInfo request, ResourceDefinition definition) {
         boolean inNamespace = !request.namespace().isEmpty();
-        if (definition.namespaced() ? !inNamespace && !ACROSS_NAMESPACES.contains(request.verb()) : inNamespace) {
+        if (definition.namespaced() ? !inNamespace && !ALL_NAMESPACES_VERBS.contains(request.verb()) : inNamespace) {
             return false;
         }
         String part = request.subresource();
@@ -72,7 +72,7 @@ public final class Routing {
                 return Set.of();
             }
             boolean allNamespaces = definition.namespaced() && !inNamespace;
-            return allNamespaces && !definition.allows("list") ? Set.of() : collection(definition, allNamespaces);
+            return allNamespaces && !definition.allows("list") ? Set.of() : collectionVerbs(definition, allNamespaces);
         }
         if (inNamespace != definition.namespaced()) {
             return Set.of();
@@ -80,7 +80,7 @@ public final class Routing {
         if (path.subresource() != null) {
             Subresource subresource = definition.subresource(path.subresource());
             if (subresource == null
-                    || (path.rest() != null && !subresource.name().equals("proxy"))) {
+                    || (path.remainingPath() != null && !subresource.name().equals("proxy"))) {
                 return Set.of();
             }
             return subresource.verbs();
@@ -90,7 +90,7 @@ public final class Routing {
         return verbs;
     }
 
-    private static Set<String> collection(ResourceDefinition definition, boolean allNamespaces) {
+    private static Set<String> collectionVerbs(ResourceDefinition definition, boolean allNamespaces) {
         Set<String> verbs = new java.util.TreeSet<>(definition.verbs());
         verbs.retainAll(allNamespaces ? Set.of("list") : Set.of("list", "create", "deletecollection"));
         return verbs;

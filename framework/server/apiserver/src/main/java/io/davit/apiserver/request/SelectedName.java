@@ -13,7 +13,7 @@ final class SelectedName {
      * Returns the name that {@code fieldSelector=metadata.name=x} requires; empty if there is none or the query is
      * invalid.
      */
-    static String in(Query query) {
+    static String fromQuery(Query query) {
         String selector = query.first("fieldSelector");
         if (!selector.contains(FIELD) || !isReadable(query)) {
             return "";

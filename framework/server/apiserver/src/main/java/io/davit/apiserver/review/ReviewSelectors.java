@@ -17,14 +17,14 @@ import tools.jackson.databind.JsonNode;
  */
 final class ReviewSelectors {
 
-    private static final FieldPath RESOURCE = FieldPath.of("spec.resourceAttributes");
+    private static final FieldPath RESOURCE_ATTRIBUTES = FieldPath.of("spec.resourceAttributes");
 
     private ReviewSelectors() {}
 
     /** Validates the selectors in {@code resourceAttributes}. */
     static void check(JsonNode resource, FieldErrors errors) {
-        validateShape(resource.path("fieldSelector"), RESOURCE.child("fieldSelector"), false, errors);
-        validateShape(resource.path("labelSelector"), RESOURCE.child("labelSelector"), true, errors);
+        validateShape(resource.path("fieldSelector"), RESOURCE_ATTRIBUTES.child("fieldSelector"), false, errors);
+        validateShape(resource.path("labelSelector"), RESOURCE_ATTRIBUTES.child("labelSelector"), true, errors);
     }
 
     private static void validateShape(JsonNode selector, FieldPath path, boolean labels, FieldErrors errors) {
@@ -42,11 +42,11 @@ final class ReviewSelectors {
                     "when " + path + " is specified, requirements or rawSelector is required");
         }
         for (int i = 0; i < requirements.size(); i++) {
-            requirement(requirements.path(i), path.child("requirements").index(i), labels, errors);
+            validateRequirement(requirements.path(i), path.child("requirements").index(i), labels, errors);
         }
     }
 
-    private static void requirement(JsonNode requirement, FieldPath path, boolean labels, FieldErrors errors) {
+    private static void validateRequirement(JsonNode requirement, FieldPath path, boolean labels, FieldErrors errors) {
         String key = requirement.path("key").asString("");
         if (!labels && key.isEmpty()) {
             errors.required(path.child("key"), "must be specified");
@@ -94,14 +94,14 @@ final class ReviewSelectors {
                 .filter(each -> labels ? isLabelRequirement(each) : isFieldRequirement(each))
                 .count();
         boolean invalid =
-                requirements.isEmpty() ? !raw.isEmpty() && !parses(raw, labels) : understood < requirements.size();
+                requirements.isEmpty() ? !raw.isEmpty() && !isParsable(raw, labels) : understood < requirements.size();
         if (invalid) {
             messages.add("spec.resourceAttributes." + name + (understood > 0 ? " partially" : "")
                     + " ignored due to parse error");
         }
     }
 
-    private static boolean parses(String raw, boolean labels) {
+    private static boolean isParsable(String raw, boolean labels) {
         try {
             if (labels) {
                 LabelSelector.parse(raw);

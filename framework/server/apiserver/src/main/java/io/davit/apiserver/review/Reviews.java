@@ -30,25 +30,25 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class Reviews {
 
-    private static final String AUTHORIZATION = "authorization.k8s.io";
-    private static final Set<String> GROUPS = Set.of("authentication.k8s.io", AUTHORIZATION);
+    private static final String AUTHORIZATION_GROUP = "authorization.k8s.io";
+    private static final Set<String> GROUPS = Set.of("authentication.k8s.io", AUTHORIZATION_GROUP);
     private static final FieldPath SPEC = FieldPath.of("spec");
 
     /** The metadata fields that the server sets on a review that was sent without metadata. */
-    private static final Set<String> METADATA = Set.of("namespace", "managedFields");
+    private static final Set<String> SERVER_SET_METADATA = Set.of("namespace", "managedFields");
 
-    private final TokenReviewer tokens;
+    private final TokenReviewer tokenReviewer;
     private final Authorizer authorizer;
     private final Clock clock;
 
-    public Reviews(TokenReviewer tokens, Authorizer authorizer, Clock clock) {
-        this.tokens = tokens;
+    public Reviews(TokenReviewer tokenReviewer, Authorizer authorizer, Clock clock) {
+        this.tokenReviewer = tokenReviewer;
         this.authorizer = authorizer;
         this.clock = clock;
     }
 
     /** Whether objects of the resource are reviews. */
-    public static boolean are(ResourceDefinition definition) {
+    public static boolean isReview(ResourceDefinition definition) {
         return GROUPS.contains(definition.kind().group());
     }
 
@@ -62,26 +62,26 @@ public final class Reviews {
         String kind = review.path("kind").asString("");
         JsonNode spec = review.path("spec");
         return switch (kind) {
-            case "SelfSubjectReview" -> self(review, caller);
-            case "TokenReview" -> review.set("status", token(spec));
+            case "SelfSubjectReview" -> reviewSelf(review, caller);
+            case "TokenReview" -> review.set("status", reviewToken(spec));
             case "SelfSubjectAccessReview" -> {
                 check(review, false, null);
-                yield review.set("status", allowed(spec, caller));
+                yield review.set("status", reviewAccess(spec, caller));
             }
             case "SubjectAccessReview" -> {
                 check(review, true, null);
-                yield review.set("status", allowed(spec, subject(spec)));
+                yield review.set("status", reviewAccess(spec, subject(spec)));
             }
             case "LocalSubjectAccessReview" -> {
                 check(review, true, namespace);
-                yield review.set("status", allowed(spec, subject(spec)));
+                yield review.set("status", reviewAccess(spec, subject(spec)));
             }
-            case "SelfSubjectRulesReview" -> rules(review, spec, caller);
+            case "SelfSubjectRulesReview" -> reviewRules(review, spec, caller);
             default -> throw new IllegalArgumentException(kind + " is not a review kind");
         };
     }
 
-    private ObjectNode self(ObjectNode review, Caller caller) {
+    private ObjectNode reviewSelf(ObjectNode review, Caller caller) {
         ObjectNode response = Json.object();
         response.set("kind", review.path("kind"));
         response.set("apiVersion", review.path("apiVersion"));
@@ -93,13 +93,13 @@ public final class Reviews {
         return response;
     }
 
-    private ObjectNode token(JsonNode spec) {
+    private ObjectNode reviewToken(JsonNode spec) {
         String token = spec.path("token").asString("");
         if (token.isEmpty()) {
             throw ApiException.badRequest("token is required for TokenReview in authentication");
         }
         List<String> errors = new ArrayList<>(List.of("invalid bearer token"));
-        TokenReviewer.Owner owner = tokens.owner(token, texts(spec.path("audiences")), errors::add);
+        TokenReviewer.TokenUser owner = tokenReviewer.review(token, strings(spec.path("audiences")), errors::add);
         if (owner == null) {
             ObjectNode status = Json.object();
             status.putObject("user");
@@ -111,7 +111,7 @@ public final class Reviews {
         return status;
     }
 
-    private ObjectNode rules(ObjectNode review, JsonNode spec, Caller caller) {
+    private ObjectNode reviewRules(ObjectNode review, JsonNode spec, Caller caller) {
         String namespace = text(spec, "namespace");
         if (namespace.isEmpty()) {
             throw ApiException.badRequest("no namespace on request");
@@ -149,7 +149,7 @@ public final class Reviews {
         }
     }
 
-    private ObjectNode allowed(JsonNode spec, Caller subject) {
+    private ObjectNode reviewAccess(JsonNode spec, Caller subject) {
         Decision decision = authorizer.decide(subject, action(spec));
         ObjectNode status = Json.object().put("allowed", decision.allowed());
         String reason = decision.reason();
@@ -182,7 +182,7 @@ public final class Reviews {
     }
 
     private static Caller subject(JsonNode spec) {
-        return new Caller(text(spec, "user"), text(spec, "uid"), texts(spec.path("groups")), Map.of());
+        return new Caller(text(spec, "user"), text(spec, "uid"), strings(spec.path("groups")), Map.of());
     }
 
     /**
@@ -206,13 +206,13 @@ public final class Reviews {
         }
         if (hasSubject
                 && text(spec, "user").isEmpty()
-                && texts(spec.path("groups")).isEmpty()) {
+                && strings(spec.path("groups")).isEmpty()) {
             errors.invalid(SPEC.child("user"), "", "at least one of user or group must be specified");
         }
         ReviewSelectors.check(resource, errors);
         if (review.path("metadata").properties().stream()
-                .anyMatch(each ->
-                        !METADATA.contains(each.getKey()) && !each.getValue().isNull())) {
+                .anyMatch(each -> !SERVER_SET_METADATA.contains(each.getKey())
+                        && !each.getValue().isNull())) {
             errors.invalid(
                     FieldPath.of("metadata"),
                     review.path("metadata"),
@@ -231,7 +231,7 @@ public final class Reviews {
                     SPEC.child("nonResourceAttributes"), toErrorValue(path), "disallowed on this kind of request");
         }
         if (!errors.isEmpty()) {
-            throw ApiException.invalid(AUTHORIZATION, "", "", errors.causes());
+            throw ApiException.invalid(AUTHORIZATION_GROUP, "", "", errors.causes());
         }
     }
 
@@ -256,7 +256,7 @@ public final class Reviews {
         return node.path(field).asString("");
     }
 
-    private static List<String> texts(JsonNode list) {
+    private static List<String> strings(JsonNode list) {
         List<String> texts = new ArrayList<>();
         list.forEach(item -> texts.add(item.asString("")));
         return texts;

@@ -16,12 +16,12 @@ public interface TokenReviewer {
      * @param rejections receives the reason of each authenticator that recognizes the token and rejects it
      */
     @Nullable
-    Owner owner(String token, List<String> audiences, Consumer<String> rejections);
+    TokenUser review(String token, List<String> audiences, Consumer<String> rejections);
 
     /**
      * The user of a token.
      *
      * @param audiences the requested audiences for which the token is valid
      */
-    record Owner(Caller caller, List<String> audiences) {}
+    record TokenUser(Caller caller, List<String> audiences) {}
 }

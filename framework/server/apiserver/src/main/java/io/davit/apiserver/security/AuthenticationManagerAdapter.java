@@ -33,58 +33,59 @@ public final class AuthenticationManagerAdapter implements Authenticator {
     private static final Duration CACHE_TTL = Duration.ofSeconds(10);
 
     private static final int CACHE_SIZE = 10_000;
-    private static final AuthenticationTrustResolver TRUST = new AuthenticationTrustResolverImpl();
+    private static final AuthenticationTrustResolver TRUST_RESOLVER = new AuthenticationTrustResolverImpl();
 
     private final ReactiveAuthenticationManager manager;
-    private final @Nullable Function<String, Authentication> bearerTokens;
+    private final @Nullable Function<String, Authentication> bearerTokenConverter;
     private final String prefix;
-    private final ResponseCache<String, Identity> byDigest;
+    private final ResponseCache<String, Identity> identityCache;
 
     /**
-     * @param bearerTokens converts a bearer token to an authentication request; null leaves tokens to other
+     * @param bearerTokenConverter converts a bearer token to an authentication request; null leaves tokens to other
      *     authenticators
      * @param prefix prepended to usernames and groups
      */
     public AuthenticationManagerAdapter(
             ReactiveAuthenticationManager manager,
-            @Nullable Function<String, Authentication> bearerTokens,
+            @Nullable Function<String, Authentication> bearerTokenConverter,
             String prefix,
             Clock clock) {
         this.manager = manager;
-        this.bearerTokens = bearerTokens;
+        this.bearerTokenConverter = bearerTokenConverter;
         this.prefix = prefix;
-        this.byDigest = new ResponseCache<>(CACHE_SIZE, clock);
+        this.identityCache = new ResponseCache<>(CACHE_SIZE, clock);
     }
 
     /** Also true for cached credentials, which could expire before {@link #identify} is called. */
     @Override
     public boolean waits(Credentials credentials) {
-        return credentials.token().isEmpty() ? !basic(credentials).isEmpty() : bearerTokens != null;
+        return credentials.token().isEmpty() ? !basicCredentials(credentials).isEmpty() : bearerTokenConverter != null;
     }
 
     @Override
     public @Nullable Identity identify(Credentials credentials) {
         if (!credentials.token().isEmpty()) {
-            return bearerTokens == null
+            return bearerTokenConverter == null
                     ? null
-                    : cached("bearer " + credentials.token(), bearerTokens.apply(credentials.token()));
+                    : authenticateCached(
+                            "bearer " + credentials.token(), bearerTokenConverter.apply(credentials.token()));
         }
-        String encoded = basic(credentials);
+        String encoded = basicCredentials(credentials);
         if (encoded.isEmpty()) {
             return null;
         }
         credentials.forbidAnonymous();
-        Authentication request = password(encoded);
-        return request == null ? null : cached(BASIC + encoded, request);
+        Authentication request = passwordAuthentication(encoded);
+        return request == null ? null : authenticateCached(BASIC + encoded, request);
     }
 
-    private @Nullable Identity cached(String credentials, Authentication request) {
+    private @Nullable Identity authenticateCached(String credentials, Authentication request) {
         String digest = StaticTokenAuthenticator.digest(credentials);
-        Identity identity = byDigest.get(digest);
+        Identity identity = identityCache.get(digest);
         if (identity == null) {
             identity = authenticate(request);
             if (identity != null) {
-                byDigest.put(digest, identity, CACHE_TTL);
+                identityCache.put(digest, identity, CACHE_TTL);
             }
         }
         return identity;
@@ -93,7 +94,7 @@ public final class AuthenticationManagerAdapter implements Authenticator {
     private @Nullable Identity authenticate(Authentication request) {
         try {
             Authentication result = manager.authenticate(request).block(TIMEOUT);
-            return result != null && TRUST.isAuthenticated(result) ? identity(result) : null;
+            return result != null && TRUST_RESOLVER.isAuthenticated(result) ? identity(result) : null;
         } catch (AuthenticationServiceException unavailable) {
             // not the client's mistake, so the caller logs it
             throw unavailable;
@@ -118,14 +119,14 @@ public final class AuthenticationManagerAdapter implements Authenticator {
     }
 
     /** Returns the encoded Basic credentials; empty if there are none. */
-    private static String basic(Credentials credentials) {
+    private static String basicCredentials(Credentials credentials) {
         String header = credentials.headers().getFirst(HttpHeaders.AUTHORIZATION);
         return header != null && header.regionMatches(true, 0, BASIC, 0, BASIC.length())
                 ? header.substring(BASIC.length()).strip()
                 : "";
     }
 
-    private static @Nullable Authentication password(String encoded) {
+    private static @Nullable Authentication passwordAuthentication(String encoded) {
         try {
             String[] parts = new String(Base64.getDecoder().decode(encoded), UTF_8).split(":", 2);
             return parts.length == 2 ? UsernamePasswordAuthenticationToken.unauthenticated(parts[0], parts[1]) : null;

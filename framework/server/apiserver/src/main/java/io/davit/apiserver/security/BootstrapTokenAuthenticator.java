@@ -49,10 +49,10 @@ public final class BootstrapTokenAuthenticator implements Authenticator {
         }
         String id = token.group(1);
         CachedObject secret = catalog.get(SECRETS, "kube-system", "bootstrap-token-" + id);
-        return secret == null ? null : owner(secret.tree(), id, token.group(2));
+        return secret == null ? null : identityOf(secret.tree(), id, token.group(2));
     }
 
-    private @Nullable Identity owner(ObjectNode secret, String id, String key) {
+    private @Nullable Identity identityOf(ObjectNode secret, String id, String key) {
         JsonNode data = secret.path("data");
         boolean valid = secret.path("type").asString("").equals("bootstrap.kubernetes.io/token")
                 && !Meta.of(secret).isTerminating()

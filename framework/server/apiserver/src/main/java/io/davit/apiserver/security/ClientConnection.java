@@ -39,10 +39,10 @@ final class ClientConnection {
     private final List<X509Certificate> chain;
     private final @Nullable X509Certificate certificate;
     private final @Nullable Identity certificateIdentity;
-    private final long expires;
+    private final long certificateExpiryMillis;
     private String token = "";
     private String digest = "";
-    private String read = "";
+    private String verifiedToken = "";
     private @Nullable ServiceAccountToken accountToken;
     private final Map<List<X509Certificate>, Boolean> verifiedChains = new HashMap<>();
 
@@ -50,8 +50,8 @@ final class ClientConnection {
         this.session = session;
         this.chain = chain(session);
         this.certificate = chain.isEmpty() ? null : chain.getFirst();
-        this.certificateIdentity = certificate == null ? null : X509Authenticator.owner(certificate);
-        this.expires =
+        this.certificateIdentity = certificate == null ? null : X509Authenticator.identityOf(certificate);
+        this.certificateExpiryMillis =
                 certificate == null ? 0 : certificate.getNotAfter().toInstant().toEpochMilli();
     }
 
@@ -71,7 +71,7 @@ final class ClientConnection {
         SSLSession session = tls == null ? null : tls.engine().getSession();
         Attribute<ClientConnection> retained = channel.attr(KEY);
         ClientConnection existing = retained.get();
-        if (existing == null || !existing.isOf(session)) {
+        if (existing == null || !existing.hasSession(session)) {
             existing = new ClientConnection(session);
             retained.set(existing);
         }
@@ -79,7 +79,7 @@ final class ClientConnection {
     }
 
     @SuppressWarnings("ReferenceEquality") // an equal session may have a different certificate
-    private boolean isOf(@Nullable SSLSession now) {
+    private boolean hasSession(@Nullable SSLSession now) {
         return session == now;
     }
 
@@ -106,7 +106,7 @@ final class ClientConnection {
 
     /** Returns the remaining validity of the client certificate in seconds; negative if it has expired. */
     long remainingSeconds() {
-        return (expires - System.currentTimeMillis()) / 1000;
+        return (certificateExpiryMillis - System.currentTimeMillis()) / 1000;
     }
 
     /** Returns whether one of the CAs signed the certificate for client authentication. */
@@ -138,9 +138,9 @@ final class ClientConnection {
     /** Returns the claims of a service account token, verifying its signature only once. */
     synchronized @Nullable ServiceAccountToken accountToken(
             String presented, Function<String, @Nullable ServiceAccountToken> reader) {
-        if (!presented.equals(read)) {
+        if (!presented.equals(verifiedToken)) {
             accountToken = reader.apply(presented);
-            read = presented;
+            verifiedToken = presented;
         }
         return accountToken;
     }

@@ -42,7 +42,7 @@ public final class FrontendFilter implements WebFilter {
         }
         HttpServerRequest request = ServerHttpRequestDecorator.getNativeRequest(exchange.getRequest());
         Visit visit = new Visit(
-                request.requestHeaders().get(ApiRequest.TARGET, ""),
+                request.requestHeaders().get(ApiRequest.TARGET_HEADER, ""),
                 request,
                 ServerHttpResponseDecorator.getNativeResponse(exchange.getResponse()),
                 Mono.defer(() -> authenticate(exchange)));
@@ -57,18 +57,18 @@ public final class FrontendFilter implements WebFilter {
         return preparation
                 .publishOn(Schedulers.fromExecutorService(ClientConnection.eventLoop(exchange.getRequest())))
                 .thenReturn(true)
-                .onErrorResume(failure ->
-                        Responses.reject(exchange, Statuses.rejection(failure)).then(Mono.empty()))
+                .onErrorResume(failure -> Responses.reject(exchange, Statuses.toApiException(failure))
+                        .then(Mono.empty()))
                 .flatMap(unused -> chain.filter(exchange));
     }
 
     private Mono<Visitor> authenticate(ServerWebExchange exchange) {
         Credentials credentials = Credentials.of(ApiRequest.read(exchange, timeout));
-        return Mono.fromCallable(() -> visitor(credentials)).subscribeOn(SecurityFilter.WAITING);
+        return Mono.fromCallable(() -> visitor(credentials)).subscribeOn(SecurityFilter.BLOCKING_SCHEDULER);
     }
 
     private @Nullable Visitor visitor(Credentials credentials) {
-        Identity identity = authenticators.await(credentials);
+        Identity identity = authenticators.authenticateBlocking(credentials);
         if (identity == null || identity.caller().groups().contains(Identity.UNAUTHENTICATED)) {
             return null;
         }

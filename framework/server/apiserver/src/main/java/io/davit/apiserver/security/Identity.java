@@ -14,13 +14,13 @@ import java.util.List;
 public record Identity(Caller caller, List<String> audiences) {
 
     /** The audience of this server. */
-    static final List<String> SERVER_AUDIENCES = List.of(TokenSubresource.API_SERVER);
+    static final List<String> SERVER_AUDIENCES = List.of(TokenSubresource.API_SERVER_AUDIENCE);
 
     static final String UNAUTHENTICATED = "system:unauthenticated";
     private static final String AUTHENTICATED = "system:authenticated";
 
     public Identity {
-        caller = complete(caller);
+        caller = withAuthenticatedGroup(caller);
         audiences = List.copyOf(audiences);
     }
 
@@ -36,7 +36,7 @@ public record Identity(Caller caller, List<String> audiences) {
                 : requested.stream().filter(audiences::contains).toList();
     }
 
-    private static Caller complete(Caller caller) {
+    private static Caller withAuthenticatedGroup(Caller caller) {
         if (caller.groups().contains(AUTHENTICATED) || caller.groups().contains(UNAUTHENTICATED)) {
             return caller;
         }

@@ -33,10 +33,10 @@ import reactor.netty.http.server.HttpServerRequest;
  */
 final class Impersonation {
 
-    private static final String PREFIX = "Impersonate-";
-    private static final String EXTRA = "extra-";
-    private static final String AUTHENTICATION = "authentication.k8s.io";
-    private static final String ACCOUNT = "system:serviceaccount:";
+    private static final String HEADER_PREFIX = "Impersonate-";
+    private static final String EXTRA_PREFIX = "extra-";
+    private static final String AUTHENTICATION_GROUP = "authentication.k8s.io";
+    private static final String SERVICE_ACCOUNT_PREFIX = "system:serviceaccount:";
     private static final String ASSOCIATED_NODE = "associated-node";
     private static final String NODE_NAME = "authentication.kubernetes.io/node-name";
     private static final String MASTERS = "system:masters";
@@ -51,7 +51,7 @@ final class Impersonation {
     }
 
     /** Returns the impersonated user, or the authenticated user if there are no impersonation headers. */
-    Caller caller(Caller requester, ServerHttpRequest request, Action action) {
+    Caller resolveCaller(Caller requester, ServerHttpRequest request, Action action) {
         return isRequested(request) ? impersonate(requester, request.getHeaders(), action) : requester;
     }
 
@@ -70,7 +70,7 @@ final class Impersonation {
     }
 
     private static boolean hasPrefix(CharSequence header) {
-        return AsciiString.regionMatchesAscii(header, true, 0, PREFIX, 0, PREFIX.length());
+        return AsciiString.regionMatchesAscii(header, true, 0, HEADER_PREFIX, 0, HEADER_PREFIX.length());
     }
 
     private Caller impersonate(Caller requester, HttpHeaders headers, Action action) {
@@ -83,7 +83,7 @@ final class Impersonation {
             }
             throw ApiException.badRequest("requested " + format(target) + " without impersonating a user name");
         }
-        return complete(authorize(requester, target, action));
+        return withImpliedGroups(authorize(requester, target, action));
     }
 
     private static Caller read(HttpHeaders headers) {
@@ -97,14 +97,16 @@ final class Impersonation {
             if (!hasPrefix(header) || values.isEmpty()) {
                 continue;
             }
-            String description = lower.substring(PREFIX.length());
+            String description = lower.substring(HEADER_PREFIX.length());
             switch (description) {
                 case "user" -> name = values.getFirst();
                 case "uid" -> uid = values.getFirst();
                 case "group" -> groups.addAll(values);
                 default -> {
-                    if (description.startsWith(EXTRA)) {
-                        extra.computeIfAbsent(unescape(description.substring(EXTRA.length())), key -> new ArrayList<>())
+                    if (description.startsWith(EXTRA_PREFIX)) {
+                        extra.computeIfAbsent(
+                                        unescape(description.substring(EXTRA_PREFIX.length())),
+                                        key -> new ArrayList<>())
                                 .addAll(values);
                     }
                 }
@@ -128,7 +130,7 @@ final class Impersonation {
      * impersonate the user name and lacks only another attribute.
      */
     private Caller authorize(Caller requester, Caller target, Action action) {
-        List<Action> attributes = parts(target, "", "impersonate");
+        List<Action> attributes = attributeActions(target, "", "impersonate");
         Denial reported = firstDenial(requester, attributes);
         if (reported == null) {
             return target;
@@ -182,15 +184,15 @@ final class Impersonation {
         String verb = "impersonate:" + mode;
         required.addAll(
                 mode.equals(ASSOCIATED_NODE)
-                        ? List.of(new Action.OnResource(verb, AUTHENTICATION, "nodes", "", "", "*"))
-                        : parts(target, AUTHENTICATION, verb));
+                        ? List.of(new Action.OnResource(verb, AUTHENTICATION_GROUP, "nodes", "", "", "*"))
+                        : attributeActions(target, AUTHENTICATION_GROUP, verb));
         return required;
     }
 
     private static void requireUnprivileged(Caller target) {
         if (target.groups().contains(MASTERS)) {
             throw ApiException.forbidden(
-                    new GroupResource(AUTHENTICATION, "groups"),
+                    new GroupResource(AUTHENTICATION_GROUP, "groups"),
                     MASTERS,
                     "impersonating the system:masters group is not allowed");
         }
@@ -203,23 +205,23 @@ final class Impersonation {
 
     private static boolean isServiceAccount(String name) {
         String[] parts = name.split(":", -1);
-        return name.startsWith(ACCOUNT)
+        return name.startsWith(SERVICE_ACCOUNT_PREFIX)
                 && parts.length == 4
                 && Names.dns1123Label(parts[2]).isEmpty()
                 && Names.dns1123Subdomain(parts[3]).isEmpty();
     }
 
     /** Returns one action to authorize for each attribute of the impersonated identity. */
-    private static List<Action> parts(Caller target, String group, String verb) {
+    private static List<Action> attributeActions(Caller target, String group, String verb) {
         List<Action> parts = new ArrayList<>();
         parts.add(userAction(target.name(), group, verb));
         if (!target.uid().isEmpty()) {
-            parts.add(new Action.OnResource(verb, AUTHENTICATION, "uids", "", "", target.uid()));
+            parts.add(new Action.OnResource(verb, AUTHENTICATION_GROUP, "uids", "", "", target.uid()));
         }
         target.groups().forEach(each -> parts.add(new Action.OnResource(verb, group, "groups", "", "", each)));
         target.extra()
-                .forEach((key, values) -> values.forEach(
-                        value -> parts.add(new Action.OnResource(verb, AUTHENTICATION, "userextras", key, "", value))));
+                .forEach((key, values) -> values.forEach(value ->
+                        parts.add(new Action.OnResource(verb, AUTHENTICATION_GROUP, "userextras", key, "", value))));
         return parts;
     }
 
@@ -228,13 +230,13 @@ final class Impersonation {
         if (isServiceAccount(name)) {
             return new Action.OnResource(verb, group, "serviceaccounts", "", account[2], account[3]);
         }
-        return isNode(name) && group.equals(AUTHENTICATION)
+        return isNode(name) && group.equals(AUTHENTICATION_GROUP)
                 ? new Action.OnResource(verb, group, "nodes", "", "", name.substring(User.NODE.length()))
                 : new Action.OnResource(verb, group, "users", "", "", name);
     }
 
     /** Adds the groups that the user name implies. */
-    private static Caller complete(Caller target) {
+    private static Caller withImpliedGroups(Caller target) {
         List<String> groups = new ArrayList<>(target.groups());
         String[] account = target.name().split(":", 4);
         if (groups.isEmpty() && isServiceAccount(target.name())) {
@@ -249,18 +251,18 @@ final class Impersonation {
 
     /** Formats the user as Go does, to match upstream's error message. */
     private static String format(Caller target) {
-        String groups = target.groups().isEmpty() ? "(nil)" : list(target.groups());
+        String groups = target.groups().isEmpty() ? "(nil)" : formatList(target.groups());
         String extra = target.extra().isEmpty()
                 ? "(nil)"
                 : new TreeMap<>(target.extra())
                         .entrySet().stream()
-                                .map(each -> Json.quote(each.getKey()) + ":[]string" + list(each.getValue()))
+                                .map(each -> Json.quote(each.getKey()) + ":[]string" + formatList(each.getValue()))
                                 .collect(Collectors.joining(", ", "{", "}"));
         return "&user.DefaultInfo{Name:\"\", UID:" + Json.quote(target.uid()) + ", Groups:[]string" + groups
                 + ", Extra:map[string][]string" + extra + "}";
     }
 
-    private static String list(List<String> values) {
+    private static String formatList(List<String> values) {
         return values.stream().map(Json::quote).collect(Collectors.joining(", ", "{", "}"));
     }
 }

@@ -24,7 +24,7 @@ public final class RequestHeaderAuthenticator implements Authenticator {
 
     @Override
     public @Nullable Identity identify(Credentials credentials) {
-        String name = first(credentials.headers(), proxies.userHeaders());
+        String name = firstHeader(credentials.headers(), proxies.userHeaders());
         if (name.isEmpty() || !isProxy(credentials)) {
             return null;
         }
@@ -32,7 +32,7 @@ public final class RequestHeaderAuthenticator implements Authenticator {
         proxies.groupHeaders()
                 .forEach(header -> groups.addAll(credentials.headers().getOrEmpty(header)));
         return Identity.of(new Caller(
-                name, first(credentials.headers(), proxies.uidHeaders()), groups, extra(credentials.headers())));
+                name, firstHeader(credentials.headers(), proxies.uidHeaders()), groups, extra(credentials.headers())));
     }
 
     private boolean isProxy(Credentials credentials) {
@@ -45,7 +45,7 @@ public final class RequestHeaderAuthenticator implements Authenticator {
                 && connection.isSignedBy(proxies.authorities());
     }
 
-    private static String first(HttpHeaders headers, List<String> names) {
+    private static String firstHeader(HttpHeaders headers, List<String> names) {
         return names.stream()
                 .flatMap(name -> headers.getOrEmpty(name).stream())
                 .map(String::strip)
@@ -59,7 +59,7 @@ public final class RequestHeaderAuthenticator implements Authenticator {
         for (String header : headers.headerNames()) {
             for (String prefix : proxies.extraPrefixes()) {
                 if (header.length() > prefix.length() && header.regionMatches(true, 0, prefix, 0, prefix.length())) {
-                    extra.computeIfAbsent(key(header.substring(prefix.length())), key -> new ArrayList<>())
+                    extra.computeIfAbsent(unescapeKey(header.substring(prefix.length())), key -> new ArrayList<>())
                             .addAll(headers.getOrEmpty(header));
                     break;
                 }
@@ -69,7 +69,7 @@ public final class RequestHeaderAuthenticator implements Authenticator {
     }
 
     /** Unescapes an extra key, which may contain characters that are not allowed in header names. */
-    private static String key(String escaped) {
+    private static String unescapeKey(String escaped) {
         String lower = escaped.toLowerCase(Locale.ROOT);
         try {
             return URLDecoder.decode(lower.replace("+", "%2B"), StandardCharsets.UTF_8);

@@ -44,19 +44,19 @@ import reactor.core.scheduler.Schedulers;
  */
 public final class SecurityFilter implements WebFilter {
 
-    static final Scheduler WAITING = Schedulers.fromExecutor(
+    static final Scheduler BLOCKING_SCHEDULER = Schedulers.fromExecutor(
             task -> Thread.ofVirtual().name("authenticate").start(task));
 
-    private static final LongAdder AUTHENTICATED = Metrics.AUTHENTICATION_ATTEMPTS.with("success");
-    private static final LongAdder UNKNOWN = Metrics.AUTHENTICATION_ATTEMPTS.with("failure");
-    private static final LongAdder ALLOWED = Metrics.AUTHORIZATION_ATTEMPTS.with("allowed");
-    private static final LongAdder DENIED = Metrics.AUTHORIZATION_ATTEMPTS.with("no-opinion");
+    private static final LongAdder AUTHENTICATION_SUCCESSES = Metrics.AUTHENTICATION_ATTEMPTS.withLabels("success");
+    private static final LongAdder AUTHENTICATION_FAILURES = Metrics.AUTHENTICATION_ATTEMPTS.withLabels("failure");
+    private static final LongAdder ALLOWED_REQUESTS = Metrics.AUTHORIZATION_ATTEMPTS.withLabels("allowed");
+    private static final LongAdder DENIED_REQUESTS = Metrics.AUTHORIZATION_ATTEMPTS.withLabels("no-opinion");
 
     private final ConsistentReads consistentReads;
     private final UnionAuthenticator authenticators;
     private final Audit audit;
     private final Impersonation impersonation;
-    private final FlowController flows;
+    private final FlowController flowController;
     private final Authorizer authorizer;
     private final BooleanSupplier callsWebhooks;
     private final RequestMetricLabels labels;
@@ -70,7 +70,7 @@ public final class SecurityFilter implements WebFilter {
             ConsistentReads consistentReads,
             UnionAuthenticator authenticators,
             Audit audit,
-            FlowController flows,
+            FlowController flowController,
             Authorizer authorizer,
             BooleanSupplier callsWebhooks,
             RequestMetricLabels labels,
@@ -79,7 +79,7 @@ public final class SecurityFilter implements WebFilter {
         this.authenticators = authenticators;
         this.audit = audit;
         this.impersonation = new Impersonation(authorizer);
-        this.flows = flows;
+        this.flowController = flowController;
         this.authorizer = authorizer;
         this.callsWebhooks = callsWebhooks;
         this.labels = labels;
@@ -90,13 +90,13 @@ public final class SecurityFilter implements WebFilter {
     public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
         ApiRequest request;
         try {
-            request = ApiRequest.read(exchange, flows.timeout());
+            request = ApiRequest.read(exchange, flowController.timeout());
         } catch (ApiException e) {
             return Responses.reject(exchange, e);
         }
         return consistentReads.mustCatchUp(request.info(), request.query())
                 ? catchUp(request, chain)
-                : identify(request, chain);
+                : authenticate(request, chain);
     }
 
     /** Waits for other servers' writes first, because authentication and authorization depend on them. */
@@ -104,29 +104,32 @@ public final class SecurityFilter implements WebFilter {
         Scheduler eventLoop = eventLoop(request);
         return Mono.fromFuture(consistentReads.whenCaughtUp(), true)
                 .publishOn(eventLoop)
-                .timeout(request.deadline().left(flows.timeout()), Mono.error(Deadline::timeoutError), eventLoop)
+                .timeout(
+                        request.deadline().remaining(flowController.timeout()),
+                        Mono.error(Deadline::timeoutError),
+                        eventLoop)
                 .then(Mono.just(true))
-                .onErrorResume(failure -> Responses.reject(request.exchange(), Statuses.rejection(failure))
+                .onErrorResume(failure -> Responses.reject(request.exchange(), Statuses.toApiException(failure))
                         .then(Mono.empty()))
-                .flatMap(unused -> identify(request, chain));
+                .flatMap(unused -> authenticate(request, chain));
     }
 
-    private Mono<Void> identify(ApiRequest request, WebFilterChain chain) {
+    private Mono<Void> authenticate(ApiRequest request, WebFilterChain chain) {
         Credentials credentials = Credentials.of(request);
         Identity client = authenticators.tryAuthenticate(credentials);
         return UnionAuthenticator.WOULD_BLOCK.equals(client)
                 ? authenticateAsync(request, credentials, chain)
-                : admit(request, client, chain);
+                : afterAuthentication(request, client, chain);
     }
 
     /** Authenticates on another thread, then resumes on the event loop. */
     private Mono<Void> authenticateAsync(ApiRequest request, Credentials credentials, WebFilterChain chain) {
-        return await(request, () -> Optional.ofNullable(authenticators.await(credentials)))
-                .flatMap(client -> admit(request, client.orElse(null), chain));
+        return await(request, () -> Optional.ofNullable(authenticators.authenticateBlocking(credentials)))
+                .flatMap(client -> afterAuthentication(request, client.orElse(null), chain));
     }
 
     private static <T> Mono<T> await(ApiRequest request, Callable<T> response) {
-        return Mono.fromCallable(response).subscribeOn(WAITING).publishOn(eventLoop(request));
+        return Mono.fromCallable(response).subscribeOn(BLOCKING_SCHEDULER).publishOn(eventLoop(request));
     }
 
     private static Scheduler eventLoop(ApiRequest request) {
@@ -134,22 +137,22 @@ public final class SecurityFilter implements WebFilter {
                 ClientConnection.eventLoop(request.exchange().getRequest()));
     }
 
-    private Mono<Void> admit(ApiRequest request, @Nullable Identity client, WebFilterChain chain) {
-        (client == null ? UNKNOWN : AUTHENTICATED).increment();
+    private Mono<Void> afterAuthentication(ApiRequest request, @Nullable Identity client, WebFilterChain chain) {
+        (client == null ? AUTHENTICATION_FAILURES : AUTHENTICATION_SUCCESSES).increment();
         if (client == null) {
-            return observeCompletion(request, rejectUnknown(request));
+            return observeCompletion(request, rejectUnauthenticated(request));
         }
         request.measurement()
-                .trace(tracing.startSpan(
+                .attachSpan(tracing.startSpan(
                         request.method(),
                         request.info(),
                         request.exchange().getRequest().getHeaders(),
                         client.caller()));
-        ApiRequest audited = audit(request, client.caller());
-        return observeCompletion(audited, pass(audited, client.caller(), chain));
+        ApiRequest audited = beginAudit(request, client.caller());
+        return observeCompletion(audited, authorizeAndServe(audited, client.caller(), chain));
     }
 
-    private Mono<Void> pass(ApiRequest request, Caller authenticated, WebFilterChain chain) {
+    private Mono<Void> authorizeAndServe(ApiRequest request, Caller authenticated, WebFilterChain chain) {
         return afterAuthorization(
                 request,
                 authenticated,
@@ -180,24 +183,24 @@ public final class SecurityFilter implements WebFilter {
         return next.apply(allowed);
     }
 
-    private Mono<Void> rejectUnknown(ApiRequest request) {
-        String id = audit.reject(
+    private Mono<Void> rejectUnauthenticated(ApiRequest request) {
+        String id = audit.recordAuthenticationFailure(
                 request.info(),
                 () -> RequestAuditing.origin(request),
                 "Authentication failed, "
                         + (request.authorization().isEmpty() ? "no credentials provided" : "attempted: bearer"));
-        show(request, "Audit-Id", id);
+        setResponseHeader(request, "Audit-Id", id);
         return reject(request, Statuses.unauthorized());
     }
 
-    private ApiRequest audit(ApiRequest request, Caller authenticated) {
+    private ApiRequest beginAudit(ApiRequest request, Caller authenticated) {
         AuditContext auditContext = audit.begin(authenticated, request.info(), () -> RequestAuditing.origin(request));
-        show(request, "Audit-Id", auditContext.id());
+        setResponseHeader(request, "Audit-Id", auditContext.id());
         return request.withAudit(auditContext);
     }
 
     private ApiRequest impersonate(ApiRequest request, Caller authenticated) {
-        Caller caller = impersonation.caller(
+        Caller caller = impersonation.resolveCaller(
                 authenticated, request.exchange().getRequest(), request.info().action());
         if (!caller.equals(authenticated)) {
             request.trail().recordImpersonation(caller);
@@ -210,15 +213,15 @@ public final class SecurityFilter implements WebFilter {
         if (request.info().isLongRunning() && !request.info().verb().equals("watch")) {
             return response.apply(request);
         }
-        Flow flow = flows.of(request.caller(), request.info());
-        show(request, "X-Kubernetes-PF-FlowSchema-UID", flow.schemaUid());
-        show(request, "X-Kubernetes-PF-PriorityLevel-UID", flow.levelUid());
-        int width = flow.isExempt() ? 0 : flows.width(request.info());
+        Flow flow = flowController.of(request.caller(), request.info());
+        setResponseHeader(request, "X-Kubernetes-PF-FlowSchema-UID", flow.schemaUid());
+        setResponseHeader(request, "X-Kubernetes-PF-PriorityLevel-UID", flow.levelUid());
+        int width = flow.isExempt() ? 0 : flowController.estimateSeats(request.info());
         Seat seat = flow.tryAcquire(width);
         if (seat != null) {
             return serve(request, seat, response);
         }
-        return flow.await(
+        return flow.awaitSeat(
                         request.caller(),
                         request.info(),
                         width,
@@ -233,9 +236,9 @@ public final class SecurityFilter implements WebFilter {
             return response.apply(request);
         }
         try {
-            return response.apply(request.withSeat(seat)).doFinally(any -> seat.free());
+            return response.apply(request.withSeat(seat)).doFinally(any -> seat.release());
         } catch (RuntimeException e) {
-            seat.free();
+            seat.release();
             throw e;
         }
     }
@@ -244,7 +247,7 @@ public final class SecurityFilter implements WebFilter {
         request.deadline().check();
         Action action = request.info().action();
         Decision decision = authorizer.decide(request.caller(), action);
-        (decision.allowed() ? ALLOWED : DENIED).increment();
+        (decision.allowed() ? ALLOWED_REQUESTS : DENIED_REQUESTS).increment();
         if (request.trail() != AuditContext.NONE) {
             request.trail().annotate("authorization.k8s.io/decision", decision.allowed() ? "allow" : "forbid");
             request.trail().annotate("authorization.k8s.io/reason", decision.reason());
@@ -256,7 +259,7 @@ public final class SecurityFilter implements WebFilter {
     }
 
     private Mono<Void> reject(ApiRequest request, ApiException rejection) {
-        labels.rejected(request);
+        labels.recordRejection(request);
         return Responses.reject(request, rejection);
     }
 
@@ -269,7 +272,7 @@ public final class SecurityFilter implements WebFilter {
         });
     }
 
-    private static void show(ApiRequest request, String header, String value) {
+    private static void setResponseHeader(ApiRequest request, String header, String value) {
         if (!value.isEmpty()) {
             HttpHeaders headers = request.exchange().getResponse().getHeaders();
             headers.set(header, value);

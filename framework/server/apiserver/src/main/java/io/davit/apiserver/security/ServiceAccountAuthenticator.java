@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
 /** Authenticates service account tokens that this server signed. */
 public final class ServiceAccountAuthenticator implements Authenticator {
 
-    private final ServiceAccountTokenIssuer tokens;
-    private final LegacyTokenTracker use;
+    private final ServiceAccountTokenIssuer tokenIssuer;
+    private final LegacyTokenTracker legacyTokenTracker;
 
-    public ServiceAccountAuthenticator(ServiceAccountTokenIssuer tokens, LegacyTokenTracker use) {
-        this.tokens = tokens;
-        this.use = use;
+    public ServiceAccountAuthenticator(ServiceAccountTokenIssuer tokenIssuer, LegacyTokenTracker legacyTokenTracker) {
+        this.tokenIssuer = tokenIssuer;
+        this.legacyTokenTracker = legacyTokenTracker;
     }
 
     @Override
@@ -25,15 +25,16 @@ public final class ServiceAccountAuthenticator implements Authenticator {
         }
         ClientConnection connection = credentials.connection();
         ServiceAccountToken token = connection == null
-                ? tokens.read(credentials.token())
-                : connection.accountToken(credentials.token(), tokens::read);
-        Caller account = token == null ? null : tokens.caller(token, credentials.audiences(), credentials::reject);
+                ? tokenIssuer.read(credentials.token())
+                : connection.accountToken(credentials.token(), tokenIssuer::read);
+        Caller account =
+                token == null ? null : tokenIssuer.authenticate(token, credentials.audiences(), credentials::reject);
         if (token == null || account == null) {
             return null;
         }
-        BoundObject secret = token.bound().get("secret");
+        BoundObject secret = token.boundObjects().get("secret");
         if (secret != null) {
-            use.recordUse(token.namespace(), secret.name());
+            legacyTokenTracker.recordUse(token.namespace(), secret.name());
         }
         return new Identity(account, token.audiences());
     }

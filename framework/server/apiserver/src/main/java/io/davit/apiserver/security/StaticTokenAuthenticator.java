@@ -12,19 +12,20 @@ import org.jspecify.annotations.Nullable;
 /** Authenticates the static tokens that were configured at startup. */
 public final class StaticTokenAuthenticator implements Authenticator {
 
-    private final Map<String, Identity> owners = new HashMap<>();
+    private final Map<String, Identity> identitiesByDigest = new HashMap<>();
 
     public StaticTokenAuthenticator(List<StaticToken> tokens) {
-        tokens.forEach(each -> owners.put(digest(each.token()), Identity.of(each.caller())));
+        tokens.forEach(each -> identitiesByDigest.put(digest(each.token()), Identity.of(each.caller())));
     }
 
     @Override
     public @Nullable Identity identify(Credentials credentials) {
-        if (credentials.token().isEmpty() || owners.isEmpty()) {
+        if (credentials.token().isEmpty() || identitiesByDigest.isEmpty()) {
             return null;
         }
         ClientConnection connection = credentials.connection();
-        return owners.get(connection == null ? digest(credentials.token()) : connection.digest(credentials.token()));
+        return identitiesByDigest.get(
+                connection == null ? digest(credentials.token()) : connection.digest(credentials.token()));
     }
 
     /** Tokens are looked up by digest to prevent timing attacks. */

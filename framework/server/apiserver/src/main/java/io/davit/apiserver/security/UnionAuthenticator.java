@@ -19,13 +19,13 @@ public final class UnionAuthenticator implements TokenReviewer, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(UnionAuthenticator.class);
 
-    private final List<Authenticator> all;
+    private final List<Authenticator> authenticators;
 
-    public UnionAuthenticator(List<Authenticator> all) {
-        this.all = List.copyOf(all);
+    public UnionAuthenticator(List<Authenticator> authenticators) {
+        this.authenticators = List.copyOf(authenticators);
     }
 
-    /** Authenticates without blocking. Returns null on failure, or {@link #WOULD_BLOCK} if {@link #await} must be used. */
+    /** Authenticates without blocking. Returns null on failure, or {@link #WOULD_BLOCK} if {@link #authenticateBlocking} must be used. */
     @Nullable
     Identity tryAuthenticate(Credentials credentials) {
         return tryAuthenticate(credentials, false);
@@ -33,21 +33,21 @@ public final class UnionAuthenticator implements TokenReviewer, AutoCloseable {
 
     /** Authenticates, blocking if necessary. Returns null on failure. */
     @Nullable
-    Identity await(Credentials credentials) {
+    Identity authenticateBlocking(Credentials credentials) {
         return tryAuthenticate(credentials, true);
     }
 
     @Override
-    public @Nullable Owner owner(String token, List<String> audiences, Consumer<String> rejections) {
+    public @Nullable TokenUser review(String token, List<String> audiences, Consumer<String> rejections) {
         List<String> desired = audiences.isEmpty() ? Identity.SERVER_AUDIENCES : audiences;
-        Identity identity = await(Credentials.token(token, desired, rejections));
-        return identity == null ? null : new Owner(identity.caller(), identity.matchingAudiences(desired));
+        Identity identity = authenticateBlocking(Credentials.token(token, desired, rejections));
+        return identity == null ? null : new TokenUser(identity.caller(), identity.matchingAudiences(desired));
     }
 
     /** Stops the authenticators' background tasks. */
     @Override
     public void close() throws Exception {
-        for (Authenticator each : all) {
+        for (Authenticator each : authenticators) {
             if (each instanceof AutoCloseable open) {
                 open.close();
             }
@@ -55,7 +55,7 @@ public final class UnionAuthenticator implements TokenReviewer, AutoCloseable {
     }
 
     private @Nullable Identity tryAuthenticate(Credentials credentials, boolean mayBlock) {
-        for (Authenticator each : all) {
+        for (Authenticator each : authenticators) {
             try {
                 if (!mayBlock && each.waits(credentials)) {
                     return WOULD_BLOCK;

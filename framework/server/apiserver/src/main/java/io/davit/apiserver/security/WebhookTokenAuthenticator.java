@@ -46,16 +46,16 @@ public final class WebhookTokenAuthenticator implements Authenticator, AutoClose
         if (credentials.token().isEmpty()) {
             return null;
         }
-        JsonNode status = client.status(review(credentials));
+        JsonNode status = client.fetchStatus(review(credentials));
         JsonNode user = status.path("user");
         String name = user.path("username").asString("");
         if (!status.path("authenticated").asBoolean(false) || name.isEmpty()) {
             return null;
         }
         Map<String, List<String>> extra = new TreeMap<>();
-        user.path("extra").properties().forEach(each -> extra.put(each.getKey(), texts(each.getValue())));
-        Caller caller = new Caller(name, user.path("uid").asString(""), texts(user.path("groups")), extra);
-        List<String> audiences = texts(status.path("audiences"));
+        user.path("extra").properties().forEach(each -> extra.put(each.getKey(), strings(each.getValue())));
+        Caller caller = new Caller(name, user.path("uid").asString(""), strings(user.path("groups")), extra);
+        List<String> audiences = strings(status.path("audiences"));
         return audiences.isEmpty() ? Identity.of(caller) : new Identity(caller, audiences);
     }
 
@@ -72,7 +72,7 @@ public final class WebhookTokenAuthenticator implements Authenticator, AutoClose
         return review;
     }
 
-    private static List<String> texts(JsonNode list) {
+    private static List<String> strings(JsonNode list) {
         List<String> texts = new ArrayList<>();
         list.forEach(each -> texts.add(each.asString("")));
         return texts;

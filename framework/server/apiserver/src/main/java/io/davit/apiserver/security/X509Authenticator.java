@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class X509Authenticator implements Authenticator {
 
-    private static final String CREDENTIAL = "authentication.kubernetes.io/credential-id";
+    private static final String CREDENTIAL_ID_KEY = "authentication.kubernetes.io/credential-id";
 
-    private static final Distribution EXPIRATION = Metrics.CLIENT_CERTIFICATE_EXPIRATION.with();
+    private static final Distribution EXPIRATION_HISTOGRAM = Metrics.CLIENT_CERTIFICATE_EXPIRATION.withLabels();
 
     private final @Nullable Supplier<List<X509Certificate>> caCertificates;
 
@@ -46,18 +46,18 @@ public final class X509Authenticator implements Authenticator {
             return null;
         }
         long secondsLeft = connection.remainingSeconds();
-        EXPIRATION.add(secondsLeft);
+        EXPIRATION_HISTOGRAM.add(secondsLeft);
         // a connection may outlive its certificate
         return secondsLeft < 0 ? null : certified;
     }
 
     static String commonName(X509Certificate certificate) {
-        Identity owner = owner(certificate);
+        Identity owner = identityOf(certificate);
         return owner == null ? "" : owner.caller().name();
     }
 
     /** Returns null if the certificate names no user. */
-    static @Nullable Identity owner(X509Certificate certificate) {
+    static @Nullable Identity identityOf(X509Certificate certificate) {
         X500Principal subject = certificate.getSubjectX500Principal();
         String name = DistinguishedName.values(subject, "CN").stream().reduce("", (first, last) -> last);
         List<String> groups = DistinguishedName.values(subject, "O");
@@ -67,6 +67,8 @@ public final class X509Authenticator implements Authenticator {
                         name,
                         "",
                         groups,
-                        Map.of(CREDENTIAL, List.of("X509SHA256=" + PinnedCertificate.fingerprint(certificate)))));
+                        Map.of(
+                                CREDENTIAL_ID_KEY,
+                                List.of("X509SHA256=" + PinnedCertificate.fingerprint(certificate)))));
     }
 }

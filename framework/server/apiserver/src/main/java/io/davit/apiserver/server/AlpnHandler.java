@@ -19,18 +19,18 @@ public final class AlpnHandler extends ChannelInboundHandlerAdapter {
 
     private static final Logger LOG = LoggerFactory.getLogger(AlpnHandler.class);
 
-    private final List<Object> early = new ArrayList<>(1);
+    private final List<Object> bufferedMessages = new ArrayList<>(1);
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
-        early.add(message);
+        bufferedMessages.add(message);
     }
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         context.fireUserEventTriggered(event);
         if (event instanceof SslHandshakeCompletionEvent done && done.isSuccess()) {
-            complete(context);
+            configurePipeline(context);
         }
     }
 
@@ -42,7 +42,7 @@ public final class AlpnHandler extends ChannelInboundHandlerAdapter {
         context.close();
     }
 
-    private void complete(ChannelHandlerContext context) {
+    private void configurePipeline(ChannelHandlerContext context) {
         ChannelHandlerContext http2 = context.pipeline().context(NettyPipeline.H2MultiplexHandler);
         ChannelHandlerContext reader =
                 http2 == null ? context.pipeline().context(NettyPipeline.HttpTrafficHandler) : http2;
@@ -50,10 +50,10 @@ public final class AlpnHandler extends ChannelInboundHandlerAdapter {
             RequestTargetHandler.addBefore(reader);
         }
         if (http2 != null) {
-            context.pipeline().addLast(new LostConnection());
+            context.pipeline().addLast(new ConnectionResetHandler());
         }
-        early.forEach(context::fireChannelRead);
-        early.clear();
+        bufferedMessages.forEach(context::fireChannelRead);
+        bufferedMessages.clear();
         context.pipeline().remove(this);
     }
 
@@ -61,7 +61,7 @@ public final class AlpnHandler extends ChannelInboundHandlerAdapter {
      * Handles connection resets, with which clients such as curl disconnect. No other HTTP/2 handler does, so Netty
      * would log a warning.
      */
-    private static final class LostConnection extends ChannelInboundHandlerAdapter {
+    private static final class ConnectionResetHandler extends ChannelInboundHandlerAdapter {
 
         @Override
         @SuppressWarnings("FutureReturnValueIgnored") // the close future is not needed
@@ -77,8 +77,8 @@ public final class AlpnHandler extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        early.forEach(ReferenceCountUtil::release);
-        early.clear();
+        bufferedMessages.forEach(ReferenceCountUtil::release);
+        bufferedMessages.clear();
         context.fireChannelInactive();
     }
 }

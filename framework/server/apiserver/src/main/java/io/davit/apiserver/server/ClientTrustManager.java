@@ -28,14 +28,14 @@ final class ClientTrustManager extends X509ExtendedTrustManager {
     private final Keyring keyring;
     private final List<X509Certificate> additionalCas;
     private final AtomicLong lastLogTime = new AtomicLong(System.nanoTime() - LOG_INTERVAL_NANOS);
-    private volatile Trusted trusted;
+    private volatile TrustState trustState;
 
-    private record Trusted(X509Certificate ca, X509ExtendedTrustManager manager) {}
+    private record TrustState(X509Certificate ca, X509ExtendedTrustManager manager) {}
 
     ClientTrustManager(Keyring keyring, List<X509Certificate> additionalCas) {
         this.keyring = keyring;
         this.additionalCas = additionalCas;
-        this.trusted = trustFor(keyring.authority());
+        this.trustState = trustFor(keyring.authority());
     }
 
     @Override
@@ -74,12 +74,12 @@ final class ClientTrustManager extends X509ExtendedTrustManager {
     }
 
     private interface Check {
-        void with(X509ExtendedTrustManager manager) throws CertificateException;
+        void run(X509ExtendedTrustManager manager) throws CertificateException;
     }
 
     private void check(X509Certificate[] chain, Check check) throws CertificateException {
         try {
-            check.with(current());
+            check.run(current());
         } catch (CertificateException e) {
             logRejection(chain);
             throw e;
@@ -87,10 +87,10 @@ final class ClientTrustManager extends X509ExtendedTrustManager {
     }
 
     private X509ExtendedTrustManager current() {
-        Trusted cached = trusted;
+        TrustState cached = trustState;
         if (!cached.ca.equals(keyring.authority())) {
             cached = trustFor(keyring.authority());
-            trusted = cached;
+            trustState = cached;
         }
         return cached.manager;
     }
@@ -119,8 +119,8 @@ final class ClientTrustManager extends X509ExtendedTrustManager {
         }
     }
 
-    private Trusted trustFor(X509Certificate ca) {
-        return new Trusted(ca, Authorities.trusting(caCertificates(ca)));
+    private TrustState trustFor(X509Certificate ca) {
+        return new TrustState(ca, Authorities.trusting(caCertificates(ca)));
     }
 
     private List<X509Certificate> caCertificates(X509Certificate ca) {

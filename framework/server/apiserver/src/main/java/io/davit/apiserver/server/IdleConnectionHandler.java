@@ -37,8 +37,9 @@ public final class IdleConnectionHandler extends IdleStateHandler {
         Http2FrameCodec http2 = context.pipeline().get(Http2FrameCodec.class);
         return http2 == null
                 ? ChannelOperations.get(context.channel()) != null
-                        && !Boolean.TRUE.equals(
-                                context.channel().attr(RequestBodies.AWAITED).get())
+                        && !Boolean.TRUE.equals(context.channel()
+                                .attr(RequestBodies.BODY_PENDING)
+                                .get())
                 : http2.connection().numActiveStreams() > 0;
     }
 }

@@ -20,22 +20,22 @@ import reactor.core.Disposable;
 public final class LocalCalls implements AutoCloseable {
 
     private final HttpHandler handler;
-    private final Predicate<String> forwarded;
+    private final Predicate<String> proxiedPaths;
     private final EventLoopGroup eventLoops;
     private volatile boolean closed;
 
     /**
-     * @param forwarded tests whether a path is proxied to another server, a node or a pod
+     * @param proxiedPaths tests whether a path is proxied to another server, a node or a pod
      */
-    public LocalCalls(HttpHandler handler, Predicate<String> forwarded, EventLoopGroup eventLoops) {
+    public LocalCalls(HttpHandler handler, Predicate<String> proxiedPaths, EventLoopGroup eventLoops) {
         this.handler = handler;
-        this.forwarded = forwarded;
+        this.proxiedPaths = proxiedPaths;
         this.eventLoops = eventLoops;
     }
 
     /** Returns false for proxied paths, which need a real connection. */
     public boolean serves(String path) {
-        return !forwarded.test(path);
+        return !proxiedPaths.test(path);
     }
 
     /**
@@ -48,7 +48,7 @@ public final class LocalCalls implements AutoCloseable {
         if (closed) {
             return CompletableFuture.failedFuture(new IOException("the server has stopped"));
         }
-        headers.set(ApiRequest.TARGET, target);
+        headers.set(ApiRequest.TARGET_HEADER, target);
         CompletableFuture<LocalResult> response = new CompletableFuture<>();
         Disposable running = handler.handle(
                         new LocalRequest(HttpMethod.valueOf(method), headers, body, eventLoops.next()),

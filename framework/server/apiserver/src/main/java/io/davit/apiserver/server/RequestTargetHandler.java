@@ -29,19 +29,19 @@ final class RequestTargetHandler extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         if (message instanceof HttpRequest request) {
-            request.headers().set(ApiRequest.TARGET, request.uri());
+            request.headers().set(ApiRequest.TARGET_HEADER, request.uri());
             request.setUri("/");
         } else if (message instanceof Http2HeadersFrame frame) {
-            setAside(frame.headers());
+            moveTargetToHeader(frame.headers());
         }
         context.fireChannelRead(message);
     }
 
-    private static void setAside(Http2Headers headers) {
+    private static void moveTargetToHeader(Http2Headers headers) {
         CharSequence target = headers.path();
-        headers.remove(ApiRequest.TARGET);
+        headers.remove(ApiRequest.TARGET_HEADER);
         if (target != null) {
-            headers.set(ApiRequest.TARGET, target);
+            headers.set(ApiRequest.TARGET_HEADER, target);
             headers.path("/");
         }
     }

@@ -21,15 +21,15 @@ public final class ResponseCompression {
     private ResponseCompression() {}
 
     public static HttpServer of(HttpServer server) {
-        return server.compress(ResponseCompression::isWorthIt)
+        return server.compress(ResponseCompression::shouldCompress)
                 .compressOptions(GzipOption.builder().compressionLevel(LEVEL).build());
     }
 
     /** OpenAPI v3 documents are cached by clients and sent uncompressed. */
-    private static boolean isWorthIt(HttpServerRequest request, HttpServerResponse response) {
+    private static boolean shouldCompress(HttpServerRequest request, HttpServerResponse response) {
         HttpHeaders headers = response.responseHeaders();
         if (headers.getInt(HttpHeaderNames.CONTENT_LENGTH, 0) <= MIN_BYTES
-                || request.requestHeaders().get(ApiRequest.TARGET, "").startsWith("/openapi/v3")
+                || request.requestHeaders().get(ApiRequest.TARGET_HEADER, "").startsWith("/openapi/v3")
                 || !acceptsGzip(request)) {
             return false;
         }

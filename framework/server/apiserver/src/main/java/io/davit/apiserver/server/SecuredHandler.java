@@ -25,7 +25,7 @@ public final class SecuredHandler implements HttpHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger(SecuredHandler.class);
 
-    private final WebFilterChain first;
+    private final WebFilterChain filterChain;
 
     public SecuredHandler(SecurityWebFilterChain security, WebHandler handler) {
         List<WebFilter> filters =
@@ -35,14 +35,14 @@ public final class SecuredHandler implements HttpHandler {
             WebFilterChain next = chain;
             chain = exchange -> filter.filter(exchange, next);
         }
-        this.first = chain;
+        this.filterChain = chain;
     }
 
     @Override
     public Mono<Void> handle(ServerHttpRequest request, ServerHttpResponse response) {
         ServerWebExchange exchange = new PlainExchange(request, response);
         try {
-            return first.filter(exchange);
+            return filterChain.filter(exchange);
         } catch (RuntimeException e) {
             LOG.error("request failed before it was read method={}", request.getMethod(), e);
             response.setStatusCode(HttpStatus.INTERNAL_SERVER_ERROR);

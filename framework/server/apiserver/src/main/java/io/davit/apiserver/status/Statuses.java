@@ -49,7 +49,7 @@ public final class Statuses {
      * Converts any failure to an API error. An API error is unchanged, an unreachable store is a transient error, and
      * anything else is an internal error that reveals only its message.
      */
-    public static ApiException rejection(Throwable failure) {
+    public static ApiException toApiException(Throwable failure) {
         if (failure instanceof ApiException rejection) {
             return rejection;
         }
@@ -76,13 +76,13 @@ public final class Statuses {
     }
 
     /** Returns the error for an API path that matches no resource. */
-    public static ApiException noSuchPath() {
+    public static ApiException pathNotFound() {
         return new ApiException(
                 Reason.NOT_FOUND, "the server could not find the requested resource", Details.of("", "", ""));
     }
 
     /** Returns the error for a path that does not support the method. */
-    public static ApiException noSuchMethod() {
+    public static ApiException methodNotAllowed() {
         return new ApiException(
                 Reason.METHOD_NOT_ALLOWED,
                 "the server does not allow this method on the requested resource",

@@ -18,17 +18,17 @@ public final class Workers {
     private static final Duration KEEP_ALIVE = Duration.ofSeconds(10);
 
     /** For tasks that may take seconds, such as converting lists, filling caches and building documents. */
-    public static final Executor LONG = pool("long-");
+    public static final Executor LONG_TASKS = newPool("long-");
 
     /**
      * For tasks that take milliseconds and must not queue behind long ones, such as encoding a large object or starting
      * a watch.
      */
-    public static final Executor SHORT = pool("short-");
+    public static final Executor SHORT_TASKS = newPool("short-");
 
     private Workers() {}
 
-    private static Executor pool(String name) {
+    private static Executor newPool(String name) {
         ThreadPoolExecutor pool = new ThreadPoolExecutor(
                 THREADS,
                 THREADS,

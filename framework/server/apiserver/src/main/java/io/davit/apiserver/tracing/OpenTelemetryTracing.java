@@ -27,13 +27,13 @@ import org.springframework.http.HttpHeaders;
 final class OpenTelemetryTracing implements Tracing {
 
     private static final int MILLION = 1_000_000;
-    private static final AttributeKey<String> SERVICE = AttributeKey.stringKey("service.name");
+    private static final AttributeKey<String> SERVICE_NAME = AttributeKey.stringKey("service.name");
     private static final AttributeKey<String> METHOD = AttributeKey.stringKey("http.request.method");
     private static final AttributeKey<String> PATH = AttributeKey.stringKey("url.path");
-    private static final AttributeKey<Long> CODE = AttributeKey.longKey("http.response.status_code");
+    private static final AttributeKey<Long> STATUS_CODE = AttributeKey.longKey("http.response.status_code");
     private static final int SERVER_ERROR = 500;
 
-    private static final TextMapGetter<HttpHeaders> HEADERS = new TextMapGetter<>() {
+    private static final TextMapGetter<HttpHeaders> HEADER_GETTER = new TextMapGetter<>() {
         @Override
         public Iterable<String> keys(HttpHeaders headers) {
             return headers.headerNames();
@@ -45,15 +45,15 @@ final class OpenTelemetryTracing implements Tracing {
         }
     };
 
-    private final int perMillion;
+    private final int samplingRatePerMillion;
     private final SdkTracerProvider provider;
     private final Tracer tracer;
 
     OpenTelemetryTracing(TracingSettings settings) {
-        this.perMillion = settings.perMillion();
+        this.samplingRatePerMillion = settings.perMillion();
         this.provider = SdkTracerProvider.builder()
-                .setResource(Resource.getDefault().merge(Resource.create(Attributes.of(SERVICE, "davit"))))
-                .setSampler(Sampler.parentBased(Sampler.traceIdRatioBased((double) perMillion / MILLION)))
+                .setResource(Resource.getDefault().merge(Resource.create(Attributes.of(SERVICE_NAME, "davit"))))
+                .setSampler(Sampler.parentBased(Sampler.traceIdRatioBased((double) samplingRatePerMillion / MILLION)))
                 .addSpanProcessor(BatchSpanProcessor.builder(OtlpGrpcSpanExporter.builder()
                                 .setEndpoint("http://" + settings.endpoint())
                                 .build())
@@ -64,7 +64,7 @@ final class OpenTelemetryTracing implements Tracing {
 
     @Override
     public Span startSpan(String method, RequestInfo info, HttpHeaders headers, User user) {
-        return new Part(
+        return new OpenTelemetrySpan(
                 tracer,
                 tracer.spanBuilder(name(method, info))
                         .setSpanKind(SpanKind.SERVER)
@@ -98,12 +98,12 @@ final class OpenTelemetryTracing implements Tracing {
 
     /** Any client may supply a trace context, but only trusted ones may force sampling. */
     private Context parent(HttpHeaders headers, boolean trusted) {
-        Context sent = W3CTraceContextPropagator.getInstance().extract(Context.root(), headers, HEADERS);
+        Context sent = W3CTraceContextPropagator.getInstance().extract(Context.root(), headers, HEADER_GETTER);
         SpanContext parent = io.opentelemetry.api.trace.Span.fromContext(sent).getSpanContext();
         if (trusted || !parent.isValid()) {
             return sent;
         }
-        boolean sampled = ThreadLocalRandom.current().nextInt(MILLION) < perMillion;
+        boolean sampled = ThreadLocalRandom.current().nextInt(MILLION) < samplingRatePerMillion;
         return Context.root()
                 .with(io.opentelemetry.api.trace.Span.wrap(SpanContext.createFromRemoteParent(
                         parent.getTraceId(),
@@ -117,19 +117,19 @@ final class OpenTelemetryTracing implements Tracing {
         provider.close();
     }
 
-    private static final class Part extends Span {
+    private static final class OpenTelemetrySpan extends Span {
 
         private final Tracer tracer;
         private final io.opentelemetry.api.trace.Span span;
 
-        Part(Tracer tracer, io.opentelemetry.api.trace.Span span) {
+        OpenTelemetrySpan(Tracer tracer, io.opentelemetry.api.trace.Span span) {
             this.tracer = tracer;
             this.span = span;
         }
 
         @Override
-        public Span call(String name) {
-            return new Part(
+        public Span startClientSpan(String name) {
+            return new OpenTelemetrySpan(
                     tracer,
                     tracer.spanBuilder(name)
                             .setSpanKind(SpanKind.CLIENT)
@@ -146,7 +146,7 @@ final class OpenTelemetryTracing implements Tracing {
         @Override
         public void end(int code) {
             if (code > 0) {
-                span.setAttribute(CODE, (long) code);
+                span.setAttribute(STATUS_CODE, (long) code);
             }
             if (code == 0 || code >= SERVER_ERROR) {
                 span.setStatus(StatusCode.ERROR);

@@ -10,7 +10,7 @@ public abstract class Span {
     /** The no-op span. */
     public static final Span NONE = new Span() {
         @Override
-        public Span call(String name) {
+        public Span startClientSpan(String name) {
             return this;
         }
 
@@ -35,7 +35,7 @@ public abstract class Span {
     }
 
     /** Runs the work with this as the current span. */
-    public final <T> T during(Supplier<T> work) {
+    public final <T> T runInScope(Supplier<T> work) {
         if (this == NONE) {
             return work.get();
         }
@@ -48,7 +48,7 @@ public abstract class Span {
     }
 
     /** Starts a child span for a call to another server. */
-    public abstract Span call(String name);
+    public abstract Span startClientSpan(String name);
 
     /** Propagates the trace context in headers. */
     public abstract void propagate(BiConsumer<String, String> header);

@@ -17,7 +17,7 @@ public record ObjectVersions(ObjectNode served, ObjectNode stored) {
     /** @param json the object in the served version */
     public static ObjectVersions of(ServedVersion servedVersion, CachedObject object, byte[] json) {
         ObjectNode parsed = Json.parseObject(json);
-        boolean asStored = servedVersion.definition().custom() || servedVersion.showsAsStored(object);
+        boolean asStored = servedVersion.definition().custom() || servedVersion.isServedAsStored(object);
         return new ObjectVersions(parsed, asStored ? parsed : object.tree());
     }
 
@@ -26,7 +26,7 @@ public record ObjectVersions(ObjectNode served, ObjectNode stored) {
      * and the managed fields, which no built-in column uses, are not parsed.
      */
     public static ObjectVersions ofMetadata(ServedVersion servedVersion, CachedObject object, byte[] json) {
-        if (!servedVersion.showsAsStored(object)) {
+        if (!servedVersion.isServedAsStored(object)) {
             return of(servedVersion, object, json);
         }
         ObjectNode parsed = Json.object()

@@ -68,7 +68,7 @@ public final class Transformer {
     }
 
     /** Transforms a single object. */
-    public ObjectNode object(ObjectVersions object) {
+    public ObjectNode transformObject(ObjectVersions object) {
         return switch (transform) {
             case Transform.None none -> object.served();
             case Transform.Table table -> table(table, metadataOf(object), List.of(object), true);
@@ -80,7 +80,7 @@ public final class Transformer {
     }
 
     /** Returns the JSON of a metadata-only document up to its metadata, or null for other representations. */
-    public @Nullable String beforeMetadata() {
+    public @Nullable String metadataPrefix() {
         return transform instanceof Transform.Metadata metadata
                 ? "{\"kind\":\"PartialObjectMetadata\",\"apiVersion\":\"meta.k8s.io/%s\",\"metadata\":"
                         .formatted(metadata.version())
@@ -88,10 +88,10 @@ public final class Transformer {
     }
 
     /** Transforms the object of a watch event. Only the {@code first} Table includes the column definitions. */
-    public ObjectNode event(ObjectVersions object, boolean first) {
+    public ObjectNode transformEvent(ObjectVersions object, boolean first) {
         return transform instanceof Transform.Table table
                 ? table(table, metadataOf(object), List.of(object), first)
-                : object(object);
+                : transformObject(object);
     }
 
     /**
@@ -99,7 +99,7 @@ public final class Transformer {
      *
      * @param metadata the list metadata: resourceVersion, continue and remainingItemCount
      */
-    public ObjectNode list(ObjectNode metadata, List<ObjectVersions> objects) {
+    public ObjectNode transformList(ObjectNode metadata, List<ObjectVersions> objects) {
         return switch (transform) {
             case Transform.None none ->
                 throw new IllegalStateException("only Table and metadata lists can be transformed");
@@ -112,7 +112,7 @@ public final class Transformer {
     }
 
     /**
-     * Returns whether a list can be streamed as a {@link #frame} and one {@link #element} per object. Empty lists and
+     * Returns whether a list can be streamed as a {@link #emptyList} and one {@link #element} per object. Empty lists and
      * Tables with sorted rows cannot.
      */
     public boolean isStreamable(List<?> objects) {
@@ -130,19 +130,19 @@ public final class Transformer {
     }
 
     /** Returns whether elements contain only cells and metadata. */
-    public boolean showsOnlyMetadata() {
+    public boolean includesOnlyMetadata() {
         return !(transform instanceof Transform.None) && include != IncludeObject.OBJECT;
     }
 
     /** Returns a list without elements, whose array is the last field. */
-    public ObjectNode frame(ObjectNode metadata) {
+    public ObjectNode emptyList(ObjectNode metadata) {
         if (transform instanceof Transform.MetadataList list) {
             ObjectNode document = withTypeMeta("PartialObjectMetadataList", list.version());
             document.set("metadata", metadata);
             document.putArray("items");
             return document;
         }
-        return list(metadata, List.of());
+        return transformList(metadata, List.of());
     }
 
     /** Returns the list element for an object: a row or its metadata. */

@@ -35,29 +35,29 @@ public final class TransformingWatchEncoder implements WatchEncoder {
         this.servedVersion = servedVersion;
         this.encoding = encoding;
         this.transformer = transformer;
-        this.beforeMetadata = transformer.beforeMetadata();
+        this.beforeMetadata = transformer.metadataPrefix();
     }
 
     @Override
-    public byte[] event(String type, CachedObject object) {
-        byte[] json = servedVersion.current().bytes(object);
+    public byte[] encodeEvent(String type, CachedObject object) {
+        byte[] json = servedVersion.current().render(object);
         if (encoding == Encoding.PROTOBUF && transformer.isIdentity()) {
             return Protobuf.watchFrame(type, json);
         }
         return encoding != Encoding.PROTOBUF
                         && beforeMetadata != null
-                        && servedVersion.current().showsAsStored(object)
+                        && servedVersion.current().isServedAsStored(object)
                 ? metadataLine(type, json)
                 : frame(type, ObjectVersions.of(servedVersion, object, json));
     }
 
     @Override
-    public byte[] event(String type, CachedObject object, CacheEvent from) {
+    public byte[] encodeEvent(String type, CachedObject object, CacheEvent from) {
         return transformer.producesTables()
-                ? event(type, object)
+                ? encodeEvent(type, object)
                 : from.frame(
                         new Shared(servedVersion.current().codec().view(), type, encoding, beforeMetadata),
-                        () -> event(type, object));
+                        () -> encodeEvent(type, object));
     }
 
     private record Shared(
@@ -77,18 +77,18 @@ public final class TransformingWatchEncoder implements WatchEncoder {
     }
 
     @Override
-    public byte[] bookmark(long revision, boolean initialEventsEnd) {
+    public byte[] encodeBookmark(long revision, boolean initialEventsEnd) {
         ObjectNode object = WatchEncoder.bookmarkObject(servedVersion, revision, initialEventsEnd);
         return frame("BOOKMARK", new ObjectVersions(object, object));
     }
 
     @Override
-    public byte[] error(ApiException rejection) {
+    public byte[] encodeError(ApiException rejection) {
         return line("ERROR", Statuses.of(rejection));
     }
 
     private byte[] frame(String type, ObjectVersions object) {
-        ObjectNode document = transformer.event(object, !started);
+        ObjectNode document = transformer.transformEvent(object, !started);
         started = true;
         return line(type, document);
     }
@@ -99,6 +99,6 @@ public final class TransformingWatchEncoder implements WatchEncoder {
         }
         ObjectNode event = Json.object().put("type", type);
         event.set("object", object);
-        return ResponseSerializer.line(Json.bytes(event));
+        return ResponseSerializer.appendNewline(Json.bytes(event));
     }
 }

@@ -13,23 +13,23 @@ import tools.jackson.databind.node.ObjectNode;
 public interface WatchEncoder {
 
     /** {@code type} is ADDED, MODIFIED or DELETED. */
-    byte[] event(String type, CachedObject object);
+    byte[] encodeEvent(String type, CachedObject object);
 
     /** Returns a frame that watchers may share, encoded once per event and type. */
-    default byte[] event(String type, CachedObject object, CacheEvent from) {
-        return event(type, object);
+    default byte[] encodeEvent(String type, CachedObject object, CacheEvent from) {
+        return encodeEvent(type, object);
     }
 
     /**
      * @param initialEventsEnd whether the bookmark marks the end of the initial events
      */
-    byte[] bookmark(long revision, boolean initialEventsEnd);
+    byte[] encodeBookmark(long revision, boolean initialEventsEnd);
 
-    byte[] error(ApiException rejection);
+    byte[] encodeError(ApiException rejection);
 
     /** Returns an encoder for untransformed JSON objects. */
     static WatchEncoder json(ServedVersion servedVersion) {
-        return new JsonFrames(servedVersion);
+        return new JsonEncoder(servedVersion);
     }
 
     /** Returns the object of a bookmark event, which carries the resourceVersion. */
@@ -45,11 +45,11 @@ public interface WatchEncoder {
     }
 
     /** Plain JSON. */
-    record JsonFrames(ServedVersion servedVersion) implements WatchEncoder {
+    record JsonEncoder(ServedVersion servedVersion) implements WatchEncoder {
 
         @Override
-        public byte[] event(String type, CachedObject object) {
-            byte[] json = servedVersion.current().bytes(object);
+        public byte[] encodeEvent(String type, CachedObject object) {
+            byte[] json = servedVersion.current().render(object);
             byte[] head = ("{\"type\":\"" + type + "\",\"object\":").getBytes(StandardCharsets.US_ASCII);
             byte[] frame = new byte[head.length + json.length + 2];
             System.arraycopy(head, 0, frame, 0, head.length);
@@ -60,18 +60,19 @@ public interface WatchEncoder {
         }
 
         @Override
-        public byte[] event(String type, CachedObject object, CacheEvent from) {
-            return from.frame(new Shared(servedVersion.current().codec().view(), type), () -> event(type, object));
+        public byte[] encodeEvent(String type, CachedObject object, CacheEvent from) {
+            return from.frame(
+                    new Shared(servedVersion.current().codec().view(), type), () -> encodeEvent(type, object));
         }
 
         @Override
-        public byte[] bookmark(long revision, boolean initialEventsEnd) {
+        public byte[] encodeBookmark(long revision, boolean initialEventsEnd) {
             ObjectNode object = bookmarkObject(servedVersion, revision, initialEventsEnd);
             return line(Json.object().put("type", "BOOKMARK").set("object", object));
         }
 
         @Override
-        public byte[] error(ApiException rejection) {
+        public byte[] encodeError(ApiException rejection) {
             return line(Json.object().put("type", "ERROR").set("object", Statuses.of(rejection)));
         }
 

@@ -56,10 +56,10 @@ public final class WatchStream {
     private static final int MAX_INLINE_BYTES = 32 * 1024;
 
     /** Encodes frames that may block on a conversion webhook, so that only their own readers are delayed. */
-    private static final Executor WAITERS = Executors.newVirtualThreadPerTaskExecutor();
+    private static final Executor BLOCKING_EXECUTOR = Executors.newVirtualThreadPerTaskExecutor();
 
     /** Encodes and sends the frames that are not handled on an event loop. */
-    private static final Executor SENDERS = Executors.newFixedThreadPool(
+    private static final Executor SEND_EXECUTOR = Executors.newFixedThreadPool(
             Runtime.getRuntime().availableProcessors(),
             Thread.ofPlatform().name("watch-", 0).daemon().factory());
 
@@ -67,8 +67,8 @@ public final class WatchStream {
     private final String keyPrefix;
     private final Predicate<CachedObject> selection;
     private final WatchEncoder watchEncoder;
-    private final Start start;
-    private final boolean bookmarks;
+    private final StartPosition start;
+    private final boolean allowBookmarks;
     private final Duration timeout;
     private final LongAdder sentEvents;
     private Runnable onInitialized = () -> {};
@@ -77,12 +77,13 @@ public final class WatchStream {
     /**
      * The starting point of a watch.
      *
-     * @param initial whether existing objects are sent first, as ADDED events
-     * @param after without initial events, the revision that the client already has
+     * @param sendInitialEvents whether existing objects are sent first, as ADDED events
+     * @param afterRevision without initial events, the revision that the client already has
      * @param minRevision with initial events, the minimum revision of the initial state
-     * @param endMark whether a bookmark marks the end of the initial events
+     * @param sendEndBookmark whether a bookmark marks the end of the initial events
      */
-    public record Start(boolean initial, long after, long minRevision, boolean endMark) {}
+    public record StartPosition(
+            boolean sendInitialEvents, long afterRevision, long minRevision, boolean sendEndBookmark) {}
 
     /**
      * @param keyPrefix the key prefix to watch; {@code selection} filters each object state under it
@@ -92,18 +93,18 @@ public final class WatchStream {
             String keyPrefix,
             Predicate<CachedObject> selection,
             WatchEncoder watchEncoder,
-            Start start,
-            boolean bookmarks,
+            StartPosition start,
+            boolean allowBookmarks,
             Duration timeout) {
         this.servedVersion = servedVersion;
         this.keyPrefix = keyPrefix;
         this.selection = selection;
         this.watchEncoder = watchEncoder;
         this.start = start;
-        this.bookmarks = bookmarks;
+        this.allowBookmarks = allowBookmarks;
         this.timeout = timeout;
         GroupVersionResource resource = servedVersion.definition().resource();
-        this.sentEvents = Metrics.WATCH_EVENTS.with(resource.group(), resource.version(), resource.resource());
+        this.sentEvents = Metrics.WATCH_EVENTS.withLabels(resource.group(), resource.version(), resource.resource());
     }
 
     /** Registers a listener that runs once the initial events are sent. */
@@ -117,14 +118,14 @@ public final class WatchStream {
      * that must arrive as an event. Failures are reported through the stream.
      */
     public Mono<Void> prepare() {
-        if (!start.initial()) {
+        if (!start.sendInitialEvents()) {
             return Mono.empty();
         }
-        return Mono.fromFuture(() -> CompletableFuture.runAsync(this::list, workers()))
+        return Mono.fromFuture(() -> CompletableFuture.runAsync(this::captureInitialState, workers()))
                 .onErrorComplete(RuntimeException.class);
     }
 
-    private void list() {
+    private void captureInitialState() {
         WatchCache cache = servedVersion.stored().cache();
         if (start.minRevision() <= cache.revision()) {
             initialState = cache.list(keyPrefix, null, 0, selection);
@@ -132,12 +133,12 @@ public final class WatchStream {
     }
 
     private Executor workers() {
-        return servedVersion.stored().isCached() ? Workers.SHORT : Workers.LONG;
+        return servedVersion.stored().isCached() ? Workers.SHORT_TASKS : Workers.LONG_TASKS;
     }
 
     /** Emits one frame at a time. */
     public Flux<byte[]> frames() {
-        return Flux.from(subscriber -> new Running(subscriber, 1, null).initialize());
+        return Flux.from(subscriber -> new WatchSubscription(subscriber, 1, null).initialize());
     }
 
     /**
@@ -146,22 +147,22 @@ public final class WatchStream {
      * @param eventLoop the event loop of the reader's connection, or null
      */
     public Flux<byte[]> batches(@Nullable ScheduledExecutorService eventLoop) {
-        return Flux.from(subscriber -> new Running(subscriber, BATCH_BYTES, eventLoop).initialize());
+        return Flux.from(subscriber -> new WatchSubscription(subscriber, BATCH_BYTES, eventLoop).initialize());
     }
 
     /** The active subscription. Signals are serialized by the work-in-progress counter. */
-    private final class Running implements Subscription {
+    private final class WatchSubscription implements Subscription {
 
         private final Subscriber<? super byte[]> subscriber;
-        private final int batch;
+        private final int maxBatchBytes;
         private final @Nullable ScheduledExecutorService eventLoop;
         private final Runnable sendInline = this::sendInline;
         private final AtomicLong requested = new AtomicLong();
         /** Starts at 1, so that changes and demand that arrive while the stream opens are handled afterwards. */
         private final AtomicInteger workInProgress = new AtomicInteger(1);
 
-        private Iterator<CachedObject> initial = Collections.emptyIterator();
-        private @Nullable Long endMark;
+        private Iterator<CachedObject> initialObjects = Collections.emptyIterator();
+        private @Nullable Long endBookmarkRevision;
         private byte @Nullable [] error;
         private final Disposable.Composite timers = reactor.core.Disposables.composite();
         private volatile @Nullable CacheWatcher watcher;
@@ -171,17 +172,20 @@ public final class WatchStream {
         private volatile boolean cancelled;
         private volatile boolean timedOut;
         private volatile boolean bookmarkDue;
-        private boolean last;
+        private boolean finished;
 
-        private final FlushRateLimiter rate = new FlushRateLimiter(System.nanoTime());
+        private final FlushRateLimiter flushLimiter = new FlushRateLimiter(System.nanoTime());
 
         /** Whether the last batch was full, in which case a delay would only slow the stream down. */
         private boolean backlog;
 
-        Running(Subscriber<? super byte[]> subscriber, int batch, @Nullable ScheduledExecutorService eventLoop) {
+        WatchSubscription(
+                Subscriber<? super byte[]> subscriber,
+                int maxBatchBytes,
+                @Nullable ScheduledExecutorService eventLoop) {
             this.eventLoop = eventLoop;
             this.subscriber = subscriber;
-            this.batch = batch;
+            this.maxBatchBytes = maxBatchBytes;
         }
 
         void initialize() {
@@ -194,19 +198,19 @@ public final class WatchStream {
             try {
                 cache = servedVersion.stored().cache();
             } catch (RuntimeException e) {
-                fail(Statuses.rejection(e));
+                fail(Statuses.toApiException(e));
                 return;
             }
-            if (start.initial() && start.minRevision() > cache.revision()) {
-                WAITERS.execute(() -> {
+            if (start.sendInitialEvents() && start.minRevision() > cache.revision()) {
+                BLOCKING_EXECUTOR.execute(() -> {
                     if (cache.await(start.minRevision(), TIMEOUT)) {
                         open(cache);
                     } else {
-                        fail(tooLarge(cache));
+                        fail(tooLargeResourceVersion(cache));
                     }
                 });
-            } else if (servedVersion.waits()) {
-                WAITERS.execute(() -> open(cache));
+            } else if (servedVersion.mayBlock()) {
+                BLOCKING_EXECUTOR.execute(() -> open(cache));
             } else {
                 open(cache);
             }
@@ -214,33 +218,33 @@ public final class WatchStream {
 
         private void open(WatchCache cache) {
             try {
-                if (start.initial()) {
+                if (start.sendInitialEvents()) {
                     WatchCache.Snapshot listed = initialState;
                     initialState = null;
-                    WatchCache.Start position = listed == null
+                    WatchCache.ListAndWatch position = listed == null
                             ? cache.listAndWatch(keyPrefix, selection, this::scheduleSend)
-                            : new WatchCache.Start(listed, cache.watch(listed.revision(), this::scheduleSend));
+                            : new WatchCache.ListAndWatch(listed, cache.watch(listed.revision(), this::scheduleSend));
                     watcher = position.watcher();
-                    if (servedVersion.waits()) {
+                    if (servedVersion.mayBlock()) {
                         // converts the objects in one batch and caches the results
-                        servedVersion.bytes(position.state().objects());
+                        servedVersion.render(position.state().objects());
                     }
-                    initial = position.state().objects().iterator();
-                    if (start.endMark()) {
-                        endMark = position.state().revision();
+                    initialObjects = position.state().objects().iterator();
+                    if (start.sendEndBookmark()) {
+                        endBookmarkRevision = position.state().revision();
                     }
                 } else {
-                    watcher = cache.watch(start.after(), this::scheduleSend);
+                    watcher = cache.watch(start.afterRevision(), this::scheduleSend);
                 }
             } catch (RuntimeException e) {
-                fail(Statuses.rejection(e));
+                fail(Statuses.toApiException(e));
                 return;
             }
             timers.add(Schedulers.parallel().schedule(this::timeOut, timeout.toMillis(), TimeUnit.MILLISECONDS));
-            if (bookmarks) {
+            if (allowBookmarks) {
                 timers.add(Schedulers.parallel()
                         .schedulePeriodically(
-                                this::bookmark,
+                                this::requestBookmark,
                                 BOOKMARK_INTERVAL.toMillis(),
                                 BOOKMARK_INTERVAL.toMillis(),
                                 TimeUnit.MILLISECONDS));
@@ -253,8 +257,8 @@ public final class WatchStream {
 
         /** Ends the stream with an error event. */
         private void fail(ApiException rejection) {
-            error = watchEncoder.error(rejection);
-            last = true;
+            error = watchEncoder.encodeError(rejection);
+            finished = true;
             resume();
         }
 
@@ -263,7 +267,7 @@ public final class WatchStream {
             scheduleSend();
         }
 
-        private void bookmark() {
+        private void requestBookmark() {
             bookmarkDue = true;
             scheduleSend();
         }
@@ -291,7 +295,7 @@ public final class WatchStream {
         }
 
         private void dispatch() {
-            long wait = backlog ? 0 : rate.reserve(System.nanoTime());
+            long wait = backlog ? 0 : flushLimiter.reserve(System.nanoTime());
             if (eventLoop != null && !initializing && !backlog) {
                 onEventLoop(eventLoop, wait);
             } else if (wait == 0) {
@@ -316,7 +320,7 @@ public final class WatchStream {
         private void sendInline() {
             int missed = workInProgress.get();
             CacheWatcher open = watcher;
-            if (open == null || servedVersion.current().waits() || !open.isBacklogWithin(MAX_INLINE_BYTES)) {
+            if (open == null || servedVersion.current().mayBlock() || !open.isBacklogWithin(MAX_INLINE_BYTES)) {
                 offload();
                 return;
             }
@@ -327,7 +331,7 @@ public final class WatchStream {
         }
 
         private void offload() {
-            (servedVersion.current().waits() ? WAITERS : SENDERS).execute(this::resume);
+            (servedVersion.current().mayBlock() ? BLOCKING_EXECUTOR : SEND_EXECUTOR).execute(this::resume);
         }
 
         private void resume() {
@@ -345,7 +349,7 @@ public final class WatchStream {
                     break;
                 }
                 requested.decrementAndGet();
-                backlog = next.length >= batch;
+                backlog = next.length >= maxBatchBytes;
                 subscriber.onNext(next);
             }
             if (!cancelled && isDone()) {
@@ -360,25 +364,25 @@ public final class WatchStream {
             if (open != null && open.fellBehind()) {
                 return true;
             }
-            if (initial.hasNext() || endMark != null || error != null) {
+            if (initialObjects.hasNext() || endBookmarkRevision != null || error != null) {
                 return false;
             }
-            return last || (open != null && (timedOut || (open.isTerminated() && !open.hasNext())));
+            return finished || (open != null && (timedOut || (open.isTerminated() && !open.hasNext())));
         }
 
         private byte @Nullable [] nextBatch() {
             byte[] first = nextFrame();
-            if (first == null || batch == 1) {
+            if (first == null || maxBatchBytes == 1) {
                 return first;
             }
-            byte[] second = first.length < batch ? nextFrame() : null;
+            byte[] second = first.length < maxBatchBytes ? nextFrame() : null;
             if (second == null) {
                 return first;
             }
             List<byte[]> ready = new ArrayList<>();
             ready.add(first);
             int size = first.length;
-            for (byte[] next = second; next != null; next = size < batch ? nextFrame() : null) {
+            for (byte[] next = second; next != null; next = size < maxBatchBytes ? nextFrame() : null) {
                 ready.add(next);
                 size += next.length;
             }
@@ -396,15 +400,15 @@ public final class WatchStream {
                 }
                 return frame;
             } catch (RuntimeException e) {
-                initial = Collections.emptyIterator();
-                endMark = null;
-                last = true;
-                return watchEncoder.error(Statuses.rejection(e));
+                initialObjects = Collections.emptyIterator();
+                endBookmarkRevision = null;
+                finished = true;
+                return watchEncoder.encodeError(Statuses.toApiException(e));
             }
         }
 
         private byte @Nullable [] readFrame() {
-            byte[] first = firstFrame();
+            byte[] first = nextInitialFrame();
             if (first != null) {
                 return first;
             }
@@ -413,7 +417,7 @@ public final class WatchStream {
                 onInitialized.run();
             }
             CacheWatcher open = watcher;
-            if (last || open == null || open.fellBehind()) {
+            if (finished || open == null || open.fellBehind()) {
                 return null;
             }
             for (CacheEvent event = open.next(); event != null; event = open.next()) {
@@ -424,7 +428,7 @@ public final class WatchStream {
             }
             if (bookmarkDue) {
                 bookmarkDue = false;
-                return watchEncoder.bookmark(open.revision(), false);
+                return watchEncoder.encodeBookmark(open.revision(), false);
             }
             return null;
         }
@@ -433,14 +437,14 @@ public final class WatchStream {
          * Returns the next initial frame: an existing object, the closing bookmark, or the error that prevents the
          * watch.
          */
-        private byte @Nullable [] firstFrame() {
-            if (initial.hasNext()) {
-                return watchEncoder.event("ADDED", initial.next());
+        private byte @Nullable [] nextInitialFrame() {
+            if (initialObjects.hasNext()) {
+                return watchEncoder.encodeEvent("ADDED", initialObjects.next());
             }
-            Long initialEnd = endMark;
+            Long initialEnd = endBookmarkRevision;
             if (initialEnd != null) {
-                endMark = null;
-                return watchEncoder.bookmark(initialEnd, true);
+                endBookmarkRevision = null;
+                return watchEncoder.encodeBookmark(initialEnd, true);
             }
             byte[] next = error;
             error = null;
@@ -454,10 +458,10 @@ public final class WatchStream {
             boolean desired = now != null && selection.test(now);
             boolean matchedBefore = before != null && selection.test(before);
             if (now != null && desired) {
-                return watchEncoder.event(matchedBefore ? "MODIFIED" : "ADDED", now, event);
+                return watchEncoder.encodeEvent(matchedBefore ? "MODIFIED" : "ADDED", now, event);
             }
             CachedObject deleted = matchedBefore ? event.deletedState() : null;
-            return deleted == null ? null : watchEncoder.event("DELETED", deleted, event);
+            return deleted == null ? null : watchEncoder.encodeEvent("DELETED", deleted, event);
         }
 
         /**
@@ -470,10 +474,10 @@ public final class WatchStream {
                 open.close();
                 watcher = null;
             }
-            initial = Collections.emptyIterator();
+            initialObjects = Collections.emptyIterator();
         }
 
-        private ApiException tooLarge(WatchCache cache) {
+        private ApiException tooLargeResourceVersion(WatchCache cache) {
             return new ApiException(
                     Reason.TIMEOUT,
                     "Timeout: Too large resource version: " + start.minRevision() + ", current: " + cache.revision(),

@@ -23,13 +23,13 @@ final class ConnectionPool implements AutoCloseable {
 
     private static final Duration MAX_IDLE_TIME = Duration.ofSeconds(60);
 
-    private record Idle(HttpsConnection connection, Timeout expiry) {}
+    private record IdleConnection(HttpsConnection connection, Timeout expiry) {}
 
     /** Scheduling a deadline on this timer wakes no thread. The timer's thread starts on first use. */
     private final HashedWheelTimer timer = new HashedWheelTimer(new DefaultThreadFactory("webhook-deadlines", true));
 
     /** Ordered most recently used first, so that the extra connections of a burst expire. */
-    private final Map<HttpsConnection.Route, Deque<Idle>> idle = new HashMap<>();
+    private final Map<HttpsConnection.Route, Deque<IdleConnection>> idle = new HashMap<>();
 
     private boolean closed;
 
@@ -80,15 +80,15 @@ final class ConnectionPool implements AutoCloseable {
             throw new IOException("the API server is stopping");
         }
         return timer.newTimeout(
-                (Closing) expiry -> connection.close(), deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+                (CloseTask) expiry -> connection.close(), deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
     }
 
     private synchronized @Nullable HttpsConnection acquire(HttpsConnection.Route route) {
-        Deque<Idle> retained = idle.get(route);
+        Deque<IdleConnection> retained = idle.get(route);
         if (retained == null) {
             return null;
         }
-        Idle last = retained.removeFirst();
+        IdleConnection last = retained.removeFirst();
         if (retained.isEmpty()) {
             idle.remove(route);
         }
@@ -97,9 +97,10 @@ final class ConnectionPool implements AutoCloseable {
 
     private synchronized boolean offer(HttpsConnection connection) {
         if (!closed) {
-            Timeout expiry =
-                    timer.newTimeout((Closing) over -> expire(connection), MAX_IDLE_TIME.toSeconds(), TimeUnit.SECONDS);
-            idle.computeIfAbsent(connection.route(), any -> new ArrayDeque<>()).addFirst(new Idle(connection, expiry));
+            Timeout expiry = timer.newTimeout(
+                    (CloseTask) over -> expire(connection), MAX_IDLE_TIME.toSeconds(), TimeUnit.SECONDS);
+            idle.computeIfAbsent(connection.route(), any -> new ArrayDeque<>())
+                    .addFirst(new IdleConnection(connection, expiry));
         }
         return !closed;
     }
@@ -119,12 +120,12 @@ final class ConnectionPool implements AutoCloseable {
             closed = true;
         }
         for (Timeout pending : timer.stop()) {
-            ((Closing) pending.task()).run(pending);
+            ((CloseTask) pending.task()).run(pending);
         }
     }
 
     /** A timer task that closes a connection. */
-    private interface Closing extends TimerTask {
+    private interface CloseTask extends TimerTask {
         @Override
         void run(Timeout timeout);
     }

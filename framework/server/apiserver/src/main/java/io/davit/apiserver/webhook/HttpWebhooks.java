@@ -38,15 +38,15 @@ public final class HttpWebhooks implements WebhookClientFactory, AutoCloseable {
     private final Map<String, WebhookUsers> users;
 
     /** The most recently used TLS contexts. */
-    private final Map<Identities, SSLContext> contexts = new LinkedHashMap<>(16, 0.75f, true) {
+    private final Map<TlsKey, SSLContext> contexts = new LinkedHashMap<>(16, 0.75f, true) {
         @Override
-        protected boolean removeEldestEntry(Map.Entry<Identities, SSLContext> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<TlsKey, SSLContext> eldest) {
             return size() > MAX_CLIENTS;
         }
     };
 
     /** The trusted CAs and client credentials of a call. */
-    private record Identities(String caBundle, WebhookUsers.User user) {}
+    private record TlsKey(String caBundle, WebhookUsers.User user) {}
 
     /**
      * @param users the server's client credentials for webhooks, by admission plugin name
@@ -87,7 +87,7 @@ public final class HttpWebhooks implements WebhookClientFactory, AutoCloseable {
         return request;
     }
 
-    private SSLContext context(Identities of) {
+    private SSLContext context(TlsKey of) {
         synchronized (contexts) {
             return contexts.computeIfAbsent(
                     of, any -> WebhookTls.context(of.caBundle(), of.user().certificate()));
@@ -100,14 +100,14 @@ public final class HttpWebhooks implements WebhookClientFactory, AutoCloseable {
         private final ServiceResolver services;
         private final WebhookUsers credentials;
         private final WebhookEndpoint endpoint;
-        private final WebhookRequestUrl configured;
+        private final WebhookRequestUrl configuredUrl;
         private final long deadline;
 
         Call(ServiceResolver services, WebhookUsers credentials, WebhookEndpoint endpoint, Duration timeout) {
             this.services = services;
             this.credentials = credentials;
             this.endpoint = endpoint;
-            this.configured = WebhookRequestUrl.of(endpoint, timeout);
+            this.configuredUrl = WebhookRequestUrl.of(endpoint, timeout);
             this.deadline = System.nanoTime() + timeout.toNanos();
         }
 
@@ -128,7 +128,7 @@ public final class HttpWebhooks implements WebhookClientFactory, AutoCloseable {
         }
 
         private WebhookHttpResponse followRedirects(byte[] review) {
-            WebhookRequestUrl url = configured;
+            WebhookRequestUrl url = configuredUrl;
             boolean withBody = true;
             for (int redirects = 0; redirects < MAX_REDIRECTS; redirects++) {
                 WebhookHttpResponse response = exchange(url, withBody ? review : null);
@@ -145,11 +145,11 @@ public final class HttpWebhooks implements WebhookClientFactory, AutoCloseable {
             InetSocketAddress address = address(url);
             WebhookUsers.User user = credentials.of(url.host(), url.port());
             ClassicHttpRequest request = request(url, user, review);
-            Span span = Span.current().call(request.getMethod() + " " + url.withoutQuery());
+            Span span = Span.current().startClientSpan(request.getMethod() + " " + url.withoutQuery());
             int code = 0;
             try {
                 span.propagate(request::addHeader);
-                SSLContext tls = context(new Identities(endpoint.caBundle(), user));
+                SSLContext tls = context(new TlsKey(endpoint.caBundle(), user));
                 WebhookHttpResponse response =
                         connections.send(new HttpsConnection.Route(address, url.host(), tls), request, remaining());
                 code = response.code();
@@ -168,7 +168,7 @@ public final class HttpWebhooks implements WebhookClientFactory, AutoCloseable {
             try {
                 return service != null && service.host().equals(url.host()) && service.port() == url.port()
                         ? services.of(service)
-                        : services.ofHost(url.host(), url.port());
+                        : services.resolveHost(url.host(), url.port());
             } catch (WebhookCallException e) {
                 throw url.failure(e.message());
             }

@@ -29,14 +29,14 @@ final class HttpsConnection implements AutoCloseable {
     /** A request that fits in one TLS record is sent as one, so that the server wakes only once. */
     private static final int TLS_RECORD_SIZE = 16 * 1024;
 
-    private static final Http1Config HTTP = Http1Config.custom()
+    private static final Http1Config HTTP_CONFIG = Http1Config.custom()
             .setBufferSize(TLS_RECORD_SIZE)
             .setChunkSizeHint(TLS_RECORD_SIZE)
             .setMaxLineLength(TLS_RECORD_SIZE)
             .setMaxHeaderCount(200)
             .build();
 
-    private static final HttpRequestExecutor EXCHANGES = new HttpRequestExecutor();
+    private static final HttpRequestExecutor REQUEST_EXECUTOR = new HttpRequestExecutor();
 
     /**
      * The destination of a connection.
@@ -47,8 +47,8 @@ final class HttpsConnection implements AutoCloseable {
 
     private final Route route;
     private final Socket socket = new Socket(Proxy.NO_PROXY);
-    private final CompletableFuture<InetSocketAddress> resolved = new CompletableFuture<>();
-    private final DefaultBHttpClientConnection http = new DefaultBHttpClientConnection(HTTP);
+    private final CompletableFuture<InetSocketAddress> resolvedAddress = new CompletableFuture<>();
+    private final DefaultBHttpClientConnection http = new DefaultBHttpClientConnection(HTTP_CONFIG);
     private boolean responded;
     private boolean reusable;
 
@@ -67,10 +67,10 @@ final class HttpsConnection implements AutoCloseable {
         }
         HttpCoreContext context = HttpCoreContext.create();
         try {
-            ClassicHttpResponse response = EXCHANGES.execute(request, http, context);
+            ClassicHttpResponse response = REQUEST_EXECUTOR.execute(request, http, context);
             responded = true;
             WebhookHttpResponse result = WebhookHttpResponse.read(response);
-            reusable = EXCHANGES.keepAlive(request, response, http, context);
+            reusable = REQUEST_EXECUTOR.keepAlive(request, response, http, context);
             return result;
         } catch (HttpException e) {
             responded = true;
@@ -109,7 +109,8 @@ final class HttpsConnection implements AutoCloseable {
             return address;
         }
         try {
-            return resolved.completeAsync(
+            return resolvedAddress
+                    .completeAsync(
                             () -> new InetSocketAddress(address.getHostString(), address.getPort()),
                             Thread.ofPlatform().name("webhook-lookup").daemon()::start)
                     .get();
@@ -124,7 +125,7 @@ final class HttpsConnection implements AutoCloseable {
     /** Closes the underlying socket, and so never blocks on TLS. */
     @Override
     public void close() {
-        resolved.cancel(false);
+        resolvedAddress.cancel(false);
         Closer.closeQuietly(socket);
     }
 }

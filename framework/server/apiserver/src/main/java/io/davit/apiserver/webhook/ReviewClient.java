@@ -35,9 +35,9 @@ public final class ReviewClient implements AutoCloseable {
                 .build();
     }
 
-    /** Like {@link #status(ObjectNode, Duration)}, with the default timeout. */
-    public JsonNode status(ObjectNode review) {
-        return status(review, timeout);
+    /** Like {@link #fetchStatus(ObjectNode, Duration)}, with the default timeout. */
+    public JsonNode fetchStatus(ObjectNode review) {
+        return fetchStatus(review, timeout);
     }
 
     /**
@@ -46,7 +46,7 @@ public final class ReviewClient implements AutoCloseable {
      * @param max the timeout of this call
      * @throws UncheckedIOException on timeout or an invalid response; the message names the server
      */
-    public JsonNode status(ObjectNode review, Duration max) {
+    public JsonNode fetchStatus(ObjectNode review, Duration max) {
         HttpRequest.Builder request = HttpRequest.newBuilder(target.server())
                 .header("Content-Type", "application/json")
                 .header("Accept", "application/json")

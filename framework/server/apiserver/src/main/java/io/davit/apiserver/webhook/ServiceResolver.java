@@ -26,19 +26,19 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ServiceResolver {
 
     private static final GroupVersionResource SERVICES = new GroupVersionResource("", "v1", "services");
-    private static final GroupVersionResource SLICES =
+    private static final GroupVersionResource ENDPOINT_SLICES =
             new GroupVersionResource("discovery.k8s.io", "v1", "endpointslices");
     private static final String SERVICE_NAME = "kubernetes.io/service-name";
 
-    private static final String REMEDY =
+    private static final String SIMULATED_NODE_HINT =
             "run the server outside the cluster and point the Service or URL at it, or " + Simulation.USE_REAL_NODES;
 
     private final Catalog catalog;
-    private final SimulatedNodes simulated;
+    private final SimulatedNodes simulatedNodes;
 
     public ServiceResolver(Catalog catalog) {
         this.catalog = catalog;
-        this.simulated = new SimulatedNodes(catalog);
+        this.simulatedNodes = new SimulatedNodes(catalog);
     }
 
     /** @throws WebhookCallException if it has no address, or only simulated ones */
@@ -49,14 +49,14 @@ public final class ServiceResolver {
         }
         JsonNode spec = cached.tree().path("spec");
         if (spec.path("type").asString("").equals("ExternalName")) {
-            return ofHost(spec.path("externalName").asString(""), desired.port());
+            return resolveHost(spec.path("externalName").asString(""), desired.port());
         }
         JsonNode port = spec.path("ports").values().stream()
                 .filter(each -> each.path("port").asInt(0) == desired.port())
                 .findFirst()
                 .orElseThrow(() -> new WebhookCallException(
                         "no service port " + desired.port() + " found for service " + Json.quote(desired.name())));
-        InetSocketAddress endpoint = endpoint(desired, port.path("name").asString(""));
+        InetSocketAddress endpoint = pickEndpoint(desired, port.path("name").asString(""));
         if (endpoint != null) {
             return endpoint;
         }
@@ -64,20 +64,20 @@ public final class ServiceResolver {
         if (clusterIp.isEmpty() || clusterIp.equals("None")) {
             throw new WebhookCallException("no endpoints available for service " + Json.quote(desired.name()));
         }
-        if (simulated.areAll()) {
+        if (simulatedNodes.areAllSimulated()) {
             throw new WebhookCallException(
                     "no endpoints available for service %s, and its pods would be simulated and run no code: %s"
-                            .formatted(Json.quote(desired.name()), REMEDY));
+                            .formatted(Json.quote(desired.name()), SIMULATED_NODE_HINT));
         }
         return new InetSocketAddress(clusterIp, desired.port());
     }
 
     /** @throws WebhookCallException if the host is an address of a simulated node or its pods */
-    InetSocketAddress ofHost(String host, int port) {
-        Optional<String> node = simulated.ownerOf(host);
+    InetSocketAddress resolveHost(String host, int port) {
+        Optional<String> node = simulatedNodes.ownerOf(host);
         if (node.isPresent()) {
             throw new WebhookCallException("%s is an address of the simulated node %s, whose pods run no code: %s"
-                    .formatted(host, Json.quote(node.get()), REMEDY));
+                    .formatted(host, Json.quote(node.get()), SIMULATED_NODE_HINT));
         }
         return InetSocketAddress.createUnresolved(host, port);
     }
@@ -86,21 +86,22 @@ public final class ServiceResolver {
     private record Endpoint(JsonNode entry, String host, int port) {}
 
     /** Returns a random ready endpoint that is not simulated, or null if none is ready. */
-    private @Nullable InetSocketAddress endpoint(WebhookEndpoint.Service desired, String portName) {
+    private @Nullable InetSocketAddress pickEndpoint(WebhookEndpoint.Service desired, String portName) {
         List<Endpoint> ready = new ArrayList<>();
-        slices(catalog, desired.namespace(), desired.name()).forEach(slice -> ready(slice, portName, ready));
+        slices(catalog, desired.namespace(), desired.name())
+                .forEach(slice -> collectReadyEndpoints(slice, portName, ready));
         if (ready.isEmpty()) {
             return null;
         }
         List<Endpoint> real = ready.stream()
-                .filter(each -> !simulated.isPod(each.entry())
-                        && simulated.ownerOf(each.host()).isEmpty())
+                .filter(each -> !simulatedNodes.isSimulatedPod(each.entry())
+                        && simulatedNodes.ownerOf(each.host()).isEmpty())
                 .toList();
         if (real.isEmpty()) {
             Endpoint first = ready.getFirst();
             String pod = first.entry().at("/targetRef/name").asString(first.host());
             throw new WebhookCallException("pod %s of service %s is simulated and runs no code: %s"
-                    .formatted(Json.quote(pod), Json.quote(desired.name()), REMEDY));
+                    .formatted(Json.quote(pod), Json.quote(desired.name()), SIMULATED_NODE_HINT));
         }
         Endpoint selected = real.get(ThreadLocalRandom.current().nextInt(real.size()));
         return new InetSocketAddress(selected.host(), selected.port());
@@ -108,7 +109,7 @@ public final class ServiceResolver {
 
     /** The EndpointSlices of a service. */
     public static List<ObjectNode> slices(Catalog catalog, String namespace, String service) {
-        ServedVersion slices = catalog.find(SLICES);
+        ServedVersion slices = catalog.find(ENDPOINT_SLICES);
         return slices == null
                 ? List.of()
                 : slices.stored().cache().list(slices.stored().keyPrefix(namespace)).objects().stream()
@@ -117,7 +118,7 @@ public final class ServiceResolver {
                         .toList();
     }
 
-    private static void ready(ObjectNode slice, String portName, List<Endpoint> ready) {
+    private static void collectReadyEndpoints(ObjectNode slice, String portName, List<Endpoint> ready) {
         for (JsonNode port : slice.path("ports")) {
             if (!port.path("name").asString("").equals(portName)
                     || !port.path("port").isNumber()) {

@@ -24,13 +24,13 @@ public final class ServiceTls {
      */
     public static HttpClient secure(HttpClient client, SSLContext trust, String host) {
         SslContext tls = context(trust);
-        return client.secure(spec -> spec.sslContext(tls).handlerConfigurator(handler -> identify(handler, host)));
+        return client.secure(spec -> spec.sslContext(tls).handlerConfigurator(handler -> setServerName(handler, host)));
     }
 
     /** Creates the TLS handler for one connection. */
     public static SslHandler handler(SslContext tls, ByteBufAllocator allocator, String host) {
         SslHandler handler = tls.newHandler(allocator);
-        identify(handler, host);
+        setServerName(handler, host);
         return handler;
     }
 
@@ -47,7 +47,7 @@ public final class ServiceTls {
                 false);
     }
 
-    private static void identify(SslHandler handler, String host) {
+    private static void setServerName(SslHandler handler, String host) {
         handler.engine().setSSLParameters(withServerName(handler.engine().getSSLParameters(), host));
     }
 

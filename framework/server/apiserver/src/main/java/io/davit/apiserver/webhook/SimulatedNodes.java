@@ -46,7 +46,7 @@ final class SimulatedNodes {
     }
 
     /** Returns whether an endpoint of an EndpointSlice is a pod on a simulated node. */
-    boolean isPod(JsonNode endpoint) {
+    boolean isSimulatedPod(JsonNode endpoint) {
         String name = endpoint.path("nodeName").asString("");
         if (name.isEmpty() || !endpoint.at("/targetRef/kind").asString("").equals("Pod")) {
             return false;
@@ -64,19 +64,19 @@ final class SimulatedNodes {
         if (address == null || !Simulation.ADDRESSES.contains(address)) {
             return Optional.empty();
         }
-        return all().filter(
-                        node -> node.isSimulated() && node.podCidrs().stream().anyMatch(cidr -> cidr.contains(address)))
+        return allNodes()
+                .filter(node -> node.isSimulated() && node.podCidrs().stream().anyMatch(cidr -> cidr.contains(address)))
                 .map(NodeInfo::name)
                 .findFirst();
     }
 
     /** Returns whether the cluster has simulated nodes and no real one, so that nothing forwards cluster IPs. */
-    boolean areAll() {
-        return all().noneMatch(node -> !node.runtime().isEmpty() && !node.isSimulated())
-                && all().anyMatch(NodeInfo::isSimulated);
+    boolean areAllSimulated() {
+        return allNodes().noneMatch(node -> !node.runtime().isEmpty() && !node.isSimulated())
+                && allNodes().anyMatch(NodeInfo::isSimulated);
     }
 
-    private Stream<NodeInfo> all() {
+    private Stream<NodeInfo> allNodes() {
         ServedVersion nodes = catalog.find(NODES);
         return nodes == null
                 ? Stream.empty()

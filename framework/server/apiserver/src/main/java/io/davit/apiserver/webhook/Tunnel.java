@@ -37,17 +37,17 @@ import reactor.netty.NettyPipeline;
 @SuppressWarnings("FutureReturnValueIgnored") // a failed operation closes a connection, which is reported
 public final class Tunnel extends ChannelInboundHandlerAdapter {
 
-    private static final int LONGEST_REJECTION = 64 * 1024;
-    private static final int CONNECT_MILLIS = 10_000;
+    private static final int MAX_ERROR_BODY_BYTES = 64 * 1024;
+    private static final int CONNECT_TIMEOUT_MILLIS = 10_000;
 
     private final HttpRequest request;
     private final Channel client;
-    private final MonoSink<Rejection> rejected;
+    private final MonoSink<Rejection> rejectionSink;
 
-    private Tunnel(HttpRequest request, Channel client, MonoSink<Rejection> rejected) {
+    private Tunnel(HttpRequest request, Channel client, MonoSink<Rejection> rejectionSink) {
         this.request = request;
         this.client = client;
-        this.rejected = rejected;
+        this.rejectionSink = rejectionSink;
     }
 
     /** The backend's response if it does not switch protocols. */
@@ -63,7 +63,7 @@ public final class Tunnel extends ChannelInboundHandlerAdapter {
             new Bootstrap()
                     .group(client.eventLoop())
                     .channel(client.getClass().asSubclass(Channel.class))
-                    .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
+                    .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
                     .handler(new ChannelInitializer<>() {
                         @Override
                         protected void initChannel(Channel channel) {
@@ -71,7 +71,7 @@ public final class Tunnel extends ChannelInboundHandlerAdapter {
                                     .addLast(
                                             tls.apply(channel.alloc()),
                                             new HttpClientCodec(),
-                                            new HttpObjectAggregator(LONGEST_REJECTION),
+                                            new HttpObjectAggregator(MAX_ERROR_BODY_BYTES),
                                             tunnel);
                         }
                     })
@@ -96,7 +96,7 @@ public final class Tunnel extends ChannelInboundHandlerAdapter {
             if (handshake.isSuccess()) {
                 node.writeAndFlush(request);
             } else {
-                rejected.error(cause(handshake.cause()));
+                rejectionSink.error(cause(handshake.cause()));
             }
         }
     }
@@ -106,9 +106,9 @@ public final class Tunnel extends ChannelInboundHandlerAdapter {
         FullHttpResponse response = (FullHttpResponse) message;
         try {
             if (response.status().equals(HttpResponseStatus.SWITCHING_PROTOCOLS)) {
-                join(node, response);
+                startRelay(node, response);
             } else {
-                rejected.success(new Rejection(
+                rejectionSink.success(new Rejection(
                         response.status().code(), response.content().toString(StandardCharsets.UTF_8)));
             }
         } finally {
@@ -118,22 +118,22 @@ public final class Tunnel extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelInactive(ChannelHandlerContext node) {
-        rejected.error(new ClosedChannelException());
+        rejectionSink.error(new ClosedChannelException());
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext node, Throwable cause) {
-        rejected.error(cause);
+        rejectionSink.error(cause);
     }
 
-    private void join(ChannelHandlerContext node, FullHttpResponse response) {
+    private void startRelay(ChannelHandlerContext node, FullHttpResponse response) {
         Relay toClient = new Relay();
         Relay toNode = new Relay();
-        toClient.other = toNode;
-        toNode.other = toClient;
+        toClient.peer = toNode;
+        toNode.peer = toClient;
         // ahead of the HTTP handlers, which receive no more data
         client.pipeline().addAfter(NettyPipeline.SslHandler, "davit.tunnel", toNode);
-        toNode.write(head(response));
+        toNode.write(encodeHead(response));
         toNode.flush();
         node.pipeline().replace(this, "davit.tunnel", toClient);
         node.pipeline().remove(HttpObjectAggregator.class);
@@ -141,7 +141,7 @@ public final class Tunnel extends ChannelInboundHandlerAdapter {
         client.config().setAutoRead(true);
     }
 
-    private static ByteBuf head(FullHttpResponse response) {
+    private static ByteBuf encodeHead(FullHttpResponse response) {
         StringBuilder head = new StringBuilder("HTTP/1.1 101 Switching Protocols\r\n");
         response.headers().remove(HttpHeaderNames.CONTENT_LENGTH);
         response.headers()
@@ -156,7 +156,7 @@ public final class Tunnel extends ChannelInboundHandlerAdapter {
     private static final class Relay extends ChannelInboundHandlerAdapter {
 
         private @Nullable ChannelHandlerContext context;
-        private @Nullable Relay other;
+        private @Nullable Relay peer;
 
         @Override
         public void handlerAdded(ChannelHandlerContext added) {
@@ -181,7 +181,7 @@ public final class Tunnel extends ChannelInboundHandlerAdapter {
             }
         }
 
-        private void read(boolean desired) {
+        private void setAutoRead(boolean desired) {
             if (context != null) {
                 context.channel().config().setAutoRead(desired);
             }
@@ -189,29 +189,29 @@ public final class Tunnel extends ChannelInboundHandlerAdapter {
 
         @Override
         public void channelRead(ChannelHandlerContext from, Object message) {
-            if (other != null) {
-                other.write(message);
+            if (peer != null) {
+                peer.write(message);
             }
         }
 
         @Override
         public void channelReadComplete(ChannelHandlerContext from) {
-            if (other != null) {
-                other.flush();
+            if (peer != null) {
+                peer.flush();
             }
         }
 
         @Override
         public void channelWritabilityChanged(ChannelHandlerContext to) {
-            if (other != null) {
-                other.read(to.channel().isWritable());
+            if (peer != null) {
+                peer.setAutoRead(to.channel().isWritable());
             }
         }
 
         @Override
         public void channelInactive(ChannelHandlerContext from) {
-            if (other != null) {
-                other.close();
+            if (peer != null) {
+                peer.close();
             }
             from.fireChannelInactive();
         }

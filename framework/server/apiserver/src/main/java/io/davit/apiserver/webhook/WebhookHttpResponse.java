@@ -58,7 +58,7 @@ record WebhookHttpResponse(int code, String contentType, String location, String
 
     ObjectNode json() {
         if (code < 200 || code > 206) {
-            throw new WebhookCallException(rejection());
+            throw new WebhookCallException(errorMessage());
         }
         if (body.length == 0) {
             throw new WebhookCallException(
@@ -72,7 +72,7 @@ record WebhookHttpResponse(int code, String contentType, String location, String
     }
 
     /** Describes an error response as client-go does, using the message of a Status body if there is one. */
-    private String rejection() {
+    private String errorMessage() {
         // only text bodies are included
         String text = contentType.startsWith("text/") ? new String(body, StandardCharsets.UTF_8).strip() : "";
         String statusMessage = status();

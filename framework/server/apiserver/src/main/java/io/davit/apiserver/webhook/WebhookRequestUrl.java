@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 record WebhookRequestUrl(String host, int port, String authority, String path, String query) {
 
     private static final int HTTPS_PORT = 443;
-    private static final int LAST_PORT = 65_535;
+    private static final int MAX_PORT = 65_535;
     private static final Pattern PORT = Pattern.compile("0*[0-9]{1,5}");
 
     /** Cleans the path as client-go does. envtest depends on that: it registers paths that start with two slashes. */
@@ -31,12 +31,13 @@ record WebhookRequestUrl(String host, int port, String authority, String path, S
                     service.host(),
                     service.port(),
                     service.host() + ":" + service.port(),
-                    clean(service.path()),
+                    cleanPath(service.path()),
                     query);
         }
         try {
             Url url = Url.parse(endpoint.url());
-            return new WebhookRequestUrl(url.hostname(), port(url.port()), url.host(), clean(url.path()), query);
+            return new WebhookRequestUrl(
+                    url.hostname(), parsePort(url.port()), url.host(), cleanPath(url.path()), query);
         } catch (UnreadableException e) {
             throw new WebhookCallException(e.message());
         }
@@ -54,7 +55,7 @@ record WebhookRequestUrl(String host, int port, String authority, String path, S
             }
             return new WebhookRequestUrl(
                     url.hostname(),
-                    port(url.port()),
+                    parsePort(url.port()),
                     url.host(),
                     url.path().isEmpty() ? "/" : url.escapedPath(),
                     url.query() == null ? "" : "?" + url.query());
@@ -71,15 +72,15 @@ record WebhookRequestUrl(String host, int port, String authority, String path, S
         return new WebhookCallException("Post " + Json.quote(withoutQuery() + query) + ": " + reason);
     }
 
-    private static String clean(String path) {
+    private static String cleanPath(String path) {
         return Url.escapePath(Url.cleanPath(path));
     }
 
-    private static int port(String digits) {
+    private static int parsePort(String digits) {
         if (digits.isEmpty()) {
             return HTTPS_PORT;
         }
-        if (!PORT.matcher(digits).matches() || Integer.parseInt(digits) > LAST_PORT) {
+        if (!PORT.matcher(digits).matches() || Integer.parseInt(digits) > MAX_PORT) {
             throw new WebhookCallException("dial tcp: address " + digits + ": invalid port");
         }
         return Integer.parseInt(digits);

@@ -38,14 +38,14 @@ import tools.jackson.databind.node.ObjectNode;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ServiceAccountTokenIssuerTest {
 
-    private static final List<String> AUDIENCES = List.of(TokenSubresource.API_SERVER);
+    private static final List<String> AUDIENCES = List.of(TokenSubresource.API_SERVER_AUDIENCE);
     private static final Instant START = Instant.parse("2026-01-02T03:04:05Z");
 
     private volatile Duration clockOffset = Duration.ZERO;
     private final Clock clock = ((InstantSource) () -> START.plus(clockOffset)).withZone(ZoneOffset.UTC);
     private final Registry registry = Registry.open(MemoryStore.create(), clock);
     private final Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), clock);
-    private final ServiceAccountTokenIssuer tokens =
+    private final ServiceAccountTokenIssuer tokenIssuer =
             new ServiceAccountTokenIssuer(keyring.accountKeys(), registry.catalog(), clock);
 
     @AfterAll
@@ -122,7 +122,8 @@ class ServiceAccountTokenIssuerTest {
         assertThat(rejection(token))
                 .isEqualTo(
                         "token audiences [\"vault\"] is invalid for the target audiences [\"https://kubernetes.default.svc\"]");
-        assertThat(tokens.caller(token, List.of("vault"), unused -> {})).isNotNull();
+        assertThat(tokenIssuer.authenticate(token, List.of("vault"), unused -> {}))
+                .isNotNull();
     }
 
     @Test
@@ -135,10 +136,10 @@ class ServiceAccountTokenIssuerTest {
                 new MACSigner(keyring.accountKeys().trusted().getFirst().getEncoded()));
         Keyring other = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), clock);
 
-        assertThat(tokens.read(withPublicKey.serialize())).isNull();
-        assertThat(tokens.read(new PlainObject(payload).serialize())).isNull();
-        assertThat(tokens.read(token + "x")).isNull();
-        assertThat(tokens.read("secret")).isNull();
+        assertThat(tokenIssuer.read(withPublicKey.serialize())).isNull();
+        assertThat(tokenIssuer.read(new PlainObject(payload).serialize())).isNull();
+        assertThat(tokenIssuer.read(token + "x")).isNull();
+        assertThat(tokenIssuer.read("secret")).isNull();
         assertThat(new ServiceAccountTokenIssuer(other.accountKeys(), registry.catalog(), clock).read(token))
                 .isNull();
     }
@@ -149,16 +150,16 @@ class ServiceAccountTokenIssuerTest {
 
     private String rejection(ServiceAccountToken token) {
         StringBuilder reason = new StringBuilder();
-        assertThat(tokens.caller(token, AUDIENCES, reason::append)).isNull();
+        assertThat(tokenIssuer.authenticate(token, AUDIENCES, reason::append)).isNull();
         return reason.toString();
     }
 
     private ServiceAccountToken read(String token) {
-        return Objects.requireNonNull(tokens.read(token));
+        return Objects.requireNonNull(tokenIssuer.read(token));
     }
 
     private @Nullable Caller caller(String token) {
-        return tokens.caller(read(token), AUDIENCES, unused -> {});
+        return tokenIssuer.authenticate(read(token), AUDIENCES, unused -> {});
     }
 
     private String token(String account, String spec) {
@@ -166,7 +167,7 @@ class ServiceAccountTokenIssuerTest {
         request.set("spec", Json.parse(spec));
         ResourceTarget target =
                 new ResourceTarget(target("serviceaccounts", account).servedVersion(), "default", account, "token");
-        return registry.tokenRequests(tokens)
+        return registry.tokenRequests(tokenIssuer)
                 .create(target, Body.of(request), WriteOptions.system())
                 .path("status")
                 .path("token")

@@ -28,23 +28,23 @@ class AdmissionConfigurationTest {
 
     private static final AdmissionFiles FILES = new AdmissionFiles() {
         @Override
-        public String text(String path) {
+        public String readText(String path) {
             return POLICY;
         }
 
         @Override
-        public WebhookTarget target(Path kubeconfig) {
+        public WebhookTarget readTarget(Path kubeconfig) {
             return new WebhookTarget(URI.create("https://127.0.0.1"), ClientTls.trusting(List.of(), null), "");
         }
 
         @Override
-        public WebhookUsers users(Path kubeconfig) {
+        public WebhookUsers readUsers(Path kubeconfig) {
             return new WebhookUsers(Map.of(kubeconfig.toString(), new WebhookUsers.User(null, "Bearer t")));
         }
     };
 
     /** As the documentation of Kubernetes shows them. */
-    private static final String ALL = """
+    private static final String UPSTREAM_EXAMPLES = """
             apiVersion: apiserver.config.k8s.io/v1
             kind: AdmissionConfiguration
             plugins:
@@ -84,7 +84,7 @@ class AdmissionConfigurationTest {
 
     @Test
     void readsTheUpstreamExamples() {
-        AdmissionSettings settings = AdmissionConfiguration.parse(ALL, FILES);
+        AdmissionSettings settings = AdmissionConfiguration.parse(UPSTREAM_EXAMPLES, FILES);
         PluginSettings plugins = settings.plugins();
         PodSecuritySettings security = plugins.podSecurity();
         assertThat(security.usual().enforce()).hasToString("baseline:latest");
@@ -118,7 +118,7 @@ class AdmissionConfigurationTest {
                 "name: ResourceQuota | name: PodSecurity | plugins[4].name: Duplicate value: \"PodSecurity\"",
             })
     void reportsErrorsInAnyPlugin(String from, String to, String problem) {
-        assertThatThrownBy(() -> AdmissionConfiguration.parse(ALL.replace(from, to), FILES))
+        assertThatThrownBy(() -> AdmissionConfiguration.parse(UPSTREAM_EXAMPLES.replace(from, to), FILES))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining(problem);
     }
@@ -126,9 +126,9 @@ class AdmissionConfigurationTest {
     @Test
     void readsInlineAndReferencedConfiguration() {
         assertThat(parse("\"configuration\": " + POLICY)).satisfies(settings -> {
-            assertThat(settings.allowed()).isEqualTo(Duration.ofSeconds(50));
-            assertThat(settings.rejected()).isZero();
-            assertThat(settings.allowsFailures()).isTrue();
+            assertThat(settings.allowTtl()).isEqualTo(Duration.ofSeconds(50));
+            assertThat(settings.denyTtl()).isZero();
+            assertThat(settings.defaultAllow()).isTrue();
         });
         assertThat(parse("\"path\": \"policy.json\"")).isNotNull();
     }

@@ -12,9 +12,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class AuditPolicyTest {
 
-    private static final String HEAD = "apiVersion: audit.k8s.io/v1\nkind: Policy\n";
+    private static final String POLICY_HEADER = "apiVersion: audit.k8s.io/v1\nkind: Policy\n";
 
-    private static final String POLICY = HEAD + """
+    private static final String POLICY = POLICY_HEADER + """
             omitStages: [RequestReceived]
             rules:
             - level: None
@@ -59,12 +59,12 @@ class AuditPolicyTest {
     }
 
     @Test
-    void mergesOmissionsOfRulesAndPolicy() {
+    void mergesRuleAndPolicyOmitSettings() {
         RequestAuditConfig config =
                 AuditPolicy.parse(POLICY).of(Caller.of("jane"), info("GET", "/api/v1/namespaces/a/pods/p"));
 
-        assertThat(config.omitted()).containsExactlyInAnyOrder(AuditStage.RECEIVED, AuditStage.STARTED);
-        assertThat(config.withoutManagedFields()).isTrue();
+        assertThat(config.omitStages()).containsExactlyInAnyOrder(AuditStage.RECEIVED, AuditStage.STARTED);
+        assertThat(config.omitManagedFields()).isTrue();
     }
 
     @Test
@@ -77,7 +77,7 @@ class AuditPolicyTest {
 
     @Test
     void allErrorsAreReportedAtOnce() {
-        assertThatThrownBy(() -> AuditPolicy.parse(HEAD + """
+        assertThatThrownBy(() -> AuditPolicy.parse(POLICY_HEADER + """
                         omitStages: [Received]
                         rules:
                         - level: metadata
@@ -118,7 +118,7 @@ class AuditPolicyTest {
 
     @Test
     void aPolicyWithoutRulesIsRejected() {
-        assertThatThrownBy(() -> AuditPolicy.parse(HEAD)).hasMessageContaining("rules: Required value");
+        assertThatThrownBy(() -> AuditPolicy.parse(POLICY_HEADER)).hasMessageContaining("rules: Required value");
     }
 
     private static RequestInfo info(String method, String target) {

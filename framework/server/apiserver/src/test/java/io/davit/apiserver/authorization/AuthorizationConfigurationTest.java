@@ -27,9 +27,9 @@ class AuthorizationConfigurationTest {
 
         assertThat(all).extracting(AuthorizerConfig::type).containsExactly(AuthorizerType.RBAC, AuthorizerType.WEBHOOK);
         assertThat(all.getLast().webhook()).satisfies(webhook -> {
-            assertThat(webhook.allowed()).isEqualTo(Duration.ofMinutes(5));
-            assertThat(webhook.rejected()).isZero();
-            assertThat(webhook.deniesFailures()).isTrue();
+            assertThat(webhook.authorizedTtl()).isEqualTo(Duration.ofMinutes(5));
+            assertThat(webhook.unauthorizedTtl()).isZero();
+            assertThat(webhook.denyOnFailure()).isTrue();
             assertThat(webhook.conditions()).hasSize(1);
         });
     }

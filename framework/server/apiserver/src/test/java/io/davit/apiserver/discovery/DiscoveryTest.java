@@ -29,7 +29,7 @@ class DiscoveryTest {
             Set.of("create", "delete", "deletecollection", "get", "list", "patch", "update", "watch");
 
     private final Discovery discovery = Discovery.of(definitions());
-    private final DiscoveryHandler paths = new DiscoveryHandler(discovery, List.of("/version"));
+    private final DiscoveryHandler handler = new DiscoveryHandler(discovery, List.of("/version"));
 
     @Test
     void describesAGroup() {
@@ -84,7 +84,7 @@ class DiscoveryTest {
     }
 
     @Test
-    void putsCustomGroupsLastInTheOrderOfTheirNames() {
+    void sortsCustomGroupsLastByName() {
         List<String> names = discovery
                 .groups()
                 .path("groups")
@@ -186,7 +186,7 @@ class DiscoveryTest {
     }
 
     @Test
-    void aggregatesInProtobufToo() {
+    void servesAggregatedDiscoveryAsProtobuf() {
         String asked = V2.replace("json", "vnd.kubernetes.protobuf");
         DocumentResponse response = Objects.requireNonNull(request("GET", "/apis", asked, ""));
         assertThat(response.contentType()).isEqualTo(asked);
@@ -210,7 +210,7 @@ class DiscoveryTest {
     }
 
     private @Nullable DocumentResponse request(String method, String path, String accept, String tag) {
-        return paths.handle(method, path, new Negotiation(accept, "", Query.EMPTY), "here:1", tag);
+        return handler.handle(method, path, new Negotiation(accept, "", Query.EMPTY), "here:1", tag);
     }
 
     private String text(String method, String path) {

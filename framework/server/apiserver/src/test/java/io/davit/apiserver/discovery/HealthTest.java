@@ -14,7 +14,7 @@ class HealthTest {
             HealthCheck.of("ping", () -> ""),
             HealthCheck.of("etcd", () -> ""),
             HealthCheck.ofReadiness("shutdown", () -> "")));
-    private final Health ill =
+    private final Health unhealthy =
             new Health(List.of(HealthCheck.of("ping", () -> ""), HealthCheck.of("etcd", () -> "no disk")));
 
     @Test
@@ -33,13 +33,14 @@ class HealthTest {
     }
 
     @Test
-    void withholdsReasonsExceptAtTheCheckItself() {
-        assertThat(Objects.requireNonNull(ill.answer("/healthz", Query.EMPTY)).code())
+    void showsFailureReasonsOnlyOnPerCheckEndpoints() {
+        assertThat(Objects.requireNonNull(unhealthy.answer("/healthz", Query.EMPTY))
+                        .code())
                 .isEqualTo(500);
-        assertThat(text(ill, "/healthz", ""))
+        assertThat(text(unhealthy, "/healthz", ""))
                 .isEqualTo("[+]ping ok\n[-]etcd failed: reason withheld\nhealthz check failed\n");
-        assertThat(text(ill, "/healthz/etcd", "")).isEqualTo("internal server error: no disk\n");
-        assertThat(text(ill, "/healthz", "exclude=etcd")).isEqualTo("ok");
+        assertThat(text(unhealthy, "/healthz/etcd", "")).isEqualTo("internal server error: no disk\n");
+        assertThat(text(unhealthy, "/healthz", "exclude=etcd")).isEqualTo("ok");
     }
 
     @Test

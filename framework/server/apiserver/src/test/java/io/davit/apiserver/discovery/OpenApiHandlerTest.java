@@ -19,7 +19,7 @@ class OpenApiHandlerTest {
     private final String hash = Objects.requireNonNull(documents.v3Hash("apis/apps/v1"));
 
     @Test
-    void theRootNamesEachDocumentByItsHash() {
+    void theIndexListsEachDocumentWithItsHash() {
         assertThat(Json.parse(request("/openapi/v3", "", "").body())
                         .at("/paths/apis~1apps~1v1/serverRelativeURL")
                         .asString())

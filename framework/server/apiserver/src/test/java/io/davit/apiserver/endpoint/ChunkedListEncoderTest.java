@@ -30,9 +30,9 @@ class ChunkedListEncoderTest {
             ByteArrayOutputStream sent = new ByteArrayOutputStream();
 
             ChunkedListEncoder list = new ChunkedListEncoder(frame(), count, elements::get, format);
-            IntStream.range(0, list.parts()).mapToObj(list::part).forEach(sent::writeBytes);
+            IntStream.range(0, list.chunkCount()).mapToObj(list::encodeChunk).forEach(sent::writeBytes);
 
-            assertThat(sent.toString(UTF_8)).isEqualTo(new String(ResponseSerializer.bytes(whole, format), UTF_8));
+            assertThat(sent.toString(UTF_8)).isEqualTo(new String(ResponseSerializer.serialize(whole, format), UTF_8));
         }
     }
 

@@ -22,7 +22,7 @@ class LinkRewriterTest {
         LinkRewriter links = new LinkRewriter("/proxy");
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         for (byte each : page.replace("@", "").getBytes(UTF_8)) {
-            out.writeBytes(links.next(new byte[] {each}));
+            out.writeBytes(links.rewriteChunk(new byte[] {each}));
         }
         out.writeBytes(links.finish());
 

@@ -39,7 +39,7 @@ class TokenFileTest {
     }
 
     @Test
-    void quotesMayHoldCommasAndQuotes() throws IOException {
+    void quotedFieldsMayContainCommasAndQuotes() throws IOException {
         assertThat(read("\"a,\"\"b\",user,uid,group\n"))
                 .singleElement()
                 .extracting(StaticToken::token)
@@ -69,7 +69,7 @@ class TokenFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "UTF-16BE"})
-    void readsWhatEditorsAndSpreadsheetsSave(String encoding) throws IOException {
+    void readsEditorAndSpreadsheetCsvVariants(String encoding) throws IOException {
         String mark = encoding.equals("UTF-16") ? "" : "\uFEFF";
         String text = mark + "first; ann ;1; \"devs, ops\"\r\n;;;\r\nsecond,Zoë,2\r\n";
         List<StaticToken> tokens =
@@ -81,21 +81,21 @@ class TokenFileTest {
     }
 
     @Test
-    void readsTabsAndTheLineThatNamesTheSeparator() throws IOException {
+    void supportsTabsAndASeparatorHeaderLine() throws IOException {
         assertThat(read("sep=\t\nfirst\tann\t1\t\"devs,ops\"\n\t\t\n"))
                 .singleElement()
                 .satisfies(token -> assertThat(token.caller().groups()).containsExactly("devs", "ops"));
     }
 
     @Test
-    void anotherEncodingIsReportedWithTheRemedy() throws IOException {
+    void reportsAnUnsupportedEncodingWithAHint() throws IOException {
         Path file = Files.write(temp.resolve("tokens.csv"), "t,Zoë,1\n".getBytes(StandardCharsets.ISO_8859_1));
         assertThatThrownBy(() -> TokenFile.read(file))
                 .hasMessage("the token file " + file + " is not in UTF-8: save it again with this encoding");
     }
 
     @Test
-    void aTokenForTwoUsersIsRejected() {
+    void rejectsDuplicateTokens() {
         assertThatThrownBy(() -> read("same,alice,1\nsame,bob,2\n"))
                 .isInstanceOf(UnusableFileException.class)
                 .hasMessageContaining("repeats the token of an earlier line");

@@ -19,7 +19,7 @@ class SeatLimitsTest {
     void lendsUnusedSeats() {
         List<SeatLimits> shares = List.of(new SeatLimits(50, 10, 100), new SeatLimits(50, 25, 100));
 
-        assertThat(SeatLimits.divide(shares, new int[] {0, 90}, new double[] {0, 90}))
+        assertThat(SeatLimits.allocate(shares, new int[] {0, 90}, new double[] {0, 90}))
                 .containsExactly(10, 90);
     }
 
@@ -27,7 +27,7 @@ class SeatLimitsTest {
     void reclaimsLentSeatsOnDemand() {
         List<SeatLimits> shares = List.of(new SeatLimits(50, 10, 100), new SeatLimits(50, 25, 100));
 
-        assertThat(SeatLimits.divide(shares, new int[] {60, 90}, new double[] {60, 90}))
+        assertThat(SeatLimits.allocate(shares, new int[] {60, 90}, new double[] {60, 90}))
                 .containsExactly(50, 50);
     }
 
@@ -35,7 +35,7 @@ class SeatLimitsTest {
     void enforcesTheBorrowingLimit() {
         List<SeatLimits> shares = List.of(new SeatLimits(50, 10, 100), new SeatLimits(50, 25, 60));
 
-        assertThat(SeatLimits.divide(shares, new int[] {0, 90}, new double[] {0, 90}))
+        assertThat(SeatLimits.allocate(shares, new int[] {0, 90}, new double[] {0, 90}))
                 .containsExactly(40, 60);
     }
 

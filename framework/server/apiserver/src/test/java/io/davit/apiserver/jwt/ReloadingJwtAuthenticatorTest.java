@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.apiserver.configuration.ConfigurationException;
-import io.davit.apiserver.review.TokenReviewer.Owner;
+import io.davit.apiserver.review.TokenReviewer.TokenUser;
 import io.davit.apiserver.security.UnionAuthenticator;
 import io.davit.await.Await;
 import io.davit.model.json.Json;
@@ -45,8 +45,8 @@ class ReloadingJwtAuthenticatorTest {
     }
 
     @Test
-    void claimsBecomeAUser() {
-        ObjectNode entry = with("""
+    void mapsClaimsToAUser() {
+        ObjectNode entry = issuerEntry("""
                 {"claimMappings": {"username": {"claim": "sub", "prefix": "acme:"}, "groups": {"claim": "roles", "prefix": "acme:"},
                  "uid": {"claim": "id"}, "extra": [{"key": "acme.io/tenant", "valueExpression": "claims.tenant"},
                   {"key": "acme.io/none", "valueExpression": "claims.?nothing.orValue('')"}]}}
@@ -61,8 +61,8 @@ class ReloadingJwtAuthenticatorTest {
     }
 
     @Test
-    void expressionsMayMapAndReject() {
-        ObjectNode entry = with("""
+    void appliesCelMappingsAndValidationRules() {
+        ObjectNode entry = issuerEntry("""
                 {"claimMappings": {"username": {"expression": "claims.sub + '@' + claims.realm"},
                   "groups": {"expression": "claims.roles.split(',').map(r, 'r:' + r)"}},
                  "claimValidationRules": [{"claim": "hd", "requiredValue": "acme"},
@@ -99,7 +99,7 @@ class ReloadingJwtAuthenticatorTest {
 
     @Test
     void anEmailAddressHasToBeVerified() {
-        ObjectNode entry = with("{\"claimMappings\": {\"username\": {\"claim\": \"email\", \"prefix\": \"\"}}}");
+        ObjectNode entry = issuerEntry("{\"claimMappings\": {\"username\": {\"claim\": \"email\", \"prefix\": \"\"}}}");
 
         assertThat(user(entry, "{\"email\": \"o@acme.io\", \"email_verified\": true}"))
                 .isNotNull();
@@ -109,16 +109,16 @@ class ReloadingJwtAuthenticatorTest {
 
     @Test
     void cachesAndRotatesKeys() {
-        try (ReloadingJwtAuthenticator users = following(() -> TestIssuer.configuration(issuer.entry()))) {
+        try (ReloadingJwtAuthenticator users = authenticatorFor(() -> TestIssuer.configuration(issuer.entry()))) {
             int before = issuer.requestCount();
-            assertThat(owner(users, issuer.token("{}"))).isEqualTo("olga");
+            assertThat(usernameOf(users, issuer.token("{}"))).isEqualTo("olga");
             int asked = issuer.requestCount();
-            assertThat(owner(users, issuer.token("{\"sub\": \"ole\"}"))).isEqualTo("ole");
+            assertThat(usernameOf(users, issuer.token("{\"sub\": \"ole\"}"))).isEqualTo("ole");
             assertThat(issuer.requestCount()).isEqualTo(asked);
 
             issuer.rotate();
-            assertThat(owner(users, issuer.token("{\"sub\": \"oda\"}"))).isEqualTo("oda");
-            assertThat(owner(users, issuer.token("{\"jti\": \"2\"}"))).isEqualTo("olga");
+            assertThat(usernameOf(users, issuer.token("{\"sub\": \"oda\"}"))).isEqualTo("oda");
+            assertThat(usernameOf(users, issuer.token("{\"jti\": \"2\"}"))).isEqualTo("olga");
             assertThat(issuer.requestCount()).as("once more").isEqualTo(asked + asked - before);
         }
     }
@@ -127,25 +127,25 @@ class ReloadingJwtAuthenticatorTest {
     void reloadsTheFileAndIgnoresInvalidUpdates() throws Exception {
         String[] file = {TestIssuer.configuration()};
         AtomicInteger reads = new AtomicInteger();
-        try (ReloadingJwtAuthenticator users = following(() -> {
+        try (ReloadingJwtAuthenticator users = authenticatorFor(() -> {
             reads.incrementAndGet();
             return file[0];
         })) {
-            assertThat(owner(users, issuer.token("{}"))).isNull();
+            assertThat(usernameOf(users, issuer.token("{}"))).isNull();
             assertThat(users.allowsAnonymous("/api")).isTrue();
 
             file[0] = TestIssuer.configuration(issuer.entry())
                     .replace(
                             "\"jwt\"",
                             "\"anonymous\":{\"enabled\":true,\"conditions\":[{\"path\":\"/livez\"}]},\"jwt\"");
-            await(() -> owner(users, issuer.token("{}")) != null);
+            await(() -> usernameOf(users, issuer.token("{}")) != null);
             assertThat(users.allowsAnonymous("/livez")).isTrue();
             assertThat(users.allowsAnonymous("/api")).isFalse();
 
             file[0] = "kind: Nonsense";
             reads.set(0);
             await(() -> reads.get() >= 2);
-            assertThat(owner(users, issuer.token("{}"))).isEqualTo("olga");
+            assertThat(usernameOf(users, issuer.token("{}"))).isEqualTo("olga");
         }
     }
 
@@ -171,8 +171,8 @@ class ReloadingJwtAuthenticatorTest {
                 "{\"userValidationRules\": [{\"expression\": \"user.name == ''\"}]} | undefined field 'name'",
             })
     void reportsErrorsWithTheirPosition(String change, String problem) {
-        assertThatThrownBy(() ->
-                        AuthenticationConfiguration.parse(TestIssuer.configuration(with(change)), Clock.systemUTC()))
+        assertThatThrownBy(() -> AuthenticationConfiguration.parse(
+                        TestIssuer.configuration(issuerEntry(change)), Clock.systemUTC()))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining(problem)
                 .hasMessageNotContaining("\n");
@@ -200,7 +200,7 @@ class ReloadingJwtAuthenticatorTest {
     }
 
     /** The issuer's entry; the fields of the change take the place of its own, those in {@code issuer} one by one. */
-    private ObjectNode with(String change) {
+    private ObjectNode issuerEntry(String change) {
         ObjectNode entry = issuer.entry();
         ObjectNode changes = Json.parseObject(change.getBytes(StandardCharsets.UTF_8));
         if (changes.remove("issuer") instanceof ObjectNode its) {
@@ -213,16 +213,16 @@ class ReloadingJwtAuthenticatorTest {
     private @Nullable Caller user(ObjectNode entry, String... claims) {
         UnionAuthenticator all = new UnionAuthenticator(
                 List.of(AuthenticationConfiguration.parse(TestIssuer.configuration(entry), Clock.systemUTC())));
-        Owner owner = all.owner(issuer.token(claims), List.of(), unused -> {});
+        TokenUser owner = all.review(issuer.token(claims), List.of(), unused -> {});
         return owner == null ? null : owner.caller();
     }
 
-    private static ReloadingJwtAuthenticator following(Supplier<String> file) {
+    private static ReloadingJwtAuthenticator authenticatorFor(Supplier<String> file) {
         return ReloadingJwtAuthenticator.watch(file, Clock.systemUTC(), POLL_INTERVAL);
     }
 
-    private static @Nullable String owner(ReloadingJwtAuthenticator users, String token) {
-        Owner owner = new UnionAuthenticator(List.of(users)).owner(token, List.of(), unused -> {});
+    private static @Nullable String usernameOf(ReloadingJwtAuthenticator users, String token) {
+        TokenUser owner = new UnionAuthenticator(List.of(users)).review(token, List.of(), unused -> {});
         return owner == null ? null : owner.caller().name();
     }
 

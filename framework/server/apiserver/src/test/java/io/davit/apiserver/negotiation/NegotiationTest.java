@@ -18,30 +18,35 @@ class NegotiationTest {
 
     @Test
     void respondsInCompactJsonByDefault() {
-        assertThat(accept("").resource()).isEqualTo(new NegotiatedFormat(Encoding.JSON, Transform.NONE, false));
-        assertThat(accept("*/*").resource()).isEqualTo(new NegotiatedFormat(Encoding.JSON, Transform.NONE, false));
+        assertThat(accept("").resourceFormat()).isEqualTo(new NegotiatedFormat(Encoding.JSON, Transform.NONE, false));
+        assertThat(accept("*/*").resourceFormat())
+                .isEqualTo(new NegotiatedFormat(Encoding.JSON, Transform.NONE, false));
     }
 
     @Test
     void selectsTheFirstSupportedMediaType() {
-        assertThat(accept(TABLE.replace("v=v1", "v=v1beta1")).resource().transform())
+        assertThat(accept(TABLE.replace("v=v1", "v=v1beta1")).resourceFormat().transform())
                 .isEqualTo(new Transform.Table("v1beta1"));
-        assertThat(accept("application/json," + TABLE).resource().transform()).isEqualTo(Transform.NONE);
+        assertThat(accept("application/json," + TABLE).resourceFormat().transform())
+                .isEqualTo(Transform.NONE);
         assertThat(accept(TABLE.replace("meta.k8s.io", "example.com") + ",application/json")
-                        .resource()
+                        .resourceFormat()
                         .transform())
                 .isEqualTo(Transform.NONE);
         assertThat(accept("application/vnd.kubernetes.protobuf, application/json")
-                        .resource()
+                        .resourceFormat()
                         .encoding())
                 .isEqualTo(Encoding.PROTOBUF);
-        assertThat(accept("application/json;q=0.5,application/yaml").resource().encoding())
+        assertThat(accept("application/json;q=0.5,application/yaml")
+                        .resourceFormat()
+                        .encoding())
                 .isEqualTo(Encoding.YAML);
     }
 
     @Test
-    void putsANarrowerTypeFirstWhateverItsQuality() {
-        assertThat(accept("*/*,application/yaml;q=0.1").resource().encoding()).isEqualTo(Encoding.YAML);
+    void prefersASpecificMediaTypeRegardlessOfQuality() {
+        assertThat(accept("*/*,application/yaml;q=0.1").resourceFormat().encoding())
+                .isEqualTo(Encoding.YAML);
     }
 
     @ParameterizedTest
@@ -60,7 +65,7 @@ class NegotiationTest {
                 ",",
             })
     void rejectsUnsupportedMediaTypes(String header) {
-        assertThatThrownBy(() -> accept(header).resource())
+        assertThatThrownBy(() -> accept(header).resourceFormat())
                 .hasMessage("only the following media types are accepted: application/json, application/yaml,"
                         + " application/vnd.kubernetes.protobuf")
                 .extracting(thrown -> ((ApiException) thrown).code())
@@ -69,9 +74,9 @@ class NegotiationTest {
 
     @Test
     void offersNoTransformationsForPlainDocuments() {
-        assertThatThrownBy(() -> accept(TABLE).untransformed()).isInstanceOf(ApiException.class);
-        assertThat(accept(TABLE).error()).isEqualTo(new NegotiatedFormat(Encoding.JSON, Transform.NONE, true));
-        assertThat(accept("application/yaml").error().encoding()).isEqualTo(Encoding.YAML);
+        assertThatThrownBy(() -> accept(TABLE).untransformedFormat()).isInstanceOf(ApiException.class);
+        assertThat(accept(TABLE).errorFormat()).isEqualTo(new NegotiatedFormat(Encoding.JSON, Transform.NONE, true));
+        assertThat(accept("application/yaml").errorFormat().encoding()).isEqualTo(Encoding.YAML);
     }
 
     @Test
@@ -79,54 +84,54 @@ class NegotiationTest {
         String protobuf = "application/vnd.kubernetes.protobuf";
         assertThat(accept(protobuf + ",application/json")
                         .withoutProtobuf()
-                        .resource()
+                        .resourceFormat()
                         .encoding())
                 .isEqualTo(Encoding.JSON);
         assertThat(accept(protobuf + ";as=PartialObjectMetadata;v=v1;g=meta.k8s.io")
                         .withoutProtobuf()
-                        .resource()
+                        .resourceFormat()
                         .encoding())
                 .isEqualTo(Encoding.PROTOBUF);
-        assertThat(accept(protobuf).withoutProtobuf().error().encoding()).isEqualTo(Encoding.PROTOBUF);
+        assertThat(accept(protobuf).withoutProtobuf().errorFormat().encoding()).isEqualTo(Encoding.PROTOBUF);
         assertThatThrownBy(
-                        () -> accept(protobuf + ";as=Table;v=v1;g=meta.k8s.io").resource())
+                        () -> accept(protobuf + ";as=Table;v=v1;g=meta.k8s.io").resourceFormat())
                 .isInstanceOf(ApiException.class);
     }
 
     @Test
     void watchesRequireAStreamingMediaType() {
-        assertThat(accept("application/vnd.kubernetes.protobuf").watch().watchContentType())
+        assertThat(accept("application/vnd.kubernetes.protobuf").watchFormat().watchContentType())
                 .isEqualTo("application/vnd.kubernetes.protobuf;stream=watch");
-        assertThat(accept("application/json;stream=watch").watch().watchContentType())
+        assertThat(accept("application/json;stream=watch").watchFormat().watchContentType())
                 .isEqualTo("application/json");
-        assertThatThrownBy(() -> accept("application/yaml").watch())
+        assertThatThrownBy(() -> accept("application/yaml").watchFormat())
                 .hasMessage("only the following media types are accepted: application/json;stream=watch,"
                         + " application/vnd.kubernetes.protobuf;stream=watch");
     }
 
     @Test
     void selectsAggregatedDiscoveryWhenRequested() {
-        assertThat(accept("application/json," + DISCOVERY).aggregatedDiscovery())
+        assertThat(accept("application/json," + DISCOVERY).aggregatedDiscoveryFormat())
                 .isNotNull();
-        assertThat(accept(DISCOVERY.replace("v2", "v2beta1")).aggregatedDiscovery())
+        assertThat(accept(DISCOVERY.replace("v2", "v2beta1")).aggregatedDiscoveryFormat())
                 .isNull();
-        assertThat(accept("application/json;as=APIGroupDiscoveryList").aggregatedDiscovery())
+        assertThat(accept("application/json;as=APIGroupDiscoveryList").aggregatedDiscoveryFormat())
                 .isNull();
-        assertThat(accept("*/*").aggregatedDiscovery()).isNull();
-        assertThat(accept("").aggregatedDiscovery()).isNull();
+        assertThat(accept("*/*").aggregatedDiscoveryFormat()).isNull();
+        assertThat(accept("").aggregatedDiscoveryFormat()).isNull();
     }
 
     @Test
-    void rejectsWhatABuiltInPathDoesNotProduce() {
-        accept("application/json;as=whatever").checkPath(MediaTypes.COLLECTION);
-        accept("text/html,*/*;q=0.8").checkPath(MediaTypes.COLLECTION);
-        assertThatThrownBy(() -> accept("text/html").checkPath(MediaTypes.COLLECTION))
+    void rejectsMediaTypesUnsupportedByABuiltInRoute() {
+        accept("application/json;as=whatever").checkPath(MediaTypes.COLLECTION_TYPES);
+        accept("text/html,*/*;q=0.8").checkPath(MediaTypes.COLLECTION_TYPES);
+        assertThatThrownBy(() -> accept("text/html").checkPath(MediaTypes.COLLECTION_TYPES))
                 .hasMessage("406: Not Acceptable\n\nAvailable representations: application/json, application/yaml,"
                         + " application/vnd.kubernetes.protobuf, application/json;stream=watch,"
                         + " application/vnd.kubernetes.protobuf;stream=watch");
-        assertThatThrownBy(() -> accept("application/*").checkPath(MediaTypes.OBJECT))
+        assertThatThrownBy(() -> accept("application/*").checkPath(MediaTypes.OBJECT_TYPES))
                 .isInstanceOf(ApiException.class);
-        assertThat(accept("application/*").resource().encoding()).isEqualTo(Encoding.JSON);
+        assertThat(accept("application/*").resourceFormat().encoding()).isEqualTo(Encoding.JSON);
     }
 
     @ParameterizedTest
@@ -142,19 +147,19 @@ class NegotiationTest {
     })
     void prettyPrintsForInteractiveClients(String query, String agent, boolean pretty) {
         assertThat(new Negotiation("", agent, Query.parse(query))
-                        .untransformed()
+                        .untransformedFormat()
                         .pretty())
                 .isEqualTo(pretty);
     }
 
     @Test
-    void readsTheTypeOfABody() {
-        assertThat(MediaTypes.body("")).isEqualTo(Encoding.JSON);
-        assertThat(MediaTypes.body("Application/JSON; charset=utf-8")).isEqualTo(Encoding.JSON);
-        assertThat(MediaTypes.body("application/yaml;")).isEqualTo(Encoding.YAML);
+    void parsesTheRequestContentType() {
+        assertThat(MediaTypes.bodyEncoding("")).isEqualTo(Encoding.JSON);
+        assertThat(MediaTypes.bodyEncoding("Application/JSON; charset=utf-8")).isEqualTo(Encoding.JSON);
+        assertThat(MediaTypes.bodyEncoding("application/yaml;")).isEqualTo(Encoding.YAML);
         for (String type :
                 new String[] {"text/plain", "garbage", "application/merge-patch+json", ";", "application/json; x"}) {
-            assertThatThrownBy(() -> MediaTypes.body(type))
+            assertThatThrownBy(() -> MediaTypes.bodyEncoding(type))
                     .hasMessage("the body of the request was in an unknown format - accepted media types include:"
                             + " application/json, application/yaml, application/vnd.kubernetes.protobuf");
         }
@@ -162,7 +167,7 @@ class NegotiationTest {
 
     /** Whatever the header: a form or a 406. */
     @Test
-    void survivesAnyHeader() {
+    void handlesArbitraryHeaders() {
         Random random = new Random(3);
         String[] parts = {
             "application/json",
@@ -196,15 +201,15 @@ class NegotiationTest {
                 header.append(parts[random.nextInt(parts.length)]);
             }
             Negotiation negotiation = accept(header.toString());
-            assertThat(negotiation.error()).isNotNull();
-            negotiation.aggregatedDiscovery();
+            assertThat(negotiation.errorFormat()).isNotNull();
+            negotiation.aggregatedDiscoveryFormat();
             try {
-                negotiation.watch();
+                negotiation.watchFormat();
             } catch (ApiException e) {
                 assertThat(e.code()).isEqualTo(406);
             }
             try {
-                MediaTypes.body(header.toString());
+                MediaTypes.bodyEncoding(header.toString());
             } catch (ApiException e) {
                 assertThat(e.code()).isEqualTo(415);
             }

@@ -14,13 +14,13 @@ class ResponseSerializerTest {
 
     @Test
     void endsCompactJsonWithANewline() {
-        assertThat(written(DOCUMENT, Encoding.JSON, false))
+        assertThat(serialize(DOCUMENT, Encoding.JSON, false))
                 .isEqualTo("{\"kind\":\"X\",\"a\":[1,{\"b\":[]},\"c\"],\"d\":{},\"e\":[]}\n");
     }
 
     @Test
     void indentsPrettyJsonWithoutANewline() {
-        assertThat(written(DOCUMENT, Encoding.JSON, true)).isEqualTo("""
+        assertThat(serialize(DOCUMENT, Encoding.JSON, true)).isEqualTo("""
                         {
                           "kind": "X",
                           "a": [
@@ -44,7 +44,7 @@ class ResponseSerializerTest {
                  "args":["--flag=true","*"],"list":[],"time":"2026-01-02T03:04:05Z","colon":"a: b","date":"2026-01-02",
                  "long":"only the following media types are accepted: application/json;stream=watch, application/vnd.kubernetes.protobuf;stream=watch"}""");
 
-        assertThat(written(document, Encoding.YAML, false)).isEqualTo("""
+        assertThat(serialize(document, Encoding.YAML, false)).isEqualTo("""
                         args:
                         - --flag=true
                         - '*'
@@ -76,9 +76,9 @@ class ResponseSerializerTest {
                         """);
     }
 
-    private static String written(JsonNode document, Encoding encoding, boolean pretty) {
+    private static String serialize(JsonNode document, Encoding encoding, boolean pretty) {
         return new String(
-                ResponseSerializer.bytes(document, new NegotiatedFormat(encoding, Transform.NONE, pretty)),
+                ResponseSerializer.serialize(document, new NegotiatedFormat(encoding, Transform.NONE, pretty)),
                 StandardCharsets.UTF_8);
     }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class KubernetesEndpointsTest {
 
     private static final GroupVersionResource ENDPOINTS = new GroupVersionResource("", "v1", "endpoints");
-    private static final GroupVersionResource SLICES =
+    private static final GroupVersionResource ENDPOINT_SLICES =
             new GroupVersionResource("discovery.k8s.io", "v1", "endpointslices");
 
     @Test
@@ -34,7 +34,7 @@ class KubernetesEndpointsTest {
             assertThat(store.revision()).isEqualTo(written);
 
             KubernetesEndpoints.publish(registry, List.of(new Address("192.0.2.8", 6444)));
-            assertThat(text(registry, SLICES)).contains("\"addresses\":[\"192.0.2.8\"]", "\"port\":6444");
+            assertThat(text(registry, ENDPOINT_SLICES)).contains("\"addresses\":[\"192.0.2.8\"]", "\"port\":6444");
 
             KubernetesEndpoints.publish(
                     registry,
@@ -46,14 +46,14 @@ class KubernetesEndpointsTest {
                     .contains(
                             "{\"addresses\":[{\"ip\":\"192.0.2.8\"}],\"ports\":[{\"name\":\"https\",\"port\":1,",
                             "{\"addresses\":[{\"ip\":\"192.0.2.7\"},{\"ip\":\"192.0.2.9\"}],\"ports\":[{\"name\":\"https\",\"port\":6443,");
-            assertThat(registry.catalog().get(SLICES, "default", "kubernetes-ipv4-6443"))
+            assertThat(registry.catalog().get(ENDPOINT_SLICES, "default", "kubernetes-ipv4-6443"))
                     .isNotNull();
 
             KubernetesEndpoints.publish(registry, List.of());
-            assertThat(registry.catalog().get(SLICES, "default", "kubernetes-ipv4-6443"))
+            assertThat(registry.catalog().get(ENDPOINT_SLICES, "default", "kubernetes-ipv4-6443"))
                     .isNull();
             assertThat(text(registry, ENDPOINTS)).isNull();
-            assertThat(text(registry, SLICES)).isNull();
+            assertThat(text(registry, ENDPOINT_SLICES)).isNull();
         }
     }
 

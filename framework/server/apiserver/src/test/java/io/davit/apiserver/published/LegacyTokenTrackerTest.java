@@ -20,7 +20,7 @@ class LegacyTokenTrackerTest {
         return Json.parse(store.get("/registry/" + key).orElseThrow().value());
     }
 
-    private static LegacyTokenTracker on(String day, Registry registry) {
+    private static LegacyTokenTracker trackerAt(String day, Registry registry) {
         return new LegacyTokenTracker(registry, Clock.fixed(Instant.parse(day + "T12:00:00Z"), ZoneOffset.UTC));
     }
 
@@ -28,8 +28,8 @@ class LegacyTokenTrackerTest {
     void recordsTheDateOfLastUse() throws Exception {
         try (MemoryStore store = MemoryStore.create();
                 Registry registry = Registry.open(store, Clock.systemUTC())) {
-            on("2026-01-02", registry).startTracking();
-            on("2026-03-04", registry).startTracking();
+            trackerAt("2026-01-02", registry).startTracking();
+            trackerAt("2026-03-04", registry).startTracking();
             assertThat(read(store, "configmaps/kube-system/kube-apiserver-legacy-service-account-token-tracking")
                             .at("/data/since")
                             .asString())
@@ -37,7 +37,7 @@ class LegacyTokenTrackerTest {
 
             new PublishedObject(registry, new GroupVersionResource("", "v1", "secrets"), "default", "robot")
                     .write(secret -> secret);
-            on("2026-03-04", registry).recordUse("default", "robot");
+            trackerAt("2026-03-04", registry).recordUse("default", "robot");
 
             Await.atMost(Duration.ofSeconds(10))
                     .alias("the Secret is labeled")

@@ -26,32 +26,34 @@ import tools.jackson.databind.JsonNode;
 /** Clients that read and write the same ConfigMaps, each time at any of the servers, and note what they are told. */
 final class Clients {
 
-    private static final String MAPS = "/api/v1/namespaces/default/configmaps";
+    private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
     private static final int KEYS = 6;
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
     private static final Duration COOLDOWN = Duration.ofSeconds(3);
     private static final Duration INTERVAL = Duration.ofMillis(15);
 
     private final Servers servers;
-    private final Map<String, List<Step>> notes = new ConcurrentHashMap<>();
+    private final Map<String, List<Step>> historyByKey = new ConcurrentHashMap<>();
     /** Until when nobody asks a server that has not answered. */
     private final Map<URI, Long> skippedUntil = new ConcurrentHashMap<>();
 
-    private final LongAdder written = new LongAdder();
+    private final LongAdder acknowledgedWrites = new LongAdder();
     private final LongAdder rejected = new LongAdder();
     private volatile boolean done;
 
     /** @param value {@link Linearizability#ABSENT} when there is no object */
-    private record Seen(String value, String version) {}
+    private record ReadResult(String value, String version) {}
 
     Clients(Servers servers) {
         this.servers = servers;
     }
 
     /** Waits until this many more writes are acknowledged. */
-    void await(int writes) {
-        long target = written() + writes;
-        Await.atMost(Duration.ofMinutes(10)).alias(writes + " writes").until(this::written, count -> count >= target);
+    void awaitWrites(int writes) {
+        long target = acknowledgedWrites() + writes;
+        Await.atMost(Duration.ofMinutes(10))
+                .alias(writes + " writes")
+                .until(this::acknowledgedWrites, count -> count >= target);
     }
 
     void stop() {
@@ -59,8 +61,8 @@ final class Clients {
     }
 
     /** How many writes were acknowledged. */
-    long written() {
-        return written.sum();
+    long acknowledgedWrites() {
+        return acknowledgedWrites.sum();
     }
 
     /** How many were refused because etcd was full. */
@@ -69,9 +71,9 @@ final class Clients {
     }
 
     /** The objects of which no order of events explains what the clients were told. */
-    List<String> unexplained() {
-        return notes.entrySet().stream()
-                .filter(each -> !Linearizability.isPossible(each.getValue()))
+    List<String> nonLinearizableKeys() {
+        return historyByKey.entrySet().stream()
+                .filter(each -> !Linearizability.isLinearizable(each.getValue()))
                 .map(Map.Entry::getKey)
                 .toList();
     }
@@ -81,7 +83,7 @@ final class Clients {
         Random random = new Random(number);
         for (int i = 0; !done; i++) {
             String name = "register-" + random.nextInt(KEYS);
-            Seen seen = read(name, random);
+            ReadResult seen = read(name, random);
             if (seen != null && random.nextInt(3) > 0) {
                 boolean delete = !seen.value.equals(ABSENT) && random.nextInt(6) == 0;
                 write(name, seen, delete ? ABSENT : number + "." + i, random);
@@ -91,34 +93,34 @@ final class Clients {
     }
 
     /** Null when there was no answer. */
-    private @Nullable Seen read(String name, Random random) throws InterruptedException {
+    private @Nullable ReadResult read(String name, Random random) throws InterruptedException {
         long startTime = System.nanoTime();
-        HttpResponse<String> response = send(random, "GET", MAPS + "/" + name, "");
+        HttpResponse<String> response = send(random, "GET", CONFIG_MAPS + "/" + name, "");
         if (response == null || (response.statusCode() != 200 && response.statusCode() != 404)) {
             return null;
         }
         JsonNode object = Json.parse(response.body());
-        Seen seen = response.statusCode() == 404
-                ? new Seen(ABSENT, "")
-                : new Seen(
+        ReadResult seen = response.statusCode() == 404
+                ? new ReadResult(ABSENT, "")
+                : new ReadResult(
                         object.path("data").path("value").asString(),
                         object.path("metadata").path("resourceVersion").asString());
         recordOperation(name, startTime, new Action.Read(seen.value));
         return seen;
     }
 
-    private void write(String name, Seen seen, String value, Random random) throws InterruptedException {
+    private void write(String name, ReadResult seen, String value, Random random) throws InterruptedException {
         Action.Write write = new Action.Write(seen.value, value);
         long startTime = System.nanoTime();
         HttpResponse<String> response = seen.value.equals(ABSENT)
-                ? send(random, "POST", MAPS, object(name, "", value))
+                ? send(random, "POST", CONFIG_MAPS, object(name, "", value))
                 : value.equals(ABSENT)
-                        ? send(random, "DELETE", MAPS + "/" + name, onlyAt(seen.version))
-                        : send(random, "PUT", MAPS + "/" + name, object(name, seen.version, value));
+                        ? send(random, "DELETE", CONFIG_MAPS + "/" + name, versionPrecondition(seen.version))
+                        : send(random, "PUT", CONFIG_MAPS + "/" + name, object(name, seen.version, value));
         String said = response == null ? "" : response.body();
         switch (response == null ? 0 : response.statusCode()) {
             case 200, 201 -> {
-                written.increment();
+                acknowledgedWrites.increment();
                 recordOperation(name, startTime, write);
             }
             case 404 -> recordOperation(name, startTime, new Action.Read(ABSENT));
@@ -142,7 +144,7 @@ final class Clients {
     }
 
     private void recordOperation(String name, Step step) {
-        notes.compute(name, (unused, steps) -> {
+        historyByKey.compute(name, (unused, steps) -> {
             List<Step> all = steps == null ? new ArrayList<>() : steps;
             all.add(step);
             return all;
@@ -154,7 +156,7 @@ final class Clients {
                 .formatted(name, version, value);
     }
 
-    private static String onlyAt(String version) {
+    private static String versionPrecondition(String version) {
         return "{\"preconditions\":{\"resourceVersion\":\"" + version + "\"}}";
     }
 
@@ -171,7 +173,7 @@ final class Clients {
                             HttpRequest.newBuilder(server.resolve(path))
                                     .version(HttpClient.Version.HTTP_1_1)
                                     .method(method, HttpRequest.BodyPublishers.ofString(body))
-                                    .header("Authorization", "Bearer " + InProcessServers.ADMIN)
+                                    .header("Authorization", "Bearer " + InProcessServers.ADMIN_TOKEN)
                                     .header("Content-Type", "application/json")
                                     .timeout(TIMEOUT)
                                     .build(),

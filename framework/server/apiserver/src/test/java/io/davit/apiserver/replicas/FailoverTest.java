@@ -30,15 +30,15 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("e2e")
 class FailoverTest {
 
-    private static final boolean LONG = "long".equals(System.getProperty("davit.failover"));
-    private static final int WRITERS = LONG ? 64 : 6;
-    private static final int WATCHERS = LONG ? 1000 : 20;
-    private static final Duration TIME = LONG ? Duration.ofMinutes(5) : Duration.ofSeconds(12);
-    private static final Duration BETWEEN = LONG ? Duration.ofSeconds(10) : Duration.ofSeconds(1);
+    private static final boolean LONG_RUN = "long".equals(System.getProperty("davit.failover"));
+    private static final int WRITERS = LONG_RUN ? 64 : 6;
+    private static final int WATCHERS = LONG_RUN ? 1000 : 20;
+    private static final Duration DURATION = LONG_RUN ? Duration.ofMinutes(5) : Duration.ofSeconds(12);
+    private static final Duration KILL_INTERVAL = LONG_RUN ? Duration.ofSeconds(10) : Duration.ofSeconds(1);
     private static final int SERVERS = 3;
 
     @Test
-    void noChangeIsMissedRepeatedOrLost() throws Exception {
+    void deliversEveryChangeExactlyOnce() throws Exception {
         try (InProcessServers servers = new InProcessServers(SERVERS)) {
             run(servers, servers.store());
         }
@@ -46,7 +46,7 @@ class FailoverTest {
 
     @Test
     @NeedsEtcd
-    void noChangeIsMissedRepeatedOrLostByProcessesOnEtcd(@TempDir Path scratch) throws Exception {
+    void deliversEveryChangeExactlyOnceWithForkedServersOnEtcd(@TempDir Path scratch) throws Exception {
         try (LocalEtcd etcd = LocalEtcd.start(scratch.resolve("etcd"));
                 Store store = EtcdStore.open(EtcdOptions.at(etcd.url()));
                 Servers servers = new ForkedServers(SERVERS, scratch, etcd.url())) {
@@ -91,10 +91,10 @@ class FailoverTest {
 
     private static void killAndStart(Servers servers) throws InterruptedException {
         Random random = new Random(1);
-        long end = System.nanoTime() + TIME.toNanos();
+        long end = System.nanoTime() + DURATION.toNanos();
         while (System.nanoTime() < end) {
             int one = random.nextInt(SERVERS);
-            Thread.sleep(BETWEEN);
+            Thread.sleep(KILL_INTERVAL);
             servers.kill(one);
             Thread.sleep(500);
             servers.start(one);

@@ -24,17 +24,17 @@ import org.jspecify.annotations.Nullable;
 final class ForkedServers implements Servers {
 
     private final String etcd;
-    private final Path scratch;
-    private final AtomicReferenceArray<@Nullable Running> all;
+    private final Path tempDir;
+    private final AtomicReferenceArray<@Nullable RunningServer> servers;
     private final HttpClient client;
 
-    private record Running(Process process, URI url) {}
+    private record RunningServer(Process process, URI url) {}
 
     /** @param etcd its members, all of which each server knows */
-    ForkedServers(int count, Path scratch, URI... etcd) {
+    ForkedServers(int count, Path tempDir, URI... etcd) {
         this.etcd = Stream.of(etcd).map(URI::toString).collect(Collectors.joining(","));
-        this.scratch = scratch;
-        this.all = new AtomicReferenceArray<>(count);
+        this.tempDir = tempDir;
+        this.servers = new AtomicReferenceArray<>(count);
         Keyring keyring = Keyring.in(certificates(), HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
         // all processes have one directory, so nobody must have to make it there
         keyring.frontProxy().authority();
@@ -51,17 +51,17 @@ final class ForkedServers implements Servers {
     }
 
     private Path certificates() {
-        return scratch.resolve("pki");
+        return tempDir.resolve("pki");
     }
 
     @Override
     public int count() {
-        return all.length();
+        return servers.length();
     }
 
     @Override
     public @Nullable URI url(int number) {
-        Running running = all.get(number);
+        RunningServer running = servers.get(number);
         return running == null ? null : running.url();
     }
 
@@ -85,10 +85,10 @@ final class ForkedServers implements Servers {
             BufferedReader lines = process.inputReader();
             StringBuilder output = new StringBuilder();
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                if (line.startsWith(ServerMain.READY)) {
+                if (line.startsWith(ServerMain.READY_PREFIX)) {
                     timeout.cancel(false);
-                    String port = line.substring(ServerMain.READY.length());
-                    all.set(number, new Running(process, URI.create("https://127.0.0.1:" + port)));
+                    String port = line.substring(ServerMain.READY_PREFIX.length());
+                    servers.set(number, new RunningServer(process, URI.create("https://127.0.0.1:" + port)));
                     // what it says later must not stop it
                     Thread.ofVirtual().start(() -> lines.lines().forEach(any -> {}));
                     return;
@@ -103,7 +103,7 @@ final class ForkedServers implements Servers {
 
     @Override
     public void kill(int number) {
-        Running running = all.getAndSet(number, null);
+        RunningServer running = servers.getAndSet(number, null);
         if (running != null) {
             running.process().destroyForcibly().onExit().join();
         }
@@ -111,7 +111,7 @@ final class ForkedServers implements Servers {
 
     /** Starts it again if it has ended by itself, as a service manager would. */
     void restartIfExited(int number) {
-        Running running = all.get(number);
+        RunningServer running = servers.get(number);
         if (running != null && !running.process().isAlive()) {
             start(number);
         }
@@ -127,7 +127,7 @@ final class ForkedServers implements Servers {
     }
 
     private void signal(int number, String name) {
-        Running running = Objects.requireNonNull(all.get(number), "the server is away");
+        RunningServer running = Objects.requireNonNull(servers.get(number), "the server is away");
         try {
             new ProcessBuilder(
                             "kill", "-" + name, Long.toString(running.process().pid()))

@@ -31,12 +31,12 @@ import tools.jackson.databind.node.ObjectNode;
 /** Servers on one store in memory, each of which learns a little late of what the others write. */
 final class InProcessServers implements Servers {
 
-    static final String ADMIN = "admin-token";
-    static final String ALICE = "alice-token";
+    static final String ADMIN_TOKEN = "admin-token";
+    static final String ALICE_TOKEN = "alice-token";
 
-    private static final Duration LATEST = Duration.ofMillis(20);
+    private static final Duration MAX_REPLICATION_DELAY = Duration.ofMillis(20);
 
-    private final MemoryStore shared = MemoryStore.create();
+    private final MemoryStore sharedStore = MemoryStore.create();
     private final Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
     private final UnaryOperator<DavitServerOptions> settings;
     private final AtomicReferenceArray<@Nullable Replica> replicas;
@@ -57,7 +57,7 @@ final class InProcessServers implements Servers {
     }
 
     Store store() {
-        return shared;
+        return sharedStore;
     }
 
     @Override
@@ -72,11 +72,11 @@ final class InProcessServers implements Servers {
 
     @Override
     public void start(int number) {
-        Store store = new ReplicaStore(shared, LATEST);
+        Store store = new ReplicaStore(sharedStore, MAX_REPLICATION_DELAY);
         DavitServerOptions options = DavitServerOptions.of(store, keyring)
                 .withTokens(List.of(
-                        new StaticToken(ADMIN, Caller.of("admin", "system:masters")),
-                        new StaticToken(ALICE, Caller.of("alice"))));
+                        new StaticToken(ADMIN_TOKEN, Caller.of("admin", "system:masters")),
+                        new StaticToken(ALICE_TOKEN, Caller.of("alice"))));
         replicas.set(number, new Replica(store, DavitServer.start(settings.apply(options))));
     }
 
@@ -110,7 +110,7 @@ final class InProcessServers implements Servers {
 
     /** What the administrator is answered, who must not be refused. */
     ObjectNode request(int number, String method, String path, String body) throws IOException, InterruptedException {
-        HttpResponse<String> response = send(number, method, path, body, ADMIN);
+        HttpResponse<String> response = send(number, method, path, body, ADMIN_TOKEN);
         assertThat(response.statusCode())
                 .as("%s %s at server %s: %s", method, path, number, response.body())
                 .isBetween(200, 299);
@@ -121,6 +121,6 @@ final class InProcessServers implements Servers {
     public void close() {
         IntStream.range(0, count()).forEach(this::kill);
         client.close();
-        shared.close();
+        sharedStore.close();
     }
 }

@@ -42,10 +42,10 @@ import tools.jackson.databind.node.ObjectNode;
 class InProcessServersTest {
 
     private static final int SERVERS = 3;
-    private static final String CORE = "/api/v1/namespaces/";
-    private static final String MAPS = CORE + "default/configmaps";
-    private static final String DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
-    private static final String PERMISSIONS = "/apis/rbac.authorization.k8s.io/v1/namespaces/default/";
+    private static final String NAMESPACES = "/api/v1/namespaces/";
+    private static final String CONFIG_MAPS = NAMESPACES + "default/configmaps";
+    private static final String CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
+    private static final String RBAC_API = "/apis/rbac.authorization.k8s.io/v1/namespaces/default/";
 
     private InProcessServers servers;
 
@@ -63,19 +63,25 @@ class InProcessServersTest {
     void readsWritesAcknowledgedByAnotherServer() throws Exception {
         for (int i = 0; i < 30; i++) {
             String name = "read-" + i;
-            ObjectNode created = servers.request(i % SERVERS, "POST", MAPS, map(name, "one"));
-            ObjectNode read = servers.request((i + 1) % SERVERS, "GET", MAPS + "/" + name, "");
+            ObjectNode created = servers.request(i % SERVERS, "POST", CONFIG_MAPS, configMap(name, "one"));
+            ObjectNode read = servers.request((i + 1) % SERVERS, "GET", CONFIG_MAPS + "/" + name, "");
             assertThat(read).isEqualTo(created);
 
             read.putObject("data").put("text", "two");
-            ObjectNode changed = servers.request((i + 2) % SERVERS, "PUT", MAPS + "/" + name, Json.text(read));
-            JsonNode listed = servers.request(i % SERVERS, "GET", MAPS + "?fieldSelector=metadata.name=" + name, "");
+            ObjectNode changed = servers.request((i + 2) % SERVERS, "PUT", CONFIG_MAPS + "/" + name, Json.text(read));
+            JsonNode listed =
+                    servers.request(i % SERVERS, "GET", CONFIG_MAPS + "?fieldSelector=metadata.name=" + name, "");
             assertThat(listed.path("items").path(0).path("data").path("text").asString())
                     .isEqualTo("two");
             assertThat(version(listed)).isGreaterThanOrEqualTo(version(changed));
 
-            servers.request((i + 1) % SERVERS, "DELETE", MAPS + "/" + name, "");
-            assertThat(servers.send((i + 2) % SERVERS, "GET", MAPS + "/" + name, "", InProcessServers.ADMIN)
+            servers.request((i + 1) % SERVERS, "DELETE", CONFIG_MAPS + "/" + name, "");
+            assertThat(servers.send(
+                                    (i + 2) % SERVERS,
+                                    "GET",
+                                    CONFIG_MAPS + "/" + name,
+                                    "",
+                                    InProcessServers.ADMIN_TOKEN)
                             .statusCode())
                     .isEqualTo(404);
         }
@@ -85,22 +91,23 @@ class InProcessServersTest {
     void writesToANamespaceJustCreatedOnAnotherServer() throws Exception {
         for (int i = 0; i < 10; i++) {
             servers.request(i % SERVERS, "POST", "/api/v1/namespaces", named("new-" + i));
-            servers.request((i + 1) % SERVERS, "POST", CORE + "new-" + i + "/configmaps", map("first", "one"));
+            servers.request(
+                    (i + 1) % SERVERS, "POST", NAMESPACES + "new-" + i + "/configmaps", configMap("first", "one"));
         }
     }
 
     @Test
-    void servesAResourceThatIsEstablishedElsewhere() throws Exception {
+    void servesACrdEstablishedOnAnotherServer() throws Exception {
         for (int i = 0; i < 5; i++) {
             String plural = "things" + i;
-            servers.request(i % SERVERS, "POST", DEFINITIONS, definition(plural));
+            servers.request(i % SERVERS, "POST", CRDS, crd(plural));
             int server = i % SERVERS;
             // No interval: the resource must be served everywhere as soon as it is established.
             Await.atMost(Duration.ofMinutes(1))
                     .pollInterval(Duration.ZERO)
                     .alias(plural + " is established")
-                    .until(() -> isEstablished(
-                            servers.request(server, "GET", DEFINITIONS + "/" + plural + ".example.com", "")));
+                    .until(() ->
+                            isEstablished(servers.request(server, "GET", CRDS + "/" + plural + ".example.com", "")));
             String path = "/apis/example.com/v1/namespaces/default/" + plural;
             servers.request(
                     (i + 1) % SERVERS,
@@ -114,33 +121,34 @@ class InProcessServersTest {
 
     @Test
     void permissionsApplyOnAllServersImmediately() throws Exception {
-        servers.request(0, "POST", PERMISSIONS + "roles", """
+        servers.request(0, "POST", RBAC_API + "roles", """
                 {"metadata": {"name": "reader"}, "rules": [{"apiGroups": [""], "resources": ["configmaps"], "verbs": ["list"]}]}""");
         for (int i = 0; i < 10; i++) {
-            servers.request(i % SERVERS, "POST", PERMISSIONS + "rolebindings", """
+            servers.request(i % SERVERS, "POST", RBAC_API + "rolebindings", """
                     {"metadata": {"name": "alice"},
                      "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": "Role", "name": "reader"},
                      "subjects": [{"apiGroup": "rbac.authorization.k8s.io", "kind": "User", "name": "alice"}]}""");
             assertThat(asAlice((i + 1) % SERVERS)).isEqualTo(200);
-            servers.request((i + 2) % SERVERS, "DELETE", PERMISSIONS + "rolebindings/alice", "");
+            servers.request((i + 2) % SERVERS, "DELETE", RBAC_API + "rolebindings/alice", "");
             assertThat(asAlice(i % SERVERS)).isEqualTo(403);
         }
     }
 
     private int asAlice(int server) throws Exception {
-        return servers.send(server, "GET", MAPS, "", InProcessServers.ALICE).statusCode();
+        return servers.send(server, "GET", CONFIG_MAPS, "", InProcessServers.ALICE_TOKEN)
+                .statusCode();
     }
 
     @Test
     void allocatesEachAddressAndNodePortOnce() throws Exception {
         Set<String> addresses = new HashSet<>();
         Set<Integer> ports = new HashSet<>();
-        for (ObjectNode service : atOnce(
+        for (ObjectNode service : runConcurrently(
                 60,
                 i -> () -> servers.request(
                         i % SERVERS,
                         "POST",
-                        CORE + "default/services",
+                        NAMESPACES + "default/services",
                         "{\"metadata\":{\"name\":\"s-" + i
                                 + "\"},\"spec\":{\"type\":\"NodePort\",\"ports\":[{\"port\":80}]}}"))) {
             addresses.add(service.path("spec").path("clusterIP").asString());
@@ -153,15 +161,15 @@ class InProcessServersTest {
 
     @Test
     void allocatesAContestedPortOnce() throws Exception {
-        List<Integer> responses = atOnce(
+        List<Integer> responses = runConcurrently(
                 12,
                 i -> () -> servers.send(
                                 i % SERVERS,
                                 "POST",
-                                CORE + "default/services",
+                                NAMESPACES + "default/services",
                                 "{\"metadata\":{\"name\":\"wanted-" + i
                                         + "\"},\"spec\":{\"type\":\"NodePort\",\"ports\":[{\"port\":80,\"nodePort\":30080}]}}",
-                                InProcessServers.ADMIN)
+                                InProcessServers.ADMIN_TOKEN)
                         .statusCode());
         assertThat(responses).containsOnlyOnce(201).contains(422);
     }
@@ -169,21 +177,25 @@ class InProcessServersTest {
     @Test
     void enforcesAQuotaAcrossServers() throws Exception {
         servers.request(0, "POST", "/api/v1/namespaces", named("limited"));
-        String quotas = CORE + "limited/resourcequotas";
+        String quotas = NAMESPACES + "limited/resourcequotas";
         ObjectNode quota = servers.request(
                 0, "POST", quotas, "{\"metadata\":{\"name\":\"few\"},\"spec\":{\"hard\":{\"count/secrets\":\"10\"}}}");
         quota.set("status", Json.parse("{\"hard\":{\"count/secrets\":\"10\"},\"used\":{\"count/secrets\":\"0\"}}"));
         servers.request(1, "PUT", quotas + "/few/status", Json.text(quota));
 
-        List<Integer> responses = atOnce(
+        List<Integer> responses = runConcurrently(
                 40,
                 i -> () -> servers.send(
-                                i % SERVERS, "POST", CORE + "limited/secrets", named("s-" + i), InProcessServers.ADMIN)
+                                i % SERVERS,
+                                "POST",
+                                NAMESPACES + "limited/secrets",
+                                named("s-" + i),
+                                InProcessServers.ADMIN_TOKEN)
                         .statusCode());
 
         assertThat(responses.stream().filter(code -> code == 201)).hasSize(10);
         assertThat(responses.stream().filter(code -> code == 403)).hasSize(30);
-        assertThat(servers.request(2, "GET", CORE + "limited/secrets", "").path("items"))
+        assertThat(servers.request(2, "GET", NAMESPACES + "limited/secrets", "").path("items"))
                 .hasSize(10);
     }
 
@@ -192,7 +204,7 @@ class InProcessServersTest {
         Queue<Change> all = new ConcurrentLinkedQueue<>();
         try (MemoryStore shared = MemoryStore.create();
                 Subscription ignored = shared.watch("/registry/", 0, all::add)) {
-            List<Registry> started = atOnce(
+            List<Registry> started = runConcurrently(
                     SERVERS,
                     i -> () -> Registry.open(new ReplicaStore(shared, Duration.ofMillis(20)), Clock.systemUTC()));
 
@@ -231,7 +243,7 @@ class InProcessServersTest {
         assertThat(leases.path("items")).hasSize(SERVERS);
     }
 
-    private <T> List<T> atOnce(int count, IntFunction<Callable<T>> tasks) throws Exception {
+    private <T> List<T> runConcurrently(int count, IntFunction<Callable<T>> tasks) throws Exception {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<T>> all =
                     threads.invokeAll(IntStream.range(0, count).mapToObj(tasks).toList());
@@ -256,11 +268,11 @@ class InProcessServersTest {
         return "{\"metadata\":{\"name\":\"" + name + "\"}}";
     }
 
-    private static String map(String name, String text) {
+    private static String configMap(String name, String text) {
         return "{\"metadata\":{\"name\":\"" + name + "\"},\"data\":{\"text\":\"" + text + "\"}}";
     }
 
-    private static String definition(String plural) {
+    private static String crd(String plural) {
         String kind = Character.toUpperCase(plural.charAt(0)) + plural.substring(1);
         return """
                 {"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition",

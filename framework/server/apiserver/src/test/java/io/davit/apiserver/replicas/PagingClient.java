@@ -19,20 +19,20 @@ import tools.jackson.databind.JsonNode;
 /** A client that lists ConfigMaps in pages, each from any of the servers: together they must show one moment, or be refused since it is forgotten. */
 final class PagingClient {
 
-    private static final String MAPS = "/api/v1/namespaces/default/configmaps?limit=2";
+    private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps?limit=2";
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
     private final Servers servers;
     private final RecordedHistory history;
-    private final Consumer<String> problem;
+    private final Consumer<String> onError;
     private final Random random = new Random(7);
     private final LongAdder lists = new LongAdder();
     private volatile boolean done;
 
-    PagingClient(Servers servers, RecordedHistory history, Consumer<String> problem) {
+    PagingClient(Servers servers, RecordedHistory history, Consumer<String> onError) {
         this.servers = servers;
         this.history = history;
-        this.problem = problem;
+        this.onError = onError;
     }
 
     /** How many lists were read to their end. */
@@ -67,7 +67,7 @@ final class PagingClient {
         lists.increment();
         Map<String, Long> existing = history.stateAt(moment);
         if (!existing.equals(listed)) {
-            problem.accept("a list at " + moment + " had " + listed + ", not " + existing);
+            onError.accept("a list at " + moment + " had " + listed + ", not " + existing);
         }
     }
 
@@ -81,8 +81,8 @@ final class PagingClient {
         try {
             HttpResponse<String> response = servers.client()
                     .send(
-                            HttpRequest.newBuilder(server.resolve(MAPS + from))
-                                    .header("Authorization", "Bearer " + InProcessServers.ADMIN)
+                            HttpRequest.newBuilder(server.resolve(CONFIG_MAPS + from))
+                                    .header("Authorization", "Bearer " + InProcessServers.ADMIN_TOKEN)
                                     .timeout(TIMEOUT)
                                     .build(),
                             HttpResponse.BodyHandlers.ofString());

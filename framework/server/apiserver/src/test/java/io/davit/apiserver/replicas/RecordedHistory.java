@@ -19,7 +19,7 @@ final class RecordedHistory implements WatchListener, AutoCloseable {
     private final ConcurrentSkipListMap<Long, String> changes = new ConcurrentSkipListMap<>();
     private final Store store;
     private final Subscription subscription;
-    private volatile long known;
+    private volatile long observedRevision;
 
     RecordedHistory(Store store, String prefix) {
         this.store = store;
@@ -27,19 +27,19 @@ final class RecordedHistory implements WatchListener, AutoCloseable {
     }
 
     /** A store may tell a server, and the server its clients, before it tells this listener. */
-    private void reach(long revision) {
-        if (known < revision) {
+    private void awaitRevision(long revision) {
+        if (observedRevision < revision) {
             store.catchUp();
         }
         long end = System.nanoTime() + TIMEOUT.toNanos();
-        while (known < revision && System.nanoTime() < end) {
+        while (observedRevision < revision && System.nanoTime() < end) {
             LockSupport.parkNanos(Duration.ofMillis(1).toNanos());
         }
     }
 
     @Override
     public void progress(long revision) {
-        known = revision;
+        observedRevision = revision;
     }
 
     @Override
@@ -48,7 +48,7 @@ final class RecordedHistory implements WatchListener, AutoCloseable {
         changes.put(
                 change.revision(),
                 event(change.isCreate() ? "ADDED" : change.isDelete() ? "DELETED" : "MODIFIED", name));
-        known = change.revision();
+        observedRevision = change.revision();
     }
 
     static String event(String type, String name) {
@@ -60,14 +60,14 @@ final class RecordedHistory implements WatchListener, AutoCloseable {
      *
      * @param told what it has told
      */
-    Map.@Nullable Entry<Long, String> after(long revision, long told) {
-        reach(told);
+    Map.@Nullable Entry<Long, String> nextEventAfter(long revision, long told) {
+        awaitRevision(told);
         return changes.higherEntry(revision);
     }
 
     /** What there was at a revision, by name, with the revision of its last change. */
     Map<String, Long> stateAt(long revision) {
-        reach(revision);
+        awaitRevision(revision);
         Map<String, Long> existing = new TreeMap<>();
         changes.headMap(revision, true).forEach((at, event) -> {
             String name = event.substring(event.indexOf(' ') + 1);
@@ -82,12 +82,12 @@ final class RecordedHistory implements WatchListener, AutoCloseable {
 
     /** Null when nothing was written at this revision. */
     @Nullable
-    String at(long revision) {
-        reach(revision);
+    String eventAt(long revision) {
+        awaitRevision(revision);
         return changes.get(revision);
     }
 
-    long newest() {
+    long latestRevision() {
         return changes.isEmpty() ? 0 : changes.lastKey();
     }
 

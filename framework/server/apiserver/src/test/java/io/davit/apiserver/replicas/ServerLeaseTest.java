@@ -54,18 +54,18 @@ class ServerLeaseTest {
     }
 
     @Test
-    void exactlyOneRunningServerIsFirst() {
+    void exactlyOneRunningServerIsLeader() {
         try (MemoryStore store = MemoryStore.create();
                 Registry registry = Registry.open(store, Clock.systemUTC())) {
             ServerLease one = lease(registry, "192.0.2.1");
             ServerLease other = lease(registry, "192.0.2.2");
-            assertThat(one.isFirst()).isFalse();
+            assertThat(one.isLeader()).isFalse();
             one.renew();
             other.renew();
-            assertThat(one.isFirst()).isNotEqualTo(other.isFirst());
+            assertThat(one.isLeader()).isNotEqualTo(other.isLeader());
 
-            (one.isFirst() ? one : other).close();
-            assertThat(one.isFirst()).isNotEqualTo(other.isFirst());
+            (one.isLeader() ? one : other).close();
+            assertThat(one.isLeader()).isNotEqualTo(other.isLeader());
         }
     }
 

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /** A server on etcd in a process of its own, which prints its port, and ends with whoever started it. */
 final class ServerMain {
 
-    static final String READY = "port ";
+    static final String READY_PREFIX = "port ";
 
     /** For machines that start everything at once. */
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -33,8 +33,9 @@ final class ServerMain {
         EtcdStore store = EtcdStore.open(EtcdOptions.at(urls), TIMEOUT, System.out::println);
         store.whenLost(cause -> Runtime.getRuntime().halt(1));
         DavitServer server = DavitServer.start(DavitServerOptions.of(store, keyring)
-                .withTokens(List.of(new StaticToken(InProcessServers.ADMIN, Caller.of("admin", "system:masters")))));
-        System.out.println(READY + server.port());
+                .withTokens(
+                        List.of(new StaticToken(InProcessServers.ADMIN_TOKEN, Caller.of("admin", "system:masters")))));
+        System.out.println(READY_PREFIX + server.port());
         while (System.in.read() >= 0) {
             // until the other side ends
         }

@@ -22,7 +22,7 @@ class SharedKeysCheckTest {
     private static final Clock CLOCK = Clock.systemUTC();
 
     @TempDir
-    private Path scratch;
+    private Path tempDir;
 
     @Test
     void allServersMustShareKeys() throws IOException {
@@ -34,30 +34,30 @@ class SharedKeysCheckTest {
             new ServerLease(registry, new Address("", 0), first.accountKeys(), CLOCK, System::nanoTime).renew();
 
             copy("second", "ca.crt", "ca.key");
-            assertThatThrownBy(() -> SharedKeysCheck.require(registry, keyring("second"), CLOCK.instant()))
+            assertThatThrownBy(() -> SharedKeysCheck.verify(registry, keyring("second"), CLOCK.instant()))
                     .isInstanceOf(StoreException.class)
                     .hasMessageContaining("Copy ca.*, front-proxy-ca.* and sa.*");
 
             copy("third", "ca.crt", "ca.key", "front-proxy-ca.crt", "front-proxy-ca.key");
-            assertThatThrownBy(() -> SharedKeysCheck.require(registry, keyring("third"), CLOCK.instant()))
+            assertThatThrownBy(() -> SharedKeysCheck.verify(registry, keyring("third"), CLOCK.instant()))
                     .isInstanceOf(StoreException.class)
                     .hasMessageContaining("different service account keys");
 
             copy("third", "sa.key", "sa.pub");
-            assertThatCode(() -> SharedKeysCheck.require(registry, keyring("third"), CLOCK.instant()))
+            assertThatCode(() -> SharedKeysCheck.verify(registry, keyring("third"), CLOCK.instant()))
                     .doesNotThrowAnyException();
         }
     }
 
     private Keyring keyring(String name) {
-        return Keyring.in(scratch.resolve(name), HostNames.ofApiServer("10.0.0.1"), CLOCK);
+        return Keyring.in(tempDir.resolve(name), HostNames.ofApiServer("10.0.0.1"), CLOCK);
     }
 
     private void copy(String to, String... files) throws IOException {
-        Files.createDirectories(scratch.resolve(to));
+        Files.createDirectories(tempDir.resolve(to));
         for (String file : files) {
             Files.copy(
-                    scratch.resolve("first").resolve(file), scratch.resolve(to).resolve(file));
+                    tempDir.resolve("first").resolve(file), tempDir.resolve(to).resolve(file));
         }
     }
 }

@@ -21,24 +21,24 @@ import tools.jackson.databind.node.ObjectNode;
 /** Clients that write and watch ConfigMaps at one address, and compare what they are told with what has really happened. */
 final class Traffic {
 
-    private static final String MAPS = "/api/v1/namespaces/default/configmaps";
+    private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final Duration INTERVAL = Duration.ofMillis(20);
 
     private final URI server;
     private final HttpClient client;
     private final RecordedHistory history;
-    private final Consumer<String> problem;
+    private final Consumer<String> onError;
     private final LongAdder acknowledged = new LongAdder();
     private final LongAdder watches = new LongAdder();
     private volatile boolean writing = true;
-    private volatile long last = Long.MAX_VALUE;
+    private volatile long finalRevision = Long.MAX_VALUE;
 
-    Traffic(URI server, HttpClient client, RecordedHistory history, Consumer<String> problem) {
+    Traffic(URI server, HttpClient client, RecordedHistory history, Consumer<String> onError) {
         this.server = server;
         this.client = client;
         this.history = history;
-        this.problem = problem;
+        this.onError = onError;
     }
 
     long acknowledged() {
@@ -55,7 +55,7 @@ final class Traffic {
 
     /** Watches end when they have told of everything. Nobody may write any more. */
     void stopWatching() {
-        last = history.newest();
+        finalRevision = history.latestRevision();
     }
 
     /** Creates an object, changes it, and deletes it, again and again; tells how often it tried. */
@@ -66,24 +66,24 @@ final class Traffic {
         for (; writing; step++) {
             boolean delete = existing != null && step % 10 == 0;
             HttpResponse<String> response = existing == null
-                    ? send("POST", MAPS, object(name))
-                    : send(delete ? "DELETE" : "PUT", MAPS + "/" + name, delete ? "" : next(existing, step));
+                    ? send("POST", CONFIG_MAPS, object(name))
+                    : send(delete ? "DELETE" : "PUT", CONFIG_MAPS + "/" + name, delete ? "" : next(existing, step));
             if (response != null && response.statusCode() < 300) {
                 acknowledged.increment();
                 existing = delete ? null : (ObjectNode) Json.parse(response.body());
                 if (existing != null) {
                     known = version(existing);
-                    if (history.at(known) == null) {
-                        problem.accept(name + " was acknowledged at " + known + ", and is not in the store");
+                    if (history.eventAt(known) == null) {
+                        onError.accept(name + " was acknowledged at " + known + ", and is not in the store");
                     }
                 }
             } else {
                 if (response != null && response.statusCode() < 500 && response.statusCode() != 429) {
-                    problem.accept(name + " was refused: " + response.body());
+                    onError.accept(name + " was refused: " + response.body());
                 }
                 existing = read(name);
                 if (existing != null && version(existing) < known) {
-                    problem.accept(name + " was read at " + version(existing) + ", but had been written at " + known);
+                    onError.accept(name + " was read at " + version(existing) + ", but had been written at " + known);
                 }
             }
         }
@@ -93,7 +93,7 @@ final class Traffic {
     /** What has become of a write whose answer did not come. */
     private @Nullable ObjectNode read(String name) throws InterruptedException {
         while (true) {
-            HttpResponse<String> response = send("GET", MAPS + "/" + name, "");
+            HttpResponse<String> response = send("GET", CONFIG_MAPS + "/" + name, "");
             if (response != null && response.statusCode() == 200) {
                 return (ObjectNode) Json.parse(response.body());
             }
@@ -121,26 +121,26 @@ final class Traffic {
     long watch() throws InterruptedException {
         HttpResponse<String> list = null;
         while (list == null || list.statusCode() != 200) {
-            list = send("GET", MAPS, "");
+            list = send("GET", CONFIG_MAPS, "");
         }
         long seen = version(Json.parse(list.body()));
-        while (seen < last) {
+        while (seen < finalRevision) {
             watches.increment();
-            seen = follow(seen);
+            seen = watchFrom(seen);
         }
         return seen;
     }
 
-    private long follow(long after) throws InterruptedException {
+    private long watchFrom(long after) throws InterruptedException {
         int seconds = ThreadLocalRandom.current().nextInt(1, 10);
-        HttpRequest request = request(MAPS + "?watch=true&allowWatchBookmarks=true&timeoutSeconds=" + seconds
+        HttpRequest request = request(CONFIG_MAPS + "?watch=true&allowWatchBookmarks=true&timeoutSeconds=" + seconds
                         + "&resourceVersion=" + after)
                 .build();
         long seen = after;
         try (Stream<String> lines =
                 client.send(request, HttpResponse.BodyHandlers.ofLines()).body()) {
             Iterator<String> events = lines.iterator();
-            while (seen < last && events.hasNext()) {
+            while (seen < finalRevision && events.hasNext()) {
                 seen = check(Json.parse(events.next()), seen);
             }
         } catch (IOException | UncheckedIOException away) {
@@ -154,15 +154,15 @@ final class Traffic {
         JsonNode object = event.path("object");
         if (type.equals("ERROR")) {
             if (object.path("code").asInt() < 500) {
-                problem.accept("a watch from " + seen + " was refused: " + object);
+                onError.accept("a watch from " + seen + " was refused: " + object);
             }
             return seen;
         }
         long revision = version(object);
-        Map.Entry<Long, String> expected = history.after(seen, revision);
+        Map.Entry<Long, String> expected = history.nextEventAfter(seen, revision);
         if (type.equals("BOOKMARK")) {
             if (revision < seen || (expected != null && expected.getKey() <= revision)) {
-                problem.accept("a bookmark at " + revision + " came after " + seen + ", before " + expected);
+                onError.accept("a bookmark at " + revision + " came after " + seen + ", before " + expected);
             }
             return Math.max(revision, seen);
         }
@@ -171,7 +171,7 @@ final class Traffic {
         if (expected == null
                 || expected.getKey() != revision
                 || !expected.getValue().equals(told)) {
-            problem.accept("a watch told " + told + " at " + revision + " after " + seen + ", not " + expected);
+            onError.accept("a watch told " + told + " at " + revision + " after " + seen + ", not " + expected);
         }
         return revision;
     }
@@ -179,7 +179,7 @@ final class Traffic {
     private HttpRequest.Builder request(String path) {
         return HttpRequest.newBuilder(server.resolve(path))
                 .version(HttpClient.Version.HTTP_1_1)
-                .header("Authorization", "Bearer " + InProcessServers.ADMIN);
+                .header("Authorization", "Bearer " + InProcessServers.ADMIN_TOKEN);
     }
 
     /** Null when no answer came. */

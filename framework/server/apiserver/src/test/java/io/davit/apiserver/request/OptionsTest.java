@@ -98,7 +98,7 @@ class OptionsTest {
     }
 
     @Test
-    void rejectsWriteOptionsOneByOne() {
+    void rejectsEachInvalidWriteOption() {
         assertThatThrownBy(() -> CreateOptions.parse(Query.parse("dryRun=Maybe")))
                 .hasMessage("CreateOptions.meta.k8s.io \"\" is invalid: dryRun: Unsupported value: [\"Maybe\"]:"
                         + " supported values: \"All\"");
@@ -158,7 +158,7 @@ class OptionsTest {
 
     /** Whatever the query: options or a refusal with a 4xx. */
     @Test
-    void survivesAnyQuery() {
+    void handlesArbitraryQueries() {
         Random random = new Random(11);
         String[] parts = {
             "limit=",

@@ -114,7 +114,7 @@ class RequestInfoTest {
 
     /** Whatever is sent: an answer or an ApiException, and never more parts than the path has characters. */
     @Test
-    void survivesAnyPath() {
+    void handlesArbitraryPaths() {
         Random random = new Random(7);
         String[] parts = {
             "/",

@@ -23,7 +23,7 @@ class ResourcePathTest {
     }
 
     @Test
-    void readsTheNamespaceItself() {
+    void parsesThePathOfANamespaceObject() {
         assertThat(parse("/api/v1/namespaces/n"))
                 .isEqualTo(new ResourcePath(CORE, false, null, "namespaces", "n", null, null));
         assertThat(parse("/api/v1/namespaces/n/status/"))

@@ -99,9 +99,9 @@ class RoutingTest {
         RequestInfo request = RequestInfo.parse(method, path, Query.EMPTY);
 
         if (code == 200 || code == 0) {
-            assertThat(Routing.custom(request, things())).isEqualTo(code == 200);
+            assertThat(Routing.checkCustomResourceRoute(request, things())).isEqualTo(code == 200);
         } else {
-            assertThatThrownBy(() -> Routing.custom(request, things()))
+            assertThatThrownBy(() -> Routing.checkCustomResourceRoute(request, things()))
                     .extracting(thrown -> ((ApiException) thrown).code())
                     .isEqualTo(code);
         }
@@ -111,7 +111,7 @@ class RoutingTest {
     void reportsAnUnsupportedVerbOfACustomResource() {
         RequestInfo request = RequestInfo.parse("OPTIONS", "/apis/example.com/v1/namespaces/n/things", Query.EMPTY);
 
-        assertThatThrownBy(() -> Routing.custom(request, things()))
+        assertThatThrownBy(() -> Routing.checkCustomResourceRoute(request, things()))
                 .hasMessage(" is not supported on resources of kind \"things.example.com\"");
     }
 

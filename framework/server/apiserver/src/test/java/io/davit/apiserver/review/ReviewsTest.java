@@ -24,7 +24,7 @@ class ReviewsTest {
     private final Reviews reviews = new Reviews(
             (token, audiences, unused) ->
                     token.equals("t") && (audiences.isEmpty() || audiences.contains("https://kubernetes.default.svc"))
-                            ? new TokenReviewer.Owner(ALICE, List.of("https://kubernetes.default.svc"))
+                            ? new TokenReviewer.TokenUser(ALICE, List.of("https://kubernetes.default.svc"))
                             : null,
             onlyAliceGetsPods(),
             Clock.fixed(Instant.parse("2026-01-02T03:04:05.6Z"), ZoneOffset.UTC));

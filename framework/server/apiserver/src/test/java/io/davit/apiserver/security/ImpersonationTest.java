@@ -29,14 +29,14 @@ class ImpersonationTest {
 
     @Test
     void ignoresUnrelatedHeaders() {
-        assertThat(as(ADMIN, Map.of("Accept", "x"))).isSameAs(ADMIN);
-        assertThat(as(ADMIN, Map.of("Impersonate-User", ""))).isSameAs(ADMIN);
-        assertThat(as(ADMIN, Map.of("Impersonate-Nonsense", "x"))).isSameAs(ADMIN);
+        assertThat(impersonate(ADMIN, Map.of("Accept", "x"))).isSameAs(ADMIN);
+        assertThat(impersonate(ADMIN, Map.of("Impersonate-User", ""))).isSameAs(ADMIN);
+        assertThat(impersonate(ADMIN, Map.of("Impersonate-Nonsense", "x"))).isSameAs(ADMIN);
     }
 
     @Test
     void impersonatesTheRequestedUser() {
-        assertThat(as(
+        assertThat(impersonate(
                         ADMIN,
                         Map.of(
                                 "impersonate-user", "dave",
@@ -45,15 +45,16 @@ class ImpersonationTest {
                                 "Impersonate-Extra-Acme.com%2FProject", "p")))
                 .isEqualTo(new Caller(
                         "dave", "7", List.of("ops", "system:authenticated"), Map.of("acme.com/project", List.of("p"))));
-        assertThat(as(ADMIN, Map.of("Impersonate-User", "system:serviceaccount:shop:robot")))
+        assertThat(impersonate(ADMIN, Map.of("Impersonate-User", "system:serviceaccount:shop:robot")))
                 .isEqualTo(Caller.serviceAccount("shop", "robot"));
-        assertThat(as(ADMIN, Map.of("Impersonate-User", "system:anonymous")).groups())
+        assertThat(impersonate(ADMIN, Map.of("Impersonate-User", "system:anonymous"))
+                        .groups())
                 .containsExactly("system:unauthenticated");
     }
 
     @Test
     void groupsRequireAUser() {
-        assertThatThrownBy(() -> as(HELPDESK, Map.of("Impersonate-Group", "system:masters")))
+        assertThatThrownBy(() -> impersonate(HELPDESK, Map.of("Impersonate-Group", "system:masters")))
                 .hasMessage("requested &user.DefaultInfo{Name:\"\", UID:\"\", Groups:[]string{\"system:masters\"},"
                         + " Extra:map[string][]string(nil)} without impersonating a user name");
     }
@@ -62,17 +63,17 @@ class ImpersonationTest {
     void authorizesEachImpersonatedAttribute() {
         Map<String, String> dave = Map.of("Impersonate-User", "dave");
         Map<String, String> root = Map.of("Impersonate-User", "dave", "Impersonate-Group", "system:masters");
-        assertThatThrownBy(() -> as(HELPDESK, dave))
+        assertThatThrownBy(() -> impersonate(HELPDESK, dave))
                 .hasMessage("pods is forbidden: User \"helpdesk\" cannot impersonate-on:user-info:list resource"
                         + " \"pods\" in API group \"\" in the namespace \"shop\"");
 
         allow("", "users", "impersonate", "dave");
 
-        assertThat(as(HELPDESK, dave).name()).isEqualTo("dave");
-        assertThatThrownBy(() -> as(HELPDESK, root))
+        assertThat(impersonate(HELPDESK, dave).name()).isEqualTo("dave");
+        assertThatThrownBy(() -> impersonate(HELPDESK, root))
                 .hasMessageStartingWith(
                         "groups \"system:masters\" is forbidden: User \"helpdesk\" cannot impersonate resource \"groups\"");
-        assertThatThrownBy(() -> as(HELPDESK, Map.of("Impersonate-User", "eve")))
+        assertThatThrownBy(() -> impersonate(HELPDESK, Map.of("Impersonate-User", "eve")))
                 .hasMessageContaining("cannot impersonate-on");
     }
 
@@ -81,10 +82,11 @@ class ImpersonationTest {
         allow("authentication.k8s.io", "users", "impersonate:user-info", "dave");
         allow("", "pods", "impersonate-on:user-info:list", "");
 
-        assertThat(as(HELPDESK, Map.of("Impersonate-User", "dave")).name()).isEqualTo("dave");
-        assertThatThrownBy(() -> as(HELPDESK, Map.of("Impersonate-User", "eve")))
+        assertThat(impersonate(HELPDESK, Map.of("Impersonate-User", "dave")).name())
+                .isEqualTo("dave");
+        assertThatThrownBy(() -> impersonate(HELPDESK, Map.of("Impersonate-User", "eve")))
                 .hasMessageContaining("cannot impersonate:user-info resource \"users\"");
-        assertThatThrownBy(() -> as(HELPDESK, Map.of("Impersonate-User", "system:node:n")))
+        assertThatThrownBy(() -> impersonate(HELPDESK, Map.of("Impersonate-User", "system:node:n")))
                 .hasMessageContaining("cannot impersonate-on:arbitrary-node:list");
     }
 
@@ -93,8 +95,8 @@ class ImpersonationTest {
         allow("authentication.k8s.io", "*", "impersonate:user-info", "");
         allow("", "pods", "impersonate-on:user-info:list", "");
 
-        assertThatThrownBy(
-                        () -> as(HELPDESK, Map.of("Impersonate-User", "dave", "Impersonate-Group", "system:masters")))
+        assertThatThrownBy(() -> impersonate(
+                        HELPDESK, Map.of("Impersonate-User", "dave", "Impersonate-Group", "system:masters")))
                 .hasMessageContaining("impersonating the system:masters group is not allowed");
     }
 
@@ -103,9 +105,11 @@ class ImpersonationTest {
         allow("authentication.k8s.io", "*", "impersonate:arbitrary-node", "");
         allow("", "pods", "impersonate-on:arbitrary-node:list", "");
 
-        assertThat(as(HELPDESK, Map.of("Impersonate-User", "system:node:n")).groups())
+        assertThat(impersonate(HELPDESK, Map.of("Impersonate-User", "system:node:n"))
+                        .groups())
                 .containsExactly("system:nodes", "system:authenticated");
-        assertThatThrownBy(() -> as(HELPDESK, Map.of("Impersonate-User", "system:node:n", "Impersonate-Group", "ops")))
+        assertThatThrownBy(() ->
+                        impersonate(HELPDESK, Map.of("Impersonate-User", "system:node:n", "Impersonate-Group", "ops")))
                 .hasMessageStartingWith("users \"system:node:n\" is forbidden");
     }
 
@@ -119,9 +123,10 @@ class ImpersonationTest {
         allow(agent.name(), "authentication.k8s.io", "nodes", "impersonate:associated-node", "");
         allow(agent.name(), "", "pods", "impersonate-on:associated-node:list", "");
 
-        assertThat(as(agent, Map.of("Impersonate-User", "system:node:n")).name())
+        assertThat(impersonate(agent, Map.of("Impersonate-User", "system:node:n"))
+                        .name())
                 .isEqualTo("system:node:n");
-        assertThatThrownBy(() -> as(agent, Map.of("Impersonate-User", "system:node:m")))
+        assertThatThrownBy(() -> impersonate(agent, Map.of("Impersonate-User", "system:node:m")))
                 .hasMessageContaining("cannot impersonate-on:arbitrary-node:list");
     }
 
@@ -136,10 +141,10 @@ class ImpersonationTest {
         roles.binding(new Binding("", verb, role, List.of(new Subject.Person(user))));
     }
 
-    private Caller as(Caller known, Map<String, String> sent) {
+    private Caller impersonate(Caller known, Map<String, String> sent) {
         HttpHeaders headers = new HttpHeaders();
         sent.forEach(headers::add);
-        return impersonation.caller(
+        return impersonation.resolveCaller(
                 known, new LocalRequest(HttpMethod.GET, headers, new byte[0], new EmbeddedChannel().eventLoop()), LIST);
     }
 }

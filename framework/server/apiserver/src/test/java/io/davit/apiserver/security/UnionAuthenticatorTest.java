@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.DavitServerOptions;
-import io.davit.apiserver.review.TokenReviewer.Owner;
+import io.davit.apiserver.review.TokenReviewer.TokenUser;
 import io.davit.pki.ClientTls;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
@@ -27,17 +27,17 @@ class UnionAuthenticatorTest {
     void theFirstSuccessfulAuthenticatorWins() {
         Authenticator second = credentials -> Identity.of(Caller.of("second"));
 
-        assertThat(owner("t", ACCEPTS_TOKEN_T, second)).isEqualTo("tina");
-        assertThat(owner("x", ACCEPTS_TOKEN_T, second)).isEqualTo("second");
-        assertThat(owner("x", ACCEPTS_TOKEN_T, new AnonymousAuthenticator(path -> true)))
+        assertThat(usernameOf("t", ACCEPTS_TOKEN_T, second)).isEqualTo("tina");
+        assertThat(usernameOf("x", ACCEPTS_TOKEN_T, second)).isEqualTo("second");
+        assertThat(usernameOf("x", ACCEPTS_TOKEN_T, new AnonymousAuthenticator(path -> true)))
                 .isNull();
     }
 
     @Test
     void aTokenStartsAfterOneSpaceAndEndsAtTheNext() {
-        assertThat(owner("t more", ACCEPTS_TOKEN_T)).isEqualTo("tina");
-        assertThat(owner(" t", ACCEPTS_TOKEN_T)).isNull();
-        assertThat(owner("\tt", ACCEPTS_TOKEN_T)).isNull();
+        assertThat(usernameOf("t more", ACCEPTS_TOKEN_T)).isEqualTo("tina");
+        assertThat(usernameOf(" t", ACCEPTS_TOKEN_T)).isNull();
+        assertThat(usernameOf("\tt", ACCEPTS_TOKEN_T)).isNull();
     }
 
     @Test
@@ -45,19 +45,19 @@ class UnionAuthenticatorTest {
         Authenticator broken = credentials -> {
             throw new IllegalStateException("the directory is away");
         };
-        assertThat(owner("t", broken, ACCEPTS_TOKEN_T)).isEqualTo("tina");
-        assertThat(owner("x", broken, ACCEPTS_TOKEN_T)).isNull();
+        assertThat(usernameOf("t", broken, ACCEPTS_TOKEN_T)).isEqualTo("tina");
+        assertThat(usernameOf("x", broken, ACCEPTS_TOKEN_T)).isNull();
     }
 
     @Test
-    void tokensAreForTheirAudiencesOnly() {
+    void enforcesTokenAudiences() {
         Authenticator forVault = credentials -> new Identity(Caller.of("v"), List.of("vault", "safe"));
         UnionAuthenticator all = new UnionAuthenticator(List.of(ACCEPTS_TOKEN_T, forVault));
 
-        assertThat(all.owner("x", List.of(), unused -> {})).isNull();
-        assertThat(all.owner("x", List.of("bank", "vault"), unused -> {}))
-                .isEqualTo(new Owner(Caller.of("v", "system:authenticated"), List.of("vault")));
-        assertThat(all.owner("t", List.of("bank"), unused -> {})).isNull();
+        assertThat(all.review("x", List.of(), unused -> {})).isNull();
+        assertThat(all.review("x", List.of("bank", "vault"), unused -> {}))
+                .isEqualTo(new TokenUser(Caller.of("v", "system:authenticated"), List.of("vault")));
+        assertThat(all.review("t", List.of("bank"), unused -> {})).isNull();
     }
 
     @Test
@@ -95,8 +95,8 @@ class UnionAuthenticatorTest {
         }
     }
 
-    private static @Nullable String owner(String token, Authenticator... all) {
-        Owner owner = new UnionAuthenticator(List.of(all)).owner(token, List.of(), unused -> {});
+    private static @Nullable String usernameOf(String token, Authenticator... all) {
+        TokenUser owner = new UnionAuthenticator(List.of(all)).review(token, List.of(), unused -> {});
         return owner == null ? null : owner.caller().name();
     }
 }

@@ -35,7 +35,7 @@ class StatusesTest {
     @Test
     void distinguishesAbsentFromEmptyDetails() {
         assertThat(Statuses.of(ApiException.badRequest("no")).has("details")).isFalse();
-        assertThat(Json.text(Statuses.of(Statuses.noSuchPath()))).contains("\"details\":{}");
+        assertThat(Json.text(Statuses.of(Statuses.pathNotFound()))).contains("\"details\":{}");
     }
 
     @Test
@@ -47,7 +47,7 @@ class StatusesTest {
 
     @Test
     void mapsOtherExceptionsToInternalError() {
-        ApiException rejection = Statuses.rejection(new IllegalStateException("disk full"));
+        ApiException rejection = Statuses.toApiException(new IllegalStateException("disk full"));
 
         assertThat(rejection.code()).isEqualTo(500);
         assertThat(rejection.message()).isEqualTo("Internal error occurred: disk full");
@@ -55,8 +55,8 @@ class StatusesTest {
 
     @Test
     void setsRetryAfterForAnUnavailableStore() {
-        ApiException gone = Statuses.rejection(UnavailableException.late("etcd does not answer"));
-        ApiException busy = Statuses.rejection(UnavailableException.overloaded("etcd is overloaded", new Error()));
+        ApiException gone = Statuses.toApiException(UnavailableException.late("etcd does not answer"));
+        ApiException busy = Statuses.toApiException(UnavailableException.overloaded("etcd is overloaded", new Error()));
 
         assertThat(gone.code()).isEqualTo(503);
         assertThat(gone.details().retryAfterSeconds()).isEqualTo(1);
@@ -66,7 +66,7 @@ class StatusesTest {
 
     @Test
     void omitsRetryAfterIfAWriteMayHaveSucceeded() {
-        ApiException rejection = Statuses.rejection(new UnknownOutcomeException("no answer in time", new Error()));
+        ApiException rejection = Statuses.toApiException(new UnknownOutcomeException("no answer in time", new Error()));
 
         assertThat(rejection.code()).isEqualTo(504);
         assertThat(rejection.details().retryAfterSeconds()).isZero();

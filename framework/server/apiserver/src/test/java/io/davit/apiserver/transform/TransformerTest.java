@@ -28,18 +28,18 @@ class TransformerTest {
     private static final String COLUMN =
             "{\"name\":\"Name\",\"type\":\"string\",\"format\":\"name\",\"description\":\"its name\",\"priority\":0}";
 
-    private final ObjectVersions object = viewed(
+    private final ObjectVersions object = versionsOf(
             "{\"kind\":\"Thing\",\"apiVersion\":\"v1\",\"metadata\":{\"name\":\"a\",\"resourceVersion\":\"7\"},\"spec\":1}");
 
     @Test
-    void leavesObjectsAsTheyAre() {
-        assertThat(transformer(Transform.NONE, "includeObject=nonsense").object(object))
+    void passesObjectsThroughWithoutATransform() {
+        assertThat(transformer(Transform.NONE, "includeObject=nonsense").transformObject(object))
                 .isSameAs(object.served());
     }
 
     @Test
     void createsATableOfOneObject() {
-        assertThat(Json.text(transformer(new Transform.Table("v1"), "").object(object)))
+        assertThat(Json.text(transformer(new Transform.Table("v1"), "").transformObject(object)))
                 .isEqualTo(
                         "{\"kind\":\"Table\",\"apiVersion\":\"meta.k8s.io/v1\",\"metadata\":{\"resourceVersion\":\"7\"},"
                                 + "\"columnDefinitions\":[" + COLUMN
@@ -53,13 +53,13 @@ class TransformerTest {
         ObjectNode metadata = Json.object().put("resourceVersion", "9").put("continue", "x");
 
         assertThat(Json.text(transformer(new Transform.Table("v1beta1"), "includeObject=None")
-                        .list(metadata, List.of(object))))
+                        .transformList(metadata, List.of(object))))
                 .isEqualTo(
                         "{\"kind\":\"Table\",\"apiVersion\":\"meta.k8s.io/v1beta1\",\"metadata\":{\"resourceVersion\":"
                                 + "\"9\",\"continue\":\"x\"},\"columnDefinitions\":[" + COLUMN
                                 + "],\"rows\":[{\"cells\":[\"a\"],\"object\":null}]}");
         assertThat(transformer(new Transform.Table("v1"), "")
-                        .list(metadata, List.of())
+                        .transformList(metadata, List.of())
                         .path("rows")
                         .isArray())
                 .isTrue();
@@ -68,7 +68,7 @@ class TransformerTest {
     @Test
     void putsTheWholeObjectIntoARow() {
         ObjectNode table =
-                transformer(new Transform.Table("v1"), "includeObject=Object").object(object);
+                transformer(new Transform.Table("v1"), "includeObject=Object").transformObject(object);
 
         assertThat(table.path("rows").get(0).get("object")).isEqualTo(object.served());
     }
@@ -77,17 +77,21 @@ class TransformerTest {
     void sendsColumnsOnlyWithTheFirstEvent() {
         Transformer transformer = transformer(new Transform.Table("v1"), "");
 
-        assertThat(transformer.event(object, true).path("columnDefinitions")).hasSize(1);
-        assertThat(transformer.event(object, false).get("columnDefinitions").isNull())
+        assertThat(transformer.transformEvent(object, true).path("columnDefinitions"))
+                .hasSize(1);
+        assertThat(transformer
+                        .transformEvent(object, false)
+                        .get("columnDefinitions")
+                        .isNull())
                 .isTrue();
     }
 
     @Test
     void addsConditionsToRowsThatHaveThem() {
-        ObjectVersions done = viewed("{\"metadata\":{\"name\":\"a\"},\"done\":true}");
+        ObjectVersions done = versionsOf("{\"metadata\":{\"name\":\"a\"},\"done\":true}");
 
         assertThat(Json.text(transformer(new Transform.Table("v1"), "includeObject=None")
-                        .object(done)
+                        .transformObject(done)
                         .path("rows")))
                 .isEqualTo("[{\"cells\":[\"a\"],\"conditions\":[{\"type\":\"Completed\",\"status\":\"True\",\"reason\":"
                         + "\"Done\",\"message\":\"over\"}],\"object\":null}]");
@@ -95,22 +99,24 @@ class TransformerTest {
 
     @Test
     void reducesObjectsToMetadata() {
-        assertThat(Json.text(transformer(new Transform.Metadata("v1"), "").object(object)))
+        assertThat(Json.text(transformer(new Transform.Metadata("v1"), "").transformObject(object)))
                 .isEqualTo(
                         "{\"kind\":\"PartialObjectMetadata\",\"apiVersion\":\"meta.k8s.io/v1\",\"metadata\":{\"name\":"
                                 + "\"a\",\"resourceVersion\":\"7\"}}");
         Transformer lists = transformer(new Transform.MetadataList("v1"), "");
-        assertThat(lists.list(Json.object(), List.of(object)).path("items")).hasSize(1);
-        assertThat(lists.list(Json.object(), List.of()).get("items").isNull()).isTrue();
+        assertThat(lists.transformList(Json.object(), List.of(object)).path("items"))
+                .hasSize(1);
+        assertThat(lists.transformList(Json.object(), List.of()).get("items").isNull())
+                .isTrue();
     }
 
     @Test
-    void rejectsTheListFormOfAnObjectAndTheObjectFormOfAList() {
+    void rejectsMismatchedListAndObjectTransforms() {
         assertThatThrownBy(
-                        () -> transformer(new Transform.MetadataList("v1"), "").object(object))
+                        () -> transformer(new Transform.MetadataList("v1"), "").transformObject(object))
                 .extracting(thrown -> ((ApiException) thrown).code())
                 .isEqualTo(406);
-        assertThatThrownBy(() -> transformer(new Transform.Metadata("v1"), "").list(Json.object(), List.of()))
+        assertThatThrownBy(() -> transformer(new Transform.Metadata("v1"), "").transformList(Json.object(), List.of()))
                 .extracting(thrown -> ((ApiException) thrown).code())
                 .isEqualTo(406);
     }
@@ -124,11 +130,12 @@ class TransformerTest {
 
     @Test
     void computesAgesRelativeToAGivenTime() {
-        ObjectVersions thing = viewed("{\"metadata\":{\"name\":\"a\",\"creationTimestamp\":\"2026-01-01T00:00:00Z\"}}");
+        ObjectVersions thing =
+                versionsOf("{\"metadata\":{\"name\":\"a\",\"creationTimestamp\":\"2026-01-01T00:00:00Z\"}}");
         Query query = Query.parse("relativeTo=2026-01-01T00:01:30.250Z");
 
         ObjectNode table = Transformer.of(new Transform.Table("v1"), query, "Scale", TablePrinters.scale(), CLOCK)
-                .object(thing);
+                .transformObject(thing);
 
         assertThat(table.at("/rows/0/cells").values()).map(JsonNode::asString).endsWith("90s");
     }
@@ -142,16 +149,16 @@ class TransformerTest {
                 .hasMessageEndingWith("must be an RFC 3339 time");
     }
 
-    private static ObjectVersions viewed(String json) {
+    private static ObjectVersions versionsOf(String json) {
         ObjectNode node = (ObjectNode) Json.parse(json);
         return new ObjectVersions(node, node);
     }
 
     private static Transformer transformer(Transform transform, String query) {
-        return Transformer.of(transform, Query.parse(query), "Thing", new Names(), CLOCK);
+        return Transformer.of(transform, Query.parse(query), "Thing", new NamePrinter(), CLOCK);
     }
 
-    private static final class Names implements TablePrinter {
+    private static final class NamePrinter implements TablePrinter {
 
         @Override
         public List<TableColumn> columns() {

@@ -8,25 +8,25 @@ import org.junit.jupiter.api.Test;
 
 class FlushRateLimiterTest {
 
-    private final FlushRateLimiter rate = new FlushRateLimiter(0);
+    private final FlushRateLimiter limiter = new FlushRateLimiter(0);
 
     @Test
     void anIdleWatchIsNeverDelayed() {
         for (int i = 0; i < 1_000; i++) {
-            assertThat(rate.reserve(i * INTERVAL)).isZero();
+            assertThat(limiter.reserve(i * INTERVAL)).isZero();
         }
     }
 
     @Test
     void throttlesAfterABurstAndRecoversWhenIdle() {
         for (int i = 0; i < BURST; i++) {
-            assertThat(rate.reserve(0)).isZero();
+            assertThat(limiter.reserve(0)).isZero();
         }
         long now = 0;
         for (int i = 0; i < 1_000; i++) {
-            assertThat(rate.reserve(now)).isEqualTo(INTERVAL);
+            assertThat(limiter.reserve(now)).isEqualTo(INTERVAL);
             now += INTERVAL;
         }
-        assertThat(rate.reserve(now + 2 * INTERVAL)).isZero();
+        assertThat(limiter.reserve(now + 2 * INTERVAL)).isZero();
     }
 }

@@ -32,12 +32,12 @@ class ServiceResolverTest {
     private final MemoryStore store = MemoryStore.create();
     private final DavitServer server = DavitServer.start(
             DavitServerOptions.of(store, Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC())));
-    private final ServiceResolver addresses =
+    private final ServiceResolver resolver =
             new ServiceResolver(server.registry().catalog());
 
     @BeforeEach
     void createNodeAndService() {
-        node("node1", "simulated://1.0.0", "198.18.0.0/25");
+        createNode("node1", "simulated://1.0.0", "198.18.0.0/25");
         create("v1", "Service", "default", "hook", "'spec': {'clusterIP': '10.0.0.7', 'ports': [{'port': 443}]}");
     }
 
@@ -48,52 +48,53 @@ class ServiceResolverTest {
     }
 
     @Test
-    void rejectsSimulatedPodsAndNamesTheRemedy() {
-        endpoints(SIMULATED_POD);
+    void rejectsSimulatedPodsWithAHint() {
+        createEndpoints(SIMULATED_POD);
 
-        assertThatThrownBy(() -> addresses.of(HOOK))
+        assertThatThrownBy(() -> resolver.of(HOOK))
                 .hasMessageContaining("pod \"hook-0\" of service \"hook\" is simulated")
                 .hasMessageContaining("--runtime containerd");
     }
 
     @Test
     void prefersRealEndpoints() {
-        endpoints(SIMULATED_POD + ", {'addresses': ['198.18.0.3']}, {'addresses': ['192.0.2.1'], 'nodeName': 'node1'}");
+        createEndpoints(
+                SIMULATED_POD + ", {'addresses': ['198.18.0.3']}, {'addresses': ['192.0.2.1'], 'nodeName': 'node1'}");
 
         for (int i = 0; i < 20; i++) {
-            assertThat(addresses.of(HOOK).getHostString()).isEqualTo("192.0.2.1");
+            assertThat(resolver.of(HOOK).getHostString()).isEqualTo("192.0.2.1");
         }
     }
 
     @Test
     void usesTheClusterIpOnlyWithRealNodes() {
-        assertThatThrownBy(() -> addresses.of(HOOK))
+        assertThatThrownBy(() -> resolver.of(HOOK))
                 .hasMessageStartingWith("no endpoints available for service \"hook\"")
                 .hasMessageContaining("simulated");
 
-        node("real", "containerd://2.1.0", "10.244.0.0/24");
+        createNode("real", "containerd://2.1.0", "10.244.0.0/24");
 
-        assertThat(addresses.of(HOOK).getHostString()).isEqualTo("10.0.0.7");
+        assertThat(resolver.of(HOOK).getHostString()).isEqualTo("10.0.0.7");
     }
 
     @Test
     void rejectsSimulatedAddressesInUrlsAndExternalNames() {
         create("v1", "Service", "default", "alias", "'spec': {'type': 'ExternalName', 'externalName': '198.18.0.2'}");
 
-        assertThatThrownBy(() -> addresses.of(new WebhookEndpoint.Service("default", "alias", 443, "")))
+        assertThatThrownBy(() -> resolver.of(new WebhookEndpoint.Service("default", "alias", 443, "")))
                 .hasMessageContaining("198.18.0.2 is an address of the simulated node \"node1\"");
-        assertThatThrownBy(() -> addresses.ofHost("198.18.0.2", 443)).hasMessageContaining("simulated");
-        assertThat(addresses.ofHost("198.18.1.2", 443).getHostString()).isEqualTo("198.18.1.2");
+        assertThatThrownBy(() -> resolver.resolveHost("198.18.0.2", 443)).hasMessageContaining("simulated");
+        assertThat(resolver.resolveHost("198.18.1.2", 443).getHostString()).isEqualTo("198.18.1.2");
     }
 
     @Test
-    void aNodeCannotClaimAddressesOutsideTheSimulatedBlock() {
-        node("greedy", "simulated://1.0.0", "0.0.0.0/0");
+    void aNodeCannotClaimAddressesOutsideTheSimulatedCidr() {
+        createNode("greedy", "simulated://1.0.0", "0.0.0.0/0");
 
-        assertThat(addresses.ofHost("127.0.0.1", 443).getHostString()).isEqualTo("127.0.0.1");
+        assertThat(resolver.resolveHost("127.0.0.1", 443).getHostString()).isEqualTo("127.0.0.1");
     }
 
-    private void node(String name, String runtime, String cidr) {
+    private void createNode(String name, String runtime, String cidr) {
         create(
                 "v1",
                 "Node",
@@ -103,7 +104,7 @@ class ServiceResolverTest {
                         .formatted(cidr, runtime));
     }
 
-    private void endpoints(String endpoints) {
+    private void createEndpoints(String endpoints) {
         create(
                 "discovery.k8s.io/v1",
                 "EndpointSlice",

@@ -84,7 +84,7 @@ final class AdmissionColumns {
         selector.path("matchExpressions")
                 .forEach(e -> expressions.add("LabelSelectorRequirement{Key:" + Cells.text(e, "key") + ",Operator:"
                         + Cells.text(e, "operator") + ",Values:["
-                        + String.join(" ", Cells.texts(e.path("values"))) + "],},"));
+                        + String.join(" ", Cells.strings(e.path("values"))) + "],},"));
         return text.append(String.join("", expressions)).append("},}").toString();
     }
 }

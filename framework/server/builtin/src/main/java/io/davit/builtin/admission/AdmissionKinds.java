@@ -16,52 +16,52 @@ public final class AdmissionKinds {
                                 "mutatingadmissionpolicies")
                         .categories("api-extensions")
                         .columns(AdmissionColumns::mutatingPolicies)
-                        .needsVersion()
-                        .hashedAs("admissionregistration.k8s.io/v1beta1")
-                        .rules(new MutatingPolicyStrategy()),
+                        .requiresResourceVersion()
+                        .storageVersionHashOf("admissionregistration.k8s.io/v1beta1")
+                        .withStrategy(new MutatingPolicyStrategy()),
                 BuiltInKind.of(
                                 "admissionregistration.k8s.io/v1",
                                 "MutatingAdmissionPolicyBinding",
                                 "mutatingadmissionpolicybindings")
                         .categories("api-extensions")
                         .columns(AdmissionColumns::policyBindings)
-                        .needsVersion()
-                        .hashedAs("admissionregistration.k8s.io/v1beta1")
-                        .rules(new PolicyBindingStrategy(false)),
+                        .requiresResourceVersion()
+                        .storageVersionHashOf("admissionregistration.k8s.io/v1beta1")
+                        .withStrategy(new PolicyBindingStrategy(false)),
                 BuiltInKind.of(
                                 "admissionregistration.k8s.io/v1",
                                 "MutatingWebhookConfiguration",
                                 "mutatingwebhookconfigurations")
                         .categories("api-extensions")
                         .columns(AdmissionColumns::webhooks)
-                        .needsVersion()
+                        .requiresResourceVersion()
                         .metadataChecks(1, 1, 0)
-                        .rules(new WebhookConfigurationStrategy(true)),
+                        .withStrategy(new WebhookConfigurationStrategy(true)),
                 BuiltInKind.of(
                                 "admissionregistration.k8s.io/v1",
                                 "ValidatingAdmissionPolicy",
                                 "validatingadmissionpolicies")
                         .categories("api-extensions")
-                        .part("status")
+                        .subresource("status")
                         .columns(AdmissionColumns::validatingPolicies)
-                        .needsVersion()
-                        .rules(new ValidatingPolicyStrategy()),
+                        .requiresResourceVersion()
+                        .withStrategy(new ValidatingPolicyStrategy()),
                 BuiltInKind.of(
                                 "admissionregistration.k8s.io/v1",
                                 "ValidatingAdmissionPolicyBinding",
                                 "validatingadmissionpolicybindings")
                         .categories("api-extensions")
                         .columns(AdmissionColumns::policyBindings)
-                        .needsVersion()
-                        .rules(new PolicyBindingStrategy(true)),
+                        .requiresResourceVersion()
+                        .withStrategy(new PolicyBindingStrategy(true)),
                 BuiltInKind.of(
                                 "admissionregistration.k8s.io/v1",
                                 "ValidatingWebhookConfiguration",
                                 "validatingwebhookconfigurations")
                         .categories("api-extensions")
                         .columns(AdmissionColumns::webhooks)
-                        .needsVersion()
+                        .requiresResourceVersion()
                         .metadataChecks(1, 1, 0)
-                        .rules(new WebhookConfigurationStrategy(false)));
+                        .withStrategy(new WebhookConfigurationStrategy(false)));
     }
 }

@@ -20,9 +20,9 @@ final class MatchRules {
 
     /** Validates the {@code matchConstraints} of a policy or the {@code matchResources} of a binding. */
     static void validateResources(Field match, FieldValidator fieldValidator) {
-        fieldValidator.oneOf(match.get("matchPolicy"), "Equivalent", "Exact");
-        fieldValidator.labelSelector(match.get("namespaceSelector"));
-        fieldValidator.labelSelector(match.get("objectSelector"));
+        fieldValidator.validateOneOf(match.get("matchPolicy"), "Equivalent", "Exact");
+        fieldValidator.validateLabelSelector(match.get("namespaceSelector"));
+        fieldValidator.validateLabelSelector(match.get("objectSelector"));
         for (String list : List.of("resourceRules", "excludeResourceRules")) {
             for (Field rule : match.get(list).items()) {
                 validateNames(rule.get("resourceNames"), fieldValidator);
@@ -31,12 +31,12 @@ final class MatchRules {
         }
     }
 
-    static void defaults(ObjectNode match) {
-        Defaulting.pointer(match, "matchPolicy", "Equivalent");
-        Defaulting.object(match, "namespaceSelector");
-        Defaulting.object(match, "objectSelector");
+    static void setDefaults(ObjectNode match) {
+        Defaulting.defaultStringPointer(match, "matchPolicy", "Equivalent");
+        Defaulting.ensureObject(match, "namespaceSelector");
+        Defaulting.ensureObject(match, "objectSelector");
         for (String list : List.of("resourceRules", "excludeResourceRules")) {
-            Defaulting.objects(match, list).forEach(rule -> Defaulting.pointer(rule, "scope", "*"));
+            Defaulting.objects(match, list).forEach(rule -> Defaulting.defaultStringPointer(rule, "scope", "*"));
         }
     }
 
@@ -45,7 +45,7 @@ final class MatchRules {
         for (Field name : names.items()) {
             List<String> problems = Names.pathSegment(name.text());
             if (!problems.isEmpty()) {
-                fieldValidator.invalidText(name, String.join(",", problems));
+                fieldValidator.invalidString(name, String.join(",", problems));
             }
             if (!seen.add(name.text())) {
                 fieldValidator.errors().duplicate(name.path(), name.text());
@@ -58,7 +58,7 @@ final class MatchRules {
         requireNonEmpty(operations, fieldValidator);
         validateWildcardIsAlone(operations, "operations", fieldValidator);
         for (Field operation : operations.items()) {
-            fieldValidator.oneOf(operation, "*", "CONNECT", "CREATE", "DELETE", "UPDATE");
+            fieldValidator.validateOneOf(operation, "*", "CONNECT", "CREATE", "DELETE", "UPDATE");
         }
         requireNonEmpty(rule.get("apiGroups"), fieldValidator);
         validateWildcardIsAlone(rule.get("apiGroups"), "API groups", fieldValidator);
@@ -67,7 +67,7 @@ final class MatchRules {
         rule.get("apiVersions").items().forEach(fieldValidator::requireNonEmpty);
         validateResourceNames(rule.get("resources"), fieldValidator);
         if (rule.get("scope").isPresent()) {
-            fieldValidator.oneOf(rule.get("scope"), "*", "Cluster", "Namespaced");
+            fieldValidator.validateOneOf(rule.get("scope"), "*", "Cluster", "Namespaced");
         }
     }
 
@@ -78,7 +78,7 @@ final class MatchRules {
     }
 
     private static void validateWildcardIsAlone(Field list, String description, FieldValidator fieldValidator) {
-        if (list.size() > 1 && list.texts().contains("*")) {
+        if (list.size() > 1 && list.strings().contains("*")) {
             fieldValidator.invalid(list, "if '*' is present, must not specify other " + description);
         }
     }
@@ -94,15 +94,15 @@ final class MatchRules {
                 continue;
             }
             if (parts.length == 1) {
-                plain = !resource.is("*");
+                plain = !resource.hasValue("*");
                 continue;
             }
             String less = ", must not specify " + resource.text();
             if (wildcardResources.contains(parts[0])) {
-                fieldValidator.invalidText(resource, "if '" + parts[0] + "/*' is present" + less);
+                fieldValidator.invalidString(resource, "if '" + parts[0] + "/*' is present" + less);
             }
             if (wildcardSubresources.contains(parts[1])) {
-                fieldValidator.invalidText(resource, "if '*/" + parts[1] + "' is present" + less);
+                fieldValidator.invalidString(resource, "if '*/" + parts[1] + "' is present" + less);
             }
             if (parts[1].equals("*")) {
                 wildcardResources.add(parts[0]);
@@ -111,10 +111,10 @@ final class MatchRules {
                 wildcardSubresources.add(parts[1]);
             }
         }
-        if (resources.size() > 1 && resources.texts().contains("*/*")) {
+        if (resources.size() > 1 && resources.strings().contains("*/*")) {
             fieldValidator.invalid(resources, "if '*/*' is present, must not specify other resources");
         }
-        if (plain && resources.texts().contains("*")) {
+        if (plain && resources.strings().contains("*")) {
             fieldValidator.invalid(
                     resources, "if '*' is present, must not specify other resources without subresources");
         }
@@ -125,7 +125,7 @@ final class MatchRules {
         Field rulesOf = match.get("resourceRules");
         for (Field rule : rulesOf.items()) {
             for (Field operation : rule.get("operations").items()) {
-                fieldValidator.oneOf(
+                fieldValidator.validateOneOf(
                         operation.withPath(rulesOf.path().child("operations")), "*", "CONNECT", "CREATE", "UPDATE");
             }
         }
@@ -145,11 +145,11 @@ final class MatchRules {
             if (text.isEmpty()) {
                 fieldValidator.required(expression);
             } else {
-                check(expression, text, expressions.condition(text), fieldValidator);
+                check(expression, text, expressions.compileMatchCondition(text), fieldValidator);
             }
             Field name = condition.get("name");
             if (fieldValidator.requireNonEmpty(name)) {
-                fieldValidator.qualifiedName(name);
+                fieldValidator.validateQualifiedName(name);
                 if (!names.add(name.text())) {
                     fieldValidator.errors().duplicate(name.path(), name.text());
                 }

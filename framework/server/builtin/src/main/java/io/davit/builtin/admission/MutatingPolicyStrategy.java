@@ -25,16 +25,17 @@ final class MutatingPolicyStrategy extends PolicyStrategy {
         }
         spec.get("mutations").items().forEach(mutation -> validateMutation(mutation, expressions, fieldValidator));
         if (fieldValidator.requireNonEmpty(spec.get("reinvocationPolicy"))) {
-            fieldValidator.oneOf(spec.get("reinvocationPolicy"), "IfNeeded", "Never");
+            fieldValidator.validateOneOf(spec.get("reinvocationPolicy"), "IfNeeded", "Never");
         }
     }
 
     private static void validateMutation(Field mutation, PolicyExpressions expressions, FieldValidator fieldValidator) {
         Field type = mutation.get("patchType");
-        if (!fieldValidator.requireNonEmpty(type) || !fieldValidator.oneOf(type, "ApplyConfiguration", "JSONPatch")) {
+        if (!fieldValidator.requireNonEmpty(type)
+                || !fieldValidator.validateOneOf(type, "ApplyConfiguration", "JSONPatch")) {
             return;
         }
-        boolean applies = type.is("ApplyConfiguration");
+        boolean applies = type.hasValue("ApplyConfiguration");
         String patchField = applies ? "applyConfiguration" : "jsonPatch";
         String other = applies ? "jsonPatch" : "applyConfiguration";
         Field patch = mutation.get(patchField);
@@ -62,7 +63,7 @@ final class MutatingPolicyStrategy extends PolicyStrategy {
             MatchRules.check(
                     expression,
                     text,
-                    applies ? expressions.applyConfiguration(text) : expressions.jsonPatch(text),
+                    applies ? expressions.compileApplyConfiguration(text) : expressions.compileJsonPatch(text),
                     fieldValidator);
         }
     }

@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Defaults and validation for the bindings of admission policies. */
 final class PolicyBindingStrategy extends KindStrategy {
 
-    private static final String ONE = "name and selector are mutually exclusive";
+    private static final String MUTUALLY_EXCLUSIVE_MESSAGE = "name and selector are mutually exclusive";
 
     private final boolean validating;
 
@@ -23,9 +23,9 @@ final class PolicyBindingStrategy extends KindStrategy {
     }
 
     @Override
-    public void defaults(ObjectNode object) {
-        if (Defaulting.object(object, "spec").get("matchResources") instanceof ObjectNode match) {
-            MatchRules.defaults(match);
+    public void setDefaults(ObjectNode object) {
+        if (Defaulting.ensureObject(object, "spec").get("matchResources") instanceof ObjectNode match) {
+            MatchRules.setDefaults(match);
         }
     }
 
@@ -33,7 +33,7 @@ final class PolicyBindingStrategy extends KindStrategy {
     public void validate(ObjectNode object, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
         FieldValidator fieldValidator = FieldValidator.into(errors);
-        fieldValidator.neededText(spec.get("policyName"), Names::dns1123Subdomain);
+        fieldValidator.requireString(spec.get("policyName"), Names::dns1123Subdomain);
         if (spec.get("paramRef").isPresent()) {
             validateParameters(spec.get("paramRef"), fieldValidator);
         }
@@ -52,24 +52,24 @@ final class PolicyBindingStrategy extends KindStrategy {
         Field name = reference.get("name");
         Field selector = reference.get("selector");
         if (!name.isZero()) {
-            fieldValidator.text(name, Names::pathSegment);
+            fieldValidator.validateString(name, Names::pathSegment);
             if (selector.isPresent()) {
-                fieldValidator.forbidden(name, ONE);
-                fieldValidator.forbidden(selector, ONE);
+                fieldValidator.forbidden(name, MUTUALLY_EXCLUSIVE_MESSAGE);
+                fieldValidator.forbidden(selector, MUTUALLY_EXCLUSIVE_MESSAGE);
             }
         } else if (selector.isAbsent()) {
             fieldValidator.required(reference, "one of name or selector must be specified");
         }
-        fieldValidator.labelSelector(selector);
+        fieldValidator.validateLabelSelector(selector);
         if (fieldValidator.requireNonEmpty(reference.get("parameterNotFoundAction"))) {
-            fieldValidator.oneOf(reference.get("parameterNotFoundAction"), "Deny", "Allow");
+            fieldValidator.validateOneOf(reference.get("parameterNotFoundAction"), "Deny", "Allow");
         }
     }
 
     private static void validateActions(Field actions, FieldValidator fieldValidator) {
         Set<String> seen = new HashSet<>();
         for (Field action : actions.items()) {
-            fieldValidator.oneOf(action, "Audit", "Deny", "Warn");
+            fieldValidator.validateOneOf(action, "Audit", "Deny", "Warn");
             if (!seen.add(action.text())) {
                 fieldValidator.errors().duplicate(action.path(), action.text());
             }

@@ -13,14 +13,14 @@ import tools.jackson.databind.node.ObjectNode;
 /** Defaults and validation shared by validating and mutating admission policies. */
 final class PolicyRules {
 
-    static final String NO_EXPRESSION = "expression is not specified";
+    static final String NO_EXPRESSION_MESSAGE = "expression is not specified";
 
     private PolicyRules() {}
 
-    static void defaults(ObjectNode spec) {
-        Defaulting.pointer(spec, "failurePolicy", "Fail");
+    static void setDefaults(ObjectNode spec) {
+        Defaulting.defaultStringPointer(spec, "failurePolicy", "Fail");
         if (spec.get("matchConstraints") instanceof ObjectNode match) {
-            MatchRules.defaults(match);
+            MatchRules.setDefaults(match);
         }
     }
 
@@ -31,7 +31,7 @@ final class PolicyRules {
      * @param old the previous spec, whose unchanged match conditions are not revalidated; absent on create
      */
     static void check(Field spec, Field old, PolicyExpressions expressions, FieldValidator fieldValidator) {
-        fieldValidator.oneOf(spec.get("failurePolicy"), "Fail", "Ignore");
+        fieldValidator.validateOneOf(spec.get("failurePolicy"), "Fail", "Ignore");
         if (spec.get("paramKind").isPresent()) {
             validateParameters(spec.get("paramKind"), fieldValidator);
         }
@@ -61,16 +61,16 @@ final class PolicyRules {
         if (name.text().isBlank()) {
             fieldValidator.required(name, "name is not specified");
         } else if (!Escaping.isIdentifier(name.text())) {
-            fieldValidator.invalidText(name, "must be a valid CEL identifier");
+            fieldValidator.invalidString(name, "must be a valid CEL identifier");
         }
         Field expression = variable.get("expression");
         if (expression.text().isBlank()) {
-            fieldValidator.required(expression, NO_EXPRESSION);
+            fieldValidator.required(expression, NO_EXPRESSION_MESSAGE);
         } else {
             MatchRules.check(
                     expression,
                     expression.text(),
-                    expressions.variable(name.text(), expression.text()),
+                    expressions.compileVariable(name.text(), expression.text()),
                     fieldValidator);
         }
     }
@@ -80,7 +80,7 @@ final class PolicyRules {
         if (fieldValidator.requireNonEmpty(version)) {
             String[] parts = version.text().split("/", -1);
             if (parts.length > 2) {
-                fieldValidator.invalidText(version, "unexpected GroupVersion string: " + version.text());
+                fieldValidator.invalidString(version, "unexpected GroupVersion string: " + version.text());
             } else {
                 validateGroupAndVersion(version, parts, fieldValidator);
             }
@@ -88,7 +88,7 @@ final class PolicyRules {
         if (fieldValidator.requireNonEmpty(kind.get("kind"))) {
             List<String> problems = Names.dns1035Label(kind.get("kind").text().toLowerCase(Locale.ROOT));
             if (!problems.isEmpty()) {
-                fieldValidator.invalidText(
+                fieldValidator.invalidString(
                         kind.get("kind"),
                         "may have mixed case, but should otherwise match: " + String.join(", ", problems));
             }
@@ -104,7 +104,7 @@ final class PolicyRules {
         }
         String last = parts[parts.length - 1];
         if (last.isEmpty()) {
-            fieldValidator.invalidText(version, "version must be specified");
+            fieldValidator.invalidString(version, "version must be specified");
             return;
         }
         List<String> problems = Names.dns1035Label(last);

@@ -16,8 +16,8 @@ abstract class PolicyStrategy extends KindStrategy {
     }
 
     @Override
-    public final void defaults(ObjectNode object) {
-        PolicyRules.defaults(Defaulting.object(object, "spec"));
+    public final void setDefaults(ObjectNode object) {
+        PolicyRules.setDefaults(Defaulting.ensureObject(object, "spec"));
     }
 
     @Override

@@ -74,14 +74,15 @@ final class ValidatingPolicyStrategy extends PolicyStrategy {
             Field validation, PolicyExpressions expressions, FieldValidator fieldValidator) {
         Field expression = validation.get("expression");
         if (expression.text().isBlank()) {
-            fieldValidator.required(expression, PolicyRules.NO_EXPRESSION);
+            fieldValidator.required(expression, PolicyRules.NO_EXPRESSION_MESSAGE);
         } else {
-            MatchRules.check(expression, expression.text(), expressions.validation(expression.text()), fieldValidator);
+            MatchRules.check(
+                    expression, expression.text(), expressions.compileValidation(expression.text()), fieldValidator);
         }
         Field computed = validation.get("messageExpression");
         validateNotBlank(computed, fieldValidator);
         if (!computed.text().isBlank()) {
-            MatchRules.check(computed, computed.text(), expressions.message(computed.text()), fieldValidator);
+            MatchRules.check(computed, computed.text(), expressions.compileMessage(computed.text()), fieldValidator);
         }
         Field message = validation.get("message");
         validateNotBlank(message, fieldValidator);
@@ -89,7 +90,7 @@ final class ValidatingPolicyStrategy extends PolicyStrategy {
             fieldValidator.invalid(message, "must not contain line breaks");
         }
         if (validation.get("reason").isPresent()) {
-            fieldValidator.oneOf(validation.get("reason"), "Forbidden", "Invalid", "RequestEntityTooLarge");
+            fieldValidator.validateOneOf(validation.get("reason"), "Forbidden", "Invalid", "RequestEntityTooLarge");
         }
     }
 
@@ -112,7 +113,7 @@ final class ValidatingPolicyStrategy extends PolicyStrategy {
         } else if (text.getBytes(StandardCharsets.UTF_8).length > MAX_VALUE_EXPRESSION_LENGTH) {
             fieldValidator.required(value, "must not exceed " + MAX_VALUE_EXPRESSION_LENGTH + " bytes in length");
         } else {
-            MatchRules.check(value, value.text(), expressions.auditAnnotation(text), fieldValidator);
+            MatchRules.check(value, value.text(), expressions.compileAuditAnnotation(text), fieldValidator);
         }
     }
 
@@ -124,6 +125,6 @@ final class ValidatingPolicyStrategy extends PolicyStrategy {
             fieldValidator.requireNonEmpty(warning.get("warning"));
             fieldValidator.requireNonEmpty(warning.get("fieldRef"));
         }
-        fieldValidator.conditions(status.get("conditions"));
+        fieldValidator.validateConditions(status.get("conditions"));
     }
 }

@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Defaults and validation for MutatingWebhookConfigurations and ValidatingWebhookConfigurations. */
 final class WebhookConfigurationStrategy extends KindStrategy {
 
-    private static final List<String> REVIEWS = List.of("v1", "v1beta1");
+    private static final List<String> ADMISSION_REVIEW_VERSIONS = List.of("v1", "v1beta1");
 
     private final boolean mutating;
 
@@ -28,19 +28,19 @@ final class WebhookConfigurationStrategy extends KindStrategy {
     }
 
     @Override
-    public void defaults(ObjectNode object) {
+    public void setDefaults(ObjectNode object) {
         for (ObjectNode hook : Defaulting.objects(object, "webhooks")) {
-            Defaulting.pointer(hook, "failurePolicy", "Fail");
-            Defaulting.pointer(hook, "matchPolicy", "Equivalent");
-            Defaulting.object(hook, "namespaceSelector");
-            Defaulting.object(hook, "objectSelector");
-            Defaulting.number(hook, "timeoutSeconds", 10);
+            Defaulting.defaultStringPointer(hook, "failurePolicy", "Fail");
+            Defaulting.defaultStringPointer(hook, "matchPolicy", "Equivalent");
+            Defaulting.ensureObject(hook, "namespaceSelector");
+            Defaulting.ensureObject(hook, "objectSelector");
+            Defaulting.defaultNumber(hook, "timeoutSeconds", 10);
             if (mutating) {
-                Defaulting.pointer(hook, "reinvocationPolicy", "Never");
+                Defaulting.defaultStringPointer(hook, "reinvocationPolicy", "Never");
             }
-            Defaulting.objects(hook, "rules").forEach(rule -> Defaulting.pointer(rule, "scope", "*"));
-            if (Defaulting.object(hook, "clientConfig").get("service") instanceof ObjectNode service) {
-                Defaulting.number(service, "port", 443);
+            Defaulting.objects(hook, "rules").forEach(rule -> Defaulting.defaultStringPointer(rule, "scope", "*"));
+            if (Defaulting.ensureObject(hook, "clientConfig").get("service") instanceof ObjectNode service) {
+                Defaulting.defaultNumber(service, "port", 443);
             }
         }
     }
@@ -89,41 +89,41 @@ final class WebhookConfigurationStrategy extends KindStrategy {
     }
 
     private void validateHook(Field hook, FieldValidator fieldValidator) {
-        name(hook.get("name"), fieldValidator);
+        validateName(hook.get("name"), fieldValidator);
         hook.get("rules").items().forEach(rule -> MatchRules.validateRule(rule, fieldValidator));
-        fieldValidator.oneOf(hook.get("failurePolicy"), "Fail", "Ignore");
-        fieldValidator.oneOf(hook.get("matchPolicy"), "Equivalent", "Exact");
+        fieldValidator.validateOneOf(hook.get("failurePolicy"), "Fail", "Ignore");
+        fieldValidator.validateOneOf(hook.get("matchPolicy"), "Equivalent", "Exact");
         if (hook.get("sideEffects").isAbsent()) {
             fieldValidator.required(hook.get("sideEffects"), "must specify one of None, NoneOnDryRun");
         } else {
-            fieldValidator.oneOf(hook.get("sideEffects"), "None", "NoneOnDryRun");
+            fieldValidator.validateOneOf(hook.get("sideEffects"), "None", "NoneOnDryRun");
         }
         Field timeout = hook.get("timeoutSeconds");
         if (timeout.number() < 1 || timeout.number() > 30) {
             fieldValidator.invalid(timeout, "the timeout value must be between 1 and 30 seconds");
         }
-        fieldValidator.labelSelector(hook.get("namespaceSelector"));
-        fieldValidator.labelSelector(hook.get("objectSelector"));
+        fieldValidator.validateLabelSelector(hook.get("namespaceSelector"));
+        fieldValidator.validateLabelSelector(hook.get("objectSelector"));
         if (mutating) {
-            fieldValidator.oneOf(hook.get("reinvocationPolicy"), "IfNeeded", "Never");
+            fieldValidator.validateOneOf(hook.get("reinvocationPolicy"), "IfNeeded", "Never");
         }
         WebhookClientRules.check(hook.get("clientConfig"), fieldValidator);
     }
 
-    private static void name(Field name, FieldValidator fieldValidator) {
+    private static void validateName(Field name, FieldValidator fieldValidator) {
         if (!fieldValidator.requireNonEmpty(name)) {
             return;
         }
         List<String> problems = Names.dns1123Subdomain(name.text());
         if (!problems.isEmpty()) {
-            fieldValidator.invalidText(name, String.join(",", problems));
+            fieldValidator.invalidString(name, String.join(",", problems));
         } else if (name.text().split("\\.").length < 3) {
-            fieldValidator.invalidText(name, "should be a domain with at least three segments separated by dots");
+            fieldValidator.invalidString(name, "should be a domain with at least three segments separated by dots");
         }
     }
 
     private static void validateReviewVersions(Field versions, FieldValidator fieldValidator) {
-        String supported = String.join(", ", REVIEWS);
+        String supported = String.join(", ", ADMISSION_REVIEW_VERSIONS);
         if (versions.size() == 0) {
             fieldValidator.required(versions, "must specify one of " + supported);
             return;
@@ -131,12 +131,12 @@ final class WebhookConfigurationStrategy extends KindStrategy {
         Set<String> seen = new HashSet<>();
         for (Field version : versions.items()) {
             if (!seen.add(version.text())) {
-                fieldValidator.invalidText(version, "duplicate version");
+                fieldValidator.invalidString(version, "duplicate version");
             } else {
-                fieldValidator.text(version, Names::dns1035Label);
+                fieldValidator.validateString(version, Names::dns1035Label);
             }
         }
-        if (REVIEWS.stream().noneMatch(seen::contains)) {
+        if (ADMISSION_REVIEW_VERSIONS.stream().noneMatch(seen::contains)) {
             fieldValidator.invalid(versions, "must include at least one of " + supported);
         }
     }

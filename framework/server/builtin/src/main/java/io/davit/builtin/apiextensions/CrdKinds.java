@@ -13,9 +13,9 @@ public final class CrdKinds {
                 BuiltInKind.of("apiextensions.k8s.io/v1", "CustomResourceDefinition", "customresourcedefinitions")
                         .shortNames("crd", "crds")
                         .categories("api-extensions")
-                        .part("status")
-                        .needsVersion()
-                        .hashedAs("apiextensions.k8s.io/v1beta1")
+                        .subresource("status")
+                        .requiresResourceVersion()
+                        .storageVersionHashOf("apiextensions.k8s.io/v1beta1")
                         .withGenericStrategy());
     }
 }

@@ -12,8 +12,8 @@ public final class ApiServiceKinds {
     public static List<BuiltInKind> all() {
         return List.of(BuiltInKind.of("apiregistration.k8s.io/v1", "APIService", "apiservices")
                 .categories("api-extensions")
-                .part("status")
+                .subresource("status")
                 .columns(ApiServiceColumns::apiServices)
-                .rules(new ApiServiceStrategy(Clock.systemUTC())));
+                .withStrategy(new ApiServiceStrategy(Clock.systemUTC())));
     }
 }

@@ -18,8 +18,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** Defaults and validation for APIServices, which are either local or backed by a Service. */
 public final class ApiServiceStrategy extends KindStrategy {
 
-    private static final int HIGHEST_GROUP = 20_000;
-    private static final int HIGHEST_VERSION = 1_000;
+    private static final int MAX_GROUP_PRIORITY = 20_000;
+    private static final int MAX_VERSION_PRIORITY = 1_000;
 
     private final Clock clock;
 
@@ -29,9 +29,9 @@ public final class ApiServiceStrategy extends KindStrategy {
     }
 
     @Override
-    public void defaults(ObjectNode object) {
-        if (Defaulting.object(object, "spec").get("service") instanceof ObjectNode service) {
-            Defaulting.number(service, "port", 443);
+    public void setDefaults(ObjectNode object) {
+        if (Defaulting.ensureObject(object, "spec").get("service") instanceof ObjectNode service) {
+            Defaulting.defaultNumber(service, "port", 443);
         }
     }
 
@@ -46,7 +46,8 @@ public final class ApiServiceStrategy extends KindStrategy {
                             clock.instant().truncatedTo(ChronoUnit.SECONDS).toString())
                     .put("reason", "Local")
                     .put("message", "Local APIServices are always available");
-            Defaulting.object(object, "status").set("conditions", Json.array().add(available));
+            Defaulting.ensureObject(object, "status")
+                    .set("conditions", Json.array().add(available));
         }
     }
 
@@ -66,18 +67,18 @@ public final class ApiServiceStrategy extends KindStrategy {
         }
         if (!group.isZero()) {
             reportProblems(group, Names.dns1123Subdomain(group.text()), fieldValidator);
-        } else if (!version.is("v1")) {
+        } else if (!version.hasValue("v1")) {
             fieldValidator.required(group, "only v1 may have an empty group and it better be legacy kube");
         }
         reportProblems(version, Names.dns1035Label(version.text()), fieldValidator);
-        validatePriority(spec.get("groupPriorityMinimum"), HIGHEST_GROUP, fieldValidator);
-        validatePriority(spec.get("versionPriority"), HIGHEST_VERSION, fieldValidator);
+        validatePriority(spec.get("groupPriorityMinimum"), MAX_GROUP_PRIORITY, fieldValidator);
+        validatePriority(spec.get("versionPriority"), MAX_VERSION_PRIORITY, fieldValidator);
         validateService(spec, fieldValidator);
     }
 
     private static void reportProblems(Field text, List<String> problems, FieldValidator fieldValidator) {
         if (!problems.isEmpty()) {
-            fieldValidator.invalidText(text, String.join(",", problems));
+            fieldValidator.invalidString(text, String.join(",", problems));
         }
     }
 

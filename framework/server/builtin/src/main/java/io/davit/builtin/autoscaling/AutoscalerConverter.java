@@ -24,37 +24,37 @@ import tools.jackson.databind.node.ObjectNode;
 public final class AutoscalerConverter implements Converter {
 
     private static final String PREFIX = "autoscaling.alpha.kubernetes.io/";
-    private static final String METRICS = PREFIX + "metrics";
-    private static final String CURRENT = PREFIX + "current-metrics";
-    private static final String CONDITIONS = PREFIX + "conditions";
-    private static final String BEHAVIOR = PREFIX + "behavior";
+    private static final String METRICS_ANNOTATION = PREFIX + "metrics";
+    private static final String CURRENT_METRICS_ANNOTATION = PREFIX + "current-metrics";
+    private static final String CONDITIONS_ANNOTATION = PREFIX + "conditions";
+    private static final String BEHAVIOR_ANNOTATION = PREFIX + "behavior";
 
     @Override
     public ObjectNode toStored(ObjectNode served) {
         Field annotations = Field.of(served.deepCopy()).get("metadata", "annotations");
-        ObjectNode spec = Defaulting.object(served, "spec");
+        ObjectNode spec = Defaulting.ensureObject(served, "spec");
         ArrayNode metrics = Json.array();
-        objects(annotations.get(METRICS)).forEach(old -> metrics.add(V1Metrics.toMetric(old)));
+        parseObjects(annotations.get(METRICS_ANNOTATION)).forEach(old -> metrics.add(V1Metrics.toMetric(old)));
         JsonNode cpu = spec.remove("targetCPUUtilizationPercentage");
         if (cpu != null && cpu.isNumber()) {
-            metrics.add(cpu(cpu.intValue()));
+            metrics.add(cpuMetric(cpu.intValue()));
         }
         spec.set("metrics", metrics);
-        if (parse(annotations.get(BEHAVIOR)) instanceof ObjectNode behavior) {
+        if (parse(annotations.get(BEHAVIOR_ANNOTATION)) instanceof ObjectNode behavior) {
             spec.set("behavior", uncapitalizeKeys(behavior));
         }
-        status(served, annotations);
+        convertStatusToV2(served, annotations);
         dropAnnotations(served);
         return served.put("apiVersion", "autoscaling/v2");
     }
 
-    private static void status(ObjectNode served, Field annotations) {
+    private static void convertStatusToV2(ObjectNode served, Field annotations) {
         if (!(served.get("status") instanceof ObjectNode status)) {
             return;
         }
         JsonNode used = status.remove("currentCPUUtilizationPercentage");
         ArrayNode current = Json.array();
-        objects(annotations.get(CURRENT)).forEach(old -> current.add(V1Metrics.toStatus(old)));
+        parseObjects(annotations.get(CURRENT_METRICS_ANNOTATION)).forEach(old -> current.add(V1Metrics.toStatus(old)));
         if (current.isEmpty() && used != null && used.isNumber()) {
             ObjectNode resource = Json.object().put("name", "cpu");
             resource.set("current", Json.object().set("averageUtilization", used));
@@ -63,7 +63,7 @@ public final class AutoscalerConverter implements Converter {
         if (!current.isEmpty()) {
             status.set("currentMetrics", current);
         }
-        List<ObjectNode> conditions = objects(annotations.get(CONDITIONS));
+        List<ObjectNode> conditions = parseObjects(annotations.get(CONDITIONS_ANNOTATION));
         if (!conditions.isEmpty()) {
             ArrayNode list = Json.array();
             conditions.forEach(list::add);
@@ -74,12 +74,12 @@ public final class AutoscalerConverter implements Converter {
     @Override
     public ObjectNode toServed(ObjectNode stored) {
         dropAnnotations(stored);
-        ObjectNode spec = Defaulting.object(stored, "spec");
+        ObjectNode spec = Defaulting.ensureObject(stored, "spec");
         ArrayNode others = Json.array();
         for (ObjectNode metric : Defaulting.objects(spec, "metrics")) {
             Field utilization = Field.of(metric).get("resource", "target", "averageUtilization");
-            boolean cpu = Field.of(metric).get("type").is("Resource")
-                    && Field.of(metric).get("resource", "name").is("cpu")
+            boolean cpu = Field.of(metric).get("type").hasValue("Resource")
+                    && Field.of(metric).get("resource", "name").hasValue("cpu")
                     && utilization.isPresent();
             if (!cpu) {
                 others.add(V1Metrics.ofMetric(metric));
@@ -88,23 +88,25 @@ public final class AutoscalerConverter implements Converter {
             }
         }
         spec.remove("metrics");
-        annotate(stored, METRICS, others);
+        annotate(stored, METRICS_ANNOTATION, others);
         if (spec.remove("behavior") instanceof ObjectNode behavior) {
             Meta.of(stored)
-                    .annotation(BEHAVIOR, Json.text(GoStructFormat.of("HorizontalPodAutoscalerBehavior", behavior)));
+                    .annotation(
+                            BEHAVIOR_ANNOTATION,
+                            Json.text(GoStructFormat.of("HorizontalPodAutoscalerBehavior", behavior)));
         }
         if (stored.get("status") instanceof ObjectNode status) {
-            serveStatus(stored, status);
+            convertStatusToV1(stored, status);
         }
         return stored.put("apiVersion", "autoscaling/v1");
     }
 
-    private static void serveStatus(ObjectNode stored, ObjectNode status) {
+    private static void convertStatusToV1(ObjectNode stored, ObjectNode status) {
         ArrayNode current = Json.array();
         for (ObjectNode metric : Defaulting.objects(status, "currentMetrics")) {
             Field resource = Field.of(metric).get("resource");
             Field utilization = resource.get("current", "averageUtilization");
-            if (resource.get("name").is("cpu") && utilization.isPresent()) {
+            if (resource.get("name").hasValue("cpu") && utilization.isPresent()) {
                 status.set("currentCPUUtilizationPercentage", utilization.value());
             }
             current.add(V1Metrics.ofStatus(metric));
@@ -112,8 +114,8 @@ public final class AutoscalerConverter implements Converter {
         ArrayNode conditions = Json.array();
         Defaulting.objects(status, "conditions").forEach(condition -> conditions.add(V1Metrics.condition(condition)));
         status.remove(List.of("currentMetrics", "conditions"));
-        annotate(stored, CURRENT, current);
-        annotate(stored, CONDITIONS, conditions);
+        annotate(stored, CURRENT_METRICS_ANNOTATION, current);
+        annotate(stored, CONDITIONS_ANNOTATION, conditions);
     }
 
     private static void annotate(ObjectNode object, String annotation, ArrayNode values) {
@@ -123,7 +125,7 @@ public final class AutoscalerConverter implements Converter {
     }
 
     /** Creates a metric that targets a percentage of the requested CPU. */
-    static ObjectNode cpu(int percent) {
+    static ObjectNode cpuMetric(int percent) {
         ObjectNode target = Json.object().put("type", "Utilization").put("averageUtilization", percent);
         ObjectNode resource = Json.object().put("name", "cpu");
         resource.set("target", target);
@@ -136,7 +138,8 @@ public final class AutoscalerConverter implements Converter {
         ObjectNode metadata = Defaulting.objectOrNull(object, "metadata");
         ObjectNode annotations = Defaulting.objectOrNull(metadata, "annotations");
         if (metadata != null && annotations != null) {
-            annotations.remove(List.of(METRICS, CURRENT, CONDITIONS, BEHAVIOR));
+            annotations.remove(List.of(
+                    METRICS_ANNOTATION, CURRENT_METRICS_ANNOTATION, CONDITIONS_ANNOTATION, BEHAVIOR_ANNOTATION));
             if (annotations.isEmpty()) {
                 metadata.remove("annotations");
             }
@@ -156,7 +159,7 @@ public final class AutoscalerConverter implements Converter {
         }
     }
 
-    private static List<ObjectNode> objects(Field annotation) {
+    private static List<ObjectNode> parseObjects(Field annotation) {
         JsonNode parsed = parse(annotation);
         List<ObjectNode> all = new ArrayList<>();
         if (parsed != null && parsed.isArray()) {

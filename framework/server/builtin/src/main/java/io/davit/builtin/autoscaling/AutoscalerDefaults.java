@@ -13,22 +13,22 @@ final class AutoscalerDefaults {
     private AutoscalerDefaults() {}
 
     static void apply(ObjectNode spec) {
-        Defaulting.number(spec, "minReplicas", 1);
+        Defaulting.defaultNumber(spec, "minReplicas", 1);
         if (Field.of(spec).get("metrics").size() == 0) {
-            spec.set("metrics", Json.array().add(AutoscalerConverter.cpu(80)));
+            spec.set("metrics", Json.array().add(AutoscalerConverter.cpuMetric(80)));
         }
         if (spec.get("behavior") instanceof ObjectNode behavior) {
-            ObjectNode up = Defaulting.object(behavior, "scaleUp");
-            Defaulting.number(up, "stabilizationWindowSeconds", 0);
-            Defaulting.pointer(up, "selectPolicy", "Max");
-            policies(up, policy("Pods", 4), policy("Percent", 100));
-            ObjectNode down = Defaulting.object(behavior, "scaleDown");
-            Defaulting.pointer(down, "selectPolicy", "Max");
-            policies(down, policy("Percent", 100));
+            ObjectNode up = Defaulting.ensureObject(behavior, "scaleUp");
+            Defaulting.defaultNumber(up, "stabilizationWindowSeconds", 0);
+            Defaulting.defaultStringPointer(up, "selectPolicy", "Max");
+            defaultPolicies(up, policy("Pods", 4), policy("Percent", 100));
+            ObjectNode down = Defaulting.ensureObject(behavior, "scaleDown");
+            Defaulting.defaultStringPointer(down, "selectPolicy", "Max");
+            defaultPolicies(down, policy("Percent", 100));
         }
     }
 
-    private static void policies(ObjectNode scaling, ObjectNode... policies) {
+    private static void defaultPolicies(ObjectNode scaling, ObjectNode... policies) {
         if (!scaling.hasNonNull("policies")) {
             ArrayNode list = Json.array();
             List.of(policies).forEach(list::add);

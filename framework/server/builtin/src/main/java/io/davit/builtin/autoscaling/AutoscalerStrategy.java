@@ -17,8 +17,8 @@ final class AutoscalerStrategy extends KindStrategy {
     }
 
     @Override
-    public void defaults(ObjectNode object) {
-        AutoscalerDefaults.apply(Defaulting.object(object, "spec"));
+    public void setDefaults(ObjectNode object) {
+        AutoscalerDefaults.apply(Defaulting.ensureObject(object, "spec"));
     }
 
     @Override
@@ -32,7 +32,7 @@ final class AutoscalerStrategy extends KindStrategy {
     }
 
     @Override
-    protected void statusUpdated(ObjectNode object, ObjectNode old) {
+    protected void beforeStatusUpdate(ObjectNode object, ObjectNode old) {
         AutoscalerConverter.dropAnnotations(object);
     }
 
@@ -89,19 +89,19 @@ final class AutoscalerStrategy extends KindStrategy {
     }
 
     static void validateReference(Field reference, FieldValidator fieldValidator) {
-        fieldValidator.neededText(reference.get("kind"), Names::pathSegment);
-        fieldValidator.neededText(reference.get("name"), Names::pathSegment);
+        fieldValidator.requireString(reference.get("kind"), Names::pathSegment);
+        fieldValidator.requireString(reference.get("name"), Names::pathSegment);
     }
 
     /** Validates the target's API version. Only a ReplicationController may be in the core group. */
     private static void validateApiVersion(Field target, FieldValidator fieldValidator) {
         Field version = target.get("apiVersion");
         int slashes = version.text().length() - version.text().replace("/", "").length();
-        boolean controller = version.is("v1") && target.get("kind").is("ReplicationController");
+        boolean controller = version.hasValue("v1") && target.get("kind").hasValue("ReplicationController");
         if (slashes > 1) {
-            fieldValidator.invalidText(version, "unexpected GroupVersion string: " + version.text());
+            fieldValidator.invalidString(version, "unexpected GroupVersion string: " + version.text());
         } else if (!controller && version.text().indexOf('/') <= 0) {
-            fieldValidator.invalidText(version, "apiVersion must specify API group");
+            fieldValidator.invalidString(version, "apiVersion must specify API group");
         }
     }
 
@@ -114,21 +114,21 @@ final class AutoscalerStrategy extends KindStrategy {
             fieldValidator.invalid(window, "must be less than or equal to 3600");
         }
         if (scaling.get("selectPolicy").isPresent()) {
-            fieldValidator.oneOf(scaling.get("selectPolicy"), "Disabled", "Max", "Min");
+            fieldValidator.validateOneOf(scaling.get("selectPolicy"), "Disabled", "Max", "Min");
         }
         Field policies = scaling.get("policies");
         if (policies.size() == 0) {
             fieldValidator.required(policies, "must specify at least one Policy");
         }
         for (Field policy : policies.items()) {
-            fieldValidator.oneOf(policy.get("type"), "Percent", "Pods");
+            fieldValidator.validateOneOf(policy.get("type"), "Percent", "Pods");
             validatePositive(policy.get("value"), fieldValidator);
             validatePositive(policy.get("periodSeconds"), fieldValidator);
             if (policy.get("periodSeconds").number() > 1800) {
                 fieldValidator.invalid(policy.get("periodSeconds"), "must be less than or equal to 1800");
             }
         }
-        fieldValidator.notNegativeQuantity(scaling.get("tolerance"));
+        fieldValidator.validateNonNegativeQuantity(scaling.get("tolerance"));
     }
 
     private static void validatePositive(Field number, FieldValidator fieldValidator) {
@@ -140,7 +140,7 @@ final class AutoscalerStrategy extends KindStrategy {
     @Override
     protected void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {
         Field status = Field.of(object).get("status");
-        FieldValidator.into(errors).notNegative(status.get("currentReplicas"));
-        FieldValidator.into(errors).notNegative(status.get("desiredReplicas"));
+        FieldValidator.into(errors).validateNonNegative(status.get("currentReplicas"));
+        FieldValidator.into(errors).validateNonNegative(status.get("desiredReplicas"));
     }
 }

@@ -14,16 +14,16 @@ public final class AutoscalingKinds {
                         .namespaced()
                         .shortNames("hpa")
                         .categories("all")
-                        .part("status")
+                        .subresource("status")
                         .columns(AutoscalerColumns::autoscalers)
-                        .rules(new AutoscalerStrategy()),
+                        .withStrategy(new AutoscalerStrategy()),
                 BuiltInKind.of("autoscaling/v1", "HorizontalPodAutoscaler", "horizontalpodautoscalers")
                         .namespaced()
                         .shortNames("hpa")
                         .categories("all")
-                        .part("status")
+                        .subresource("status")
                         .columns(AutoscalerColumns::autoscalers)
                         .storedAs("autoscaling/v2", new AutoscalerConverter())
-                        .rules(new AutoscalerStrategy()));
+                        .withStrategy(new AutoscalerStrategy()));
     }
 }

@@ -20,8 +20,8 @@ final class MetricRules {
         metrics.items().forEach(metric -> validateMetric(metric, fieldValidator));
         Field min = spec.get("minReplicas");
         boolean outside = metrics.items().stream()
-                .anyMatch(metric ->
-                        metric.get("type").is("Object") || metric.get("type").is("External"));
+                .anyMatch(metric -> metric.get("type").hasValue("Object")
+                        || metric.get("type").hasValue("External"));
         if (min.isPresent() && min.number() == 0 && !outside) {
             fieldValidator.forbidden(
                     metrics, "must specify at least one Object or External metric to support scaling to zero replicas");
@@ -33,11 +33,11 @@ final class MetricRules {
         for (Field metric : metrics.items()) {
             Field resource = metric.get("containerResource", "name");
             if (isNew(resource, "name", stored)) {
-                ResourceNames.checkOfContainer(resource.path(), resource.text(), fieldValidator);
+                ResourceNames.checkContainerResource(resource.path(), resource.text(), fieldValidator);
             }
             Field container = metric.get("containerResource", "container");
             if (isNew(container, "container", stored)) {
-                fieldValidator.text(container, Names::dns1123Label);
+                fieldValidator.validateString(container, Names::dns1123Label);
             }
         }
     }
@@ -53,7 +53,7 @@ final class MetricRules {
         if (type.isZero()) {
             fieldValidator.required(type, "must specify a metric source type");
         }
-        boolean supported = fieldValidator.oneOf(type, TYPES);
+        boolean supported = fieldValidator.validateOneOf(type, TYPES);
         List<Field> existing =
                 SOURCES.stream().map(metric::get).filter(Field::isPresent).toList();
         if (!existing.isEmpty()) {
@@ -64,7 +64,7 @@ final class MetricRules {
                         + type.text().substring(1)
                 : "";
         if (!supported) {
-            fieldValidator.oneOf(type, TYPES);
+            fieldValidator.validateOneOf(type, TYPES);
         } else if (metric.get(expected).isAbsent()) {
             fieldValidator.required(metric.get(expected), "must populate information for the given metric source");
         }
@@ -140,7 +140,7 @@ final class MetricRules {
         if (name.isZero()) {
             fieldValidator.required(name, "must specify a metric name");
         } else {
-            fieldValidator.text(name, Names::pathSegment);
+            fieldValidator.validateString(name, Names::pathSegment);
         }
     }
 
@@ -150,7 +150,7 @@ final class MetricRules {
             fieldValidator.required(type, "must specify a metric target type");
         }
         if (!List.of("Utilization", "Value", "AverageValue").contains(type.text())) {
-            fieldValidator.invalidText(type, "must be either Utilization, Value, or AverageValue");
+            fieldValidator.invalidString(type, "must be either Utilization, Value, or AverageValue");
         }
         for (String amount : List.of("value", "averageValue")) {
             Field each = target.get(amount);

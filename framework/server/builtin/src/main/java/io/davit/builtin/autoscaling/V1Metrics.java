@@ -24,55 +24,55 @@ final class V1Metrics {
 
     /** Converts a metric in the spec, whose v1 field names start with {@code target}. */
     static ObjectNode ofMetric(ObjectNode metric) {
-        return flat(metric, "target", false);
+        return flatten(metric, "target", false);
     }
 
     /** Converts a metric in the status, whose v1 field names start with {@code current}. Unknown values become 0. */
     static ObjectNode ofStatus(ObjectNode metric) {
-        return flat(metric, "current", true);
+        return flatten(metric, "current", true);
     }
 
-    private static ObjectNode flat(ObjectNode metric, String amounts, boolean zeroWhenAbsent) {
+    private static ObjectNode flatten(ObjectNode metric, String amounts, boolean zeroWhenAbsent) {
         Field from = Field.of(metric);
         String name = source(from);
         Field source = from.get(name);
         Field value = source.get(amounts, "value");
         Field average = source.get(amounts, "averageValue");
-        Flat flat = new Flat();
+        FlatBuilder flat = new FlatBuilder();
         switch (name) {
             case "object" ->
-                flat.reference(source)
-                        .text("metricName", source.get("metric", "name"))
-                        .amount(amounts + "Value", value)
-                        .maybe("selector", source.get("metric", "selector"))
-                        .maybe("averageValue", average);
+                flat.putReference(source)
+                        .putText("metricName", source.get("metric", "name"))
+                        .putQuantity(amounts + "Value", value)
+                        .putIfPresent("selector", source.get("metric", "selector"))
+                        .putIfPresent("averageValue", average);
             case "pods" ->
-                flat.text("metricName", source.get("metric", "name"))
-                        .amount(amounts + "AverageValue", average)
-                        .maybe("selector", source.get("metric", "selector"));
+                flat.putText("metricName", source.get("metric", "name"))
+                        .putQuantity(amounts + "AverageValue", average)
+                        .putIfPresent("selector", source.get("metric", "selector"));
             case "external" ->
-                flat.text("metricName", source.get("metric", "name"))
-                        .maybe("metricSelector", source.get("metric", "selector"))
-                        .amount(amounts + "Value", value, zeroWhenAbsent)
-                        .maybe(amounts + "AverageValue", average);
+                flat.putText("metricName", source.get("metric", "name"))
+                        .putIfPresent("metricSelector", source.get("metric", "selector"))
+                        .putQuantity(amounts + "Value", value, zeroWhenAbsent)
+                        .putIfPresent(amounts + "AverageValue", average);
             default ->
-                flat.text("name", source.get("name"))
-                        .maybe(amounts + "AverageUtilization", source.get(amounts, "averageUtilization"))
-                        .amount(amounts + "AverageValue", average, zeroWhenAbsent)
-                        .maybe("container", source.get("container"));
+                flat.putText("name", source.get("name"))
+                        .putIfPresent(amounts + "AverageUtilization", source.get(amounts, "averageUtilization"))
+                        .putQuantity(amounts + "AverageValue", average, zeroWhenAbsent)
+                        .putIfPresent("container", source.get("container"));
         }
         return wrap(from, name, flat.object);
     }
 
     static ObjectNode condition(ObjectNode condition) {
         Field from = Field.of(condition);
-        Flat flat = new Flat().text("type", from.get("type")).text("status", from.get("status"));
+        FlatBuilder flat = new FlatBuilder().putText("type", from.get("type")).putText("status", from.get("status"));
         if (from.get("lastTransitionTime").isAbsent()) {
             flat.object.putNull("lastTransitionTime");
         }
-        return flat.maybe("lastTransitionTime", from.get("lastTransitionTime"))
-                .maybe("reason", from.get("reason"))
-                .maybe("message", from.get("message"))
+        return flat.putIfPresent("lastTransitionTime", from.get("lastTransitionTime"))
+                .putIfPresent("reason", from.get("reason"))
+                .putIfPresent("message", from.get("message"))
                 .object;
     }
 
@@ -80,29 +80,31 @@ final class V1Metrics {
         Field from = Field.of(old);
         String name = source(from);
         Field source = from.get(name);
-        Flat target = new Flat();
-        Flat content = new Flat();
+        FlatBuilder target = new FlatBuilder();
+        FlatBuilder content = new FlatBuilder();
         switch (name) {
             case "object" -> {
-                content.maybe("describedObject", source.get("target"));
+                content.putIfPresent("describedObject", source.get("target"));
                 boolean average = source.get("averageValue").isPresent();
                 target.put("type", average ? "AverageValue" : "Value");
-                target.maybe(average ? "averageValue" : "value", source.get(average ? "averageValue" : "targetValue"));
+                target.putIfPresent(
+                        average ? "averageValue" : "value", source.get(average ? "averageValue" : "targetValue"));
             }
-            case "pods" -> target.put("type", "AverageValue").maybe("averageValue", source.get("targetAverageValue"));
+            case "pods" ->
+                target.put("type", "AverageValue").putIfPresent("averageValue", source.get("targetAverageValue"));
             case "external" ->
                 target.put("type", source.get("targetValue").isPresent() ? "Value" : "AverageValue")
-                        .maybe("value", source.get("targetValue"))
-                        .maybe("averageValue", source.get("targetAverageValue"));
+                        .putIfPresent("value", source.get("targetValue"))
+                        .putIfPresent("averageValue", source.get("targetAverageValue"));
             default -> {
                 Field utilization = source.get("targetAverageUtilization");
-                content.text("name", source.get("name")).maybe("container", source.get("container"));
+                content.putText("name", source.get("name")).putIfPresent("container", source.get("container"));
                 target.put("type", utilization.isPresent() ? "Utilization" : "AverageValue")
-                        .maybe("averageUtilization", utilization)
-                        .maybe("averageValue", source.get("targetAverageValue"));
+                        .putIfPresent("averageUtilization", utilization)
+                        .putIfPresent("averageValue", source.get("targetAverageValue"));
             }
         }
-        identifier(name, source, content);
+        putIdentifier(name, source, content);
         content.object.set("target", target.object);
         return wrap(from, name, content.object);
     }
@@ -111,73 +113,75 @@ final class V1Metrics {
         Field from = Field.of(old);
         String name = source(from);
         Field source = from.get(name);
-        Flat current = new Flat();
-        Flat content = new Flat();
+        FlatBuilder current = new FlatBuilder();
+        FlatBuilder content = new FlatBuilder();
         switch (name) {
             case "object" -> {
-                content.maybe("describedObject", source.get("target"));
-                current.maybe("value", source.get("currentValue")).maybe("averageValue", source.get("averageValue"));
+                content.putIfPresent("describedObject", source.get("target"));
+                current.putIfPresent("value", source.get("currentValue"))
+                        .putIfPresent("averageValue", source.get("averageValue"));
             }
-            case "pods" -> current.maybe("averageValue", source.get("currentAverageValue"));
+            case "pods" -> current.putIfPresent("averageValue", source.get("currentAverageValue"));
             case "external" ->
-                current.maybe("value", source.get("currentValue"))
-                        .maybe("averageValue", source.get("currentAverageValue"));
+                current.putIfPresent("value", source.get("currentValue"))
+                        .putIfPresent("averageValue", source.get("currentAverageValue"));
             default -> {
-                content.text("name", source.get("name")).maybe("container", source.get("container"));
-                current.maybe("averageUtilization", source.get("currentAverageUtilization"))
-                        .maybe("averageValue", source.get("currentAverageValue"));
+                content.putText("name", source.get("name")).putIfPresent("container", source.get("container"));
+                current.putIfPresent("averageUtilization", source.get("currentAverageUtilization"))
+                        .putIfPresent("averageValue", source.get("currentAverageValue"));
             }
         }
-        identifier(name, source, content);
+        putIdentifier(name, source, content);
         content.object.set("current", current.object);
         return wrap(from, name, content.object);
     }
 
-    private static void identifier(String name, Field source, Flat content) {
+    private static void putIdentifier(String name, Field source, FlatBuilder content) {
         if (List.of("object", "pods", "external").contains(name)) {
-            Flat metric = new Flat()
-                    .text("name", source.get("metricName"))
-                    .maybe("selector", source.get(name.equals("external") ? "metricSelector" : "selector"));
+            FlatBuilder metric = new FlatBuilder()
+                    .putText("name", source.get("metricName"))
+                    .putIfPresent("selector", source.get(name.equals("external") ? "metricSelector" : "selector"));
             content.object.set("metric", metric.object);
         }
     }
 
     /** Builds a flat JSON object, preserving field order. */
-    private static final class Flat {
+    private static final class FlatBuilder {
 
         private final ObjectNode object = Json.object();
 
-        Flat put(String name, String value) {
+        FlatBuilder put(String name, String value) {
             object.put(name, value);
             return this;
         }
 
-        Flat text(String name, Field value) {
+        FlatBuilder putText(String name, Field value) {
             object.put(name, value.text());
             return this;
         }
 
-        Flat amount(String name, Field value) {
+        FlatBuilder putQuantity(String name, Field value) {
             object.put(name, value.isAbsent() ? "0" : value.text());
             return this;
         }
 
-        Flat amount(String name, Field value, boolean zeroWhenAbsent) {
-            return zeroWhenAbsent ? amount(name, value) : maybe(name, value);
+        FlatBuilder putQuantity(String name, Field value, boolean zeroWhenAbsent) {
+            return zeroWhenAbsent ? putQuantity(name, value) : putIfPresent(name, value);
         }
 
-        Flat maybe(String name, Field value) {
+        FlatBuilder putIfPresent(String name, Field value) {
             if (value.isPresent()) {
                 object.set(name, value.value());
             }
             return this;
         }
 
-        Flat reference(Field source) {
+        FlatBuilder putReference(Field source) {
             Field reference = source.get("describedObject");
-            Flat target = new Flat().text("kind", reference.get("kind")).text("name", reference.get("name"));
+            FlatBuilder target =
+                    new FlatBuilder().putText("kind", reference.get("kind")).putText("name", reference.get("name"));
             if (!reference.get("apiVersion").isZero()) {
-                target.text("apiVersion", reference.get("apiVersion"));
+                target.putText("apiVersion", reference.get("apiVersion"));
             }
             object.set("target", target.object);
             return this;

@@ -14,15 +14,15 @@ public final class BatchKinds {
                         .namespaced()
                         .shortNames("cj")
                         .categories("all")
-                        .part("status")
+                        .subresource("status")
                         .columns(JobColumns::cronJobs)
-                        .rules(new CronJobStrategy()),
+                        .withStrategy(new CronJobStrategy()),
                 BuiltInKind.of("batch/v1", "Job", "jobs")
                         .namespaced()
                         .categories("all")
-                        .part("status")
-                        .selectable("status.successful:status.succeeded=0")
+                        .subresource("status")
+                        .selectableFields("status.successful:status.succeeded=0")
                         .columns(JobColumns::jobs)
-                        .rules(new JobStrategy()));
+                        .withStrategy(new JobStrategy()));
     }
 }

@@ -27,22 +27,22 @@ import tools.jackson.databind.node.ObjectNode;
 final class CronJobStrategy extends KindStrategy {
 
     /** Leaves room for the timestamp that the controller appends to form Job names. */
-    private static final int NAME_MAX = 52;
+    private static final int MAX_NAME_LENGTH = 52;
 
-    private static final Pattern ZONE_PART = Pattern.compile("[A-Za-z.\\-_0-9+]{1,14}");
+    private static final Pattern TIME_ZONE_SEGMENT = Pattern.compile("[A-Za-z.\\-_0-9+]{1,14}");
 
     CronJobStrategy() {
         super(Names::dns1123Subdomain, Trait.STATUS, Trait.GENERATION);
     }
 
     @Override
-    public void defaults(ObjectNode object) {
-        ObjectNode spec = Defaulting.object(object, "spec");
-        Defaulting.text(spec, "concurrencyPolicy", "Allow");
-        Defaulting.flag(spec, "suspend", false);
-        Defaulting.number(spec, "successfulJobsHistoryLimit", 3);
-        Defaulting.number(spec, "failedJobsHistoryLimit", 1);
-        JobDefaults.defaultTemplate(Defaulting.object(Defaulting.object(spec, "jobTemplate"), "spec"));
+    public void setDefaults(ObjectNode object) {
+        ObjectNode spec = Defaulting.ensureObject(object, "spec");
+        Defaulting.defaultString(spec, "concurrencyPolicy", "Allow");
+        Defaulting.defaultBoolean(spec, "suspend", false);
+        Defaulting.defaultNumber(spec, "successfulJobsHistoryLimit", 3);
+        Defaulting.defaultNumber(spec, "failedJobsHistoryLimit", 1);
+        JobDefaults.defaultTemplate(Defaulting.ensureObject(Defaulting.ensureObject(spec, "jobTemplate"), "spec"));
     }
 
     @Override
@@ -56,18 +56,18 @@ final class CronJobStrategy extends KindStrategy {
     }
 
     private static ObjectNode job(ObjectNode object) {
-        return Defaulting.object(Defaulting.object(object, "spec"), "jobTemplate");
+        return Defaulting.ensureObject(Defaulting.ensureObject(object, "spec"), "jobTemplate");
     }
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         validateSpec(Field.of(object).get("spec"), null, FieldValidator.into(errors));
         String name = Meta.of(object).name();
-        if (name.length() > NAME_MAX) {
+        if (name.length() > MAX_NAME_LENGTH) {
             errors.invalid(
                     Field.of(object).get("metadata").get("name").path(),
                     name,
-                    "must be no more than " + NAME_MAX + " characters");
+                    "must be no more than " + MAX_NAME_LENGTH + " characters");
         }
     }
 
@@ -82,12 +82,12 @@ final class CronJobStrategy extends KindStrategy {
             boolean hadZone = old != null && old.get("schedule").text().contains("TZ");
             validateSchedule(spec.get("schedule"), hadZone, zone, fieldValidator);
         }
-        fieldValidator.notNegative(spec.get("startingDeadlineSeconds"));
+        fieldValidator.validateNonNegative(spec.get("startingDeadlineSeconds"));
         if (old == null || !zone.semanticallyEquals(old.get("timeZone"))) {
-            validateZone(zone, fieldValidator);
+            validateTimeZone(zone, fieldValidator);
         }
         if (fieldValidator.requireNonEmpty(spec.get("concurrencyPolicy"))) {
-            fieldValidator.oneOf(spec.get("concurrencyPolicy"), "Allow", "Forbid", "Replace");
+            fieldValidator.validateOneOf(spec.get("concurrencyPolicy"), "Allow", "Forbid", "Replace");
         }
         Field job = spec.get("jobTemplate").get("spec");
         JobSpecRules.checkWithoutSelector(job, fieldValidator);
@@ -97,8 +97,8 @@ final class CronJobStrategy extends KindStrategy {
         if (job.get("manualSelector").isTrue()) {
             fieldValidator.errors().notSupported(job.get("manualSelector").path(), true, List.of("nil", "false"));
         }
-        fieldValidator.notNegative(spec.get("successfulJobsHistoryLimit"));
-        fieldValidator.notNegative(spec.get("failedJobsHistoryLimit"));
+        fieldValidator.validateNonNegative(spec.get("successfulJobsHistoryLimit"));
+        fieldValidator.validateNonNegative(spec.get("failedJobsHistoryLimit"));
     }
 
     private static void validateSchedule(Field schedule, boolean hadZone, Field zone, FieldValidator fieldValidator) {
@@ -117,7 +117,7 @@ final class CronJobStrategy extends KindStrategy {
         }
     }
 
-    private static void validateZone(Field zone, FieldValidator fieldValidator) {
+    private static void validateTimeZone(Field zone, FieldValidator fieldValidator) {
         if (zone.isAbsent()) {
             return;
         }
@@ -128,7 +128,7 @@ final class CronJobStrategy extends KindStrategy {
         }
         for (String part : name.split("/", -1)) {
             boolean invalid = part.equals(".") || part.equals("..") || part.startsWith("-");
-            if (invalid || !ZONE_PART.matcher(part).matches()) {
+            if (invalid || !TIME_ZONE_SEGMENT.matcher(part).matches()) {
                 fieldValidator.invalid(zone, "unknown time zone " + name);
                 return;
             }
@@ -143,10 +143,10 @@ final class CronJobStrategy extends KindStrategy {
     }
 
     @Override
-    public void warnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
+    public void addWarnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
         Field spec = Field.of(object).get("spec");
         if (old == null) {
-            JobWarnings.name(object, warn);
+            JobWarnings.checkName(object, warn);
         }
         if (spec.get("schedule").text().contains("TZ")) {
             warn.accept("cannot use TZ or CRON_TZ in " + spec.get("schedule").text()

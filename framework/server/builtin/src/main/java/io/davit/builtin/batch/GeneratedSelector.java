@@ -22,31 +22,31 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class GeneratedSelector {
 
-    private static final String OLD_UID = "controller-uid";
-    private static final String OLD_NAME = "job-name";
-    private static final String UID = "batch.kubernetes.io/controller-uid";
-    private static final String NAME = "batch.kubernetes.io/job-name";
+    private static final String LEGACY_UID_LABEL = "controller-uid";
+    private static final String LEGACY_NAME_LABEL = "job-name";
+    private static final String UID_LABEL = "batch.kubernetes.io/controller-uid";
+    private static final String NAME_LABEL = "batch.kubernetes.io/job-name";
 
     private GeneratedSelector() {}
 
     static void add(ObjectNode job) {
-        ObjectNode spec = Defaulting.object(job, "spec");
+        ObjectNode spec = Defaulting.ensureObject(job, "spec");
         if (spec.path("manualSelector").asBoolean(false)) {
             return;
         }
-        ObjectNode template = Defaulting.object(Defaulting.object(spec, "template"), "metadata");
+        ObjectNode template = Defaulting.ensureObject(Defaulting.ensureObject(spec, "template"), "metadata");
         JsonNode jobLabels = job.path("metadata").get("labels");
         boolean follows =
                 jobLabels == null || jobLabels.isEmpty() || SemanticEquality.equal(jobLabels, template.get("labels"));
-        ObjectNode labels = Defaulting.object(template, "labels");
-        expected(job).forEach((key, value) -> Defaulting.pointer(labels, key, value));
+        ObjectNode labels = Defaulting.ensureObject(template, "labels");
+        expectedLabels(job).forEach((key, value) -> Defaulting.defaultStringPointer(labels, key, value));
         // A name that is not a valid label value is reported only once, for the template.
         if (follows && Labels.value(Meta.of(job).name()).isEmpty()) {
             Meta.of(job).node().set("labels", labels.deepCopy());
         }
-        ObjectNode selector = Defaulting.object(spec, "selector");
-        ObjectNode matchLabels = Defaulting.object(selector, "matchLabels");
-        Defaulting.pointer(matchLabels, UID, Meta.of(job).uid());
+        ObjectNode selector = Defaulting.ensureObject(spec, "selector");
+        ObjectNode matchLabels = Defaulting.ensureObject(selector, "matchLabels");
+        Defaulting.defaultStringPointer(matchLabels, UID_LABEL, Meta.of(job).uid());
         selector.set("matchLabels", sorted(matchLabels));
         template.set("labels", sorted(labels));
     }
@@ -54,7 +54,7 @@ final class GeneratedSelector {
     /** Returns whether a Job has only the labels that were generated for its template. */
     static boolean hasOnlyGeneratedLabels(ObjectNode job) {
         JsonNode labels = job.path("metadata").path("labels");
-        return labels.has(UID)
+        return labels.has(UID_LABEL)
                 && labels.equals(
                         job.path("spec").path("template").path("metadata").path("labels"));
     }
@@ -68,12 +68,12 @@ final class GeneratedSelector {
         return sorted;
     }
 
-    private static Map<String, String> expected(ObjectNode job) {
+    private static Map<String, String> expectedLabels(ObjectNode job) {
         Map<String, String> all = new LinkedHashMap<>();
-        all.put(OLD_UID, Meta.of(job).uid());
-        all.put(OLD_NAME, Meta.of(job).name());
-        all.put(UID, Meta.of(job).uid());
-        all.put(NAME, Meta.of(job).name());
+        all.put(LEGACY_UID_LABEL, Meta.of(job).uid());
+        all.put(LEGACY_NAME_LABEL, Meta.of(job).name());
+        all.put(UID_LABEL, Meta.of(job).uid());
+        all.put(NAME_LABEL, Meta.of(job).name());
         return all;
     }
 
@@ -84,7 +84,7 @@ final class GeneratedSelector {
             return;
         }
         Field labels = spec.get("template").get("metadata").get("labels");
-        Map<String, String> expected = expected(object);
+        Map<String, String> expected = expectedLabels(object);
         expected.forEach((key, value) -> {
             Field label = labels.key(key);
             if (label.isAbsent()) {

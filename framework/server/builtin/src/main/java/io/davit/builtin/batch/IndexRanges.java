@@ -29,7 +29,7 @@ record IndexRanges(List<Interval> intervals, long total, String problem) {
             if (!problem.isEmpty()) {
                 return new IndexRanges(all, 0, problem);
             }
-            Interval interval = interval(part);
+            Interval interval = parseInterval(part);
             if (before >= interval.first() && !all.isEmpty()) {
                 return new IndexRanges(
                         all, 0, "non-increasing order, previous: " + before + ", current: " + interval.first());
@@ -42,7 +42,7 @@ record IndexRanges(List<Interval> intervals, long total, String problem) {
     }
 
     /** Returns the first index that both contain, or -1 if there is none. */
-    long overlap(IndexRanges other) {
+    long firstCommonIndex(IndexRanges other) {
         for (Interval a : intervals) {
             for (Interval b : other.intervals) {
                 if (a.first() <= b.last() && b.first() <= a.last()) {
@@ -53,7 +53,7 @@ record IndexRanges(List<Interval> intervals, long total, String problem) {
         return -1;
     }
 
-    private static Interval interval(String part) {
+    private static Interval parseInterval(String part) {
         String[] ends = part.split("-", -1);
         return new Interval(Long.parseLong(ends[0]), Long.parseLong(ends[ends.length - 1]));
     }

@@ -37,7 +37,7 @@ final class JobColumns {
                 .text(
                         "Selector",
                         "The label selector for the job's pods.",
-                        j -> Selectors.orNone(Cells.at(j, "spec", "selector")))
+                        j -> Selectors.formatOrNone(Cells.at(j, "spec", "selector")))
                 .build();
     }
 
@@ -73,7 +73,7 @@ final class JobColumns {
                 .text(
                         "Selector",
                         "The label selector of the job template.",
-                        c -> Selectors.orNone(Cells.at(c, "spec", "jobTemplate", "spec", "selector")))
+                        c -> Selectors.formatOrNone(Cells.at(c, "spec", "jobTemplate", "spec", "selector")))
                 .build();
     }
 
@@ -104,12 +104,12 @@ final class JobColumns {
     }
 
     private static String duration(ObjectNode job, Instant now) {
-        Instant start = Ages.instant(Cells.text(job, "status", "startTime"));
+        Instant start = Ages.parseInstant(Cells.text(job, "status", "startTime"));
         if (start == null) {
             return "";
         }
-        Instant end = Ages.instant(Cells.text(job, "status", "completionTime"));
-        return Ages.human(Duration.between(start, end == null ? now : end));
+        Instant end = Ages.parseInstant(Cells.text(job, "status", "completionTime"));
+        return Ages.humanDuration(Duration.between(start, end == null ? now : end));
     }
 
     private static String lastSchedule(ObjectNode cronJob, Instant now) {

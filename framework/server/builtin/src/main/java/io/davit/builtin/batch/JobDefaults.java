@@ -12,17 +12,17 @@ final class JobDefaults {
     private JobDefaults() {}
 
     static void apply(ObjectNode job) {
-        ObjectNode spec = Defaulting.object(job, "spec");
+        ObjectNode spec = Defaulting.ensureObject(job, "spec");
         if (!isSet(spec, "completions") && !isSet(spec, "parallelism")) {
             spec.put("completions", 1);
         }
-        Defaulting.number(spec, "parallelism", 1);
-        Defaulting.number(spec, "backoffLimit", isSet(spec, "backoffLimitPerIndex") ? Integer.MAX_VALUE : 6);
+        Defaulting.defaultNumber(spec, "parallelism", 1);
+        Defaulting.defaultNumber(spec, "backoffLimit", isSet(spec, "backoffLimitPerIndex") ? Integer.MAX_VALUE : 6);
         defaultLabels(job, spec);
-        Defaulting.pointer(spec, "completionMode", "NonIndexed");
-        Defaulting.flag(spec, "suspend", false);
-        Defaulting.flag(spec, "manualSelector", false);
-        Defaulting.pointer(
+        Defaulting.defaultStringPointer(spec, "completionMode", "NonIndexed");
+        Defaulting.defaultBoolean(spec, "suspend", false);
+        Defaulting.defaultBoolean(spec, "manualSelector", false);
+        Defaulting.defaultStringPointer(
                 spec, "podReplacementPolicy", isSet(spec, "podFailurePolicy") ? "Failed" : "TerminatingOrFailed");
         defaultTemplate(spec);
     }
@@ -30,9 +30,10 @@ final class JobDefaults {
     /** Sets the defaults that also apply to a Job template. The others are set when a Job is created from it. */
     static void defaultTemplate(ObjectNode spec) {
         for (ObjectNode rule : Defaulting.objects(spec.path("podFailurePolicy"), "rules")) {
-            Defaulting.objects(rule, "onPodConditions").forEach(pattern -> Defaulting.text(pattern, "status", "True"));
+            Defaulting.objects(rule, "onPodConditions")
+                    .forEach(pattern -> Defaulting.defaultString(pattern, "status", "True"));
         }
-        PodSpecDefaults.apply(Defaulting.object(Defaulting.object(spec, "template"), "spec"));
+        PodSpecDefaults.apply(Defaulting.ensureObject(Defaulting.ensureObject(spec, "template"), "spec"));
     }
 
     /** Copies the pod template's labels to a Job that has none. */

@@ -15,22 +15,22 @@ import java.util.Set;
  */
 final class JobPolicyRules {
 
-    private static final int RULES_MAX = 20;
-    private static final int PATTERNS_MAX = 20;
-    private static final int EXIT_CODES_MAX = 255;
+    private static final int MAX_RULES = 20;
+    private static final int MAX_PATTERNS = 20;
+    private static final int MAX_EXIT_CODES = 255;
     private static final int INDEXES_MAX = 64 * 1024;
     private static final List<String> ACTIONS = List.of("Count", "FailIndex", "FailJob", "Ignore");
 
     private JobPolicyRules() {}
 
-    static void failure(Field spec, FieldValidator fieldValidator) {
+    static void validatePodFailurePolicy(Field spec, FieldValidator fieldValidator) {
         Field policy = spec.get("podFailurePolicy");
         if (policy.isAbsent()) {
             return;
         }
         Field list = policy.get("rules");
-        if (list.size() > RULES_MAX) {
-            fieldValidator.errors().tooMany(list.path(), list.size(), RULES_MAX);
+        if (list.size() > MAX_RULES) {
+            fieldValidator.errors().tooMany(list.path(), list.size(), MAX_RULES);
         }
         Set<String> containers = new HashSet<>();
         Field template = spec.get("template").get("spec");
@@ -47,13 +47,13 @@ final class JobPolicyRules {
             Field spec, Field rule, Set<String> containers, FieldValidator fieldValidator) {
         Field action = rule.get("action");
         if (action.text().isEmpty()) {
-            fieldValidator.required(action, valid(ACTIONS));
-        } else if (action.is("FailIndex")) {
+            fieldValidator.required(action, validValuesMessage(ACTIONS));
+        } else if (action.hasValue("FailIndex")) {
             if (spec.get("backoffLimitPerIndex").isAbsent()) {
                 fieldValidator.invalid(action, "requires the backoffLimitPerIndex to be set");
             }
         } else {
-            fieldValidator.oneOf(action, ACTIONS.toArray(String[]::new));
+            fieldValidator.validateOneOf(action, ACTIONS.toArray(String[]::new));
         }
         Field codes = rule.get("onExitCodes");
         Field conditions = rule.get("onPodConditions");
@@ -75,7 +75,7 @@ final class JobPolicyRules {
         }
     }
 
-    private static String valid(List<String> values) {
+    private static String validValuesMessage(List<String> values) {
         return "valid values: ["
                 + String.join(
                         " ", values.stream().map(each -> "\"" + each + "\"").toList()) + "]";
@@ -84,9 +84,9 @@ final class JobPolicyRules {
     private static void validateExitCodes(Field codes, Set<String> containers, FieldValidator fieldValidator) {
         Field operator = codes.get("operator");
         if (operator.text().isEmpty()) {
-            fieldValidator.required(operator, valid(List.of("In", "NotIn")));
+            fieldValidator.required(operator, validValuesMessage(List.of("In", "NotIn")));
         } else {
-            fieldValidator.oneOf(operator, "In", "NotIn");
+            fieldValidator.validateOneOf(operator, "In", "NotIn");
         }
         Field container = codes.get("containerName");
         if (container.isPresent() && !containers.contains(container.text())) {
@@ -96,14 +96,14 @@ final class JobPolicyRules {
         Field values = codes.get("values");
         if (values.size() == 0) {
             fieldValidator.errors().invalid(values.path(), List.of(), "at least one value is required");
-        } else if (values.size() > EXIT_CODES_MAX) {
-            fieldValidator.errors().tooMany(values.path(), values.size(), EXIT_CODES_MAX);
+        } else if (values.size() > MAX_EXIT_CODES) {
+            fieldValidator.errors().tooMany(values.path(), values.size(), MAX_EXIT_CODES);
         }
         boolean ordered = true;
         long before = Long.MIN_VALUE;
         Set<Long> seen = new HashSet<>();
         for (Field value : values.items()) {
-            if (operator.is("In") && value.number() == 0) {
+            if (operator.hasValue("In") && value.number() == 0) {
                 fieldValidator.invalid(value, "must not be 0 for the In operator");
             }
             if (!seen.add(value.number())) {
@@ -119,27 +119,27 @@ final class JobPolicyRules {
 
     private static void validateConditions(Field conditions, FieldValidator fieldValidator) {
         List<String> statuses = List.of("False", "True", "Unknown");
-        if (conditions.size() > PATTERNS_MAX) {
-            fieldValidator.errors().tooMany(conditions.path(), conditions.size(), PATTERNS_MAX);
+        if (conditions.size() > MAX_PATTERNS) {
+            fieldValidator.errors().tooMany(conditions.path(), conditions.size(), MAX_PATTERNS);
         }
         for (Field pattern : conditions.items()) {
-            fieldValidator.text(pattern.get("type"), Labels::key);
+            fieldValidator.validateString(pattern.get("type"), Labels::key);
             Field status = pattern.get("status");
             if (status.text().isEmpty()) {
-                fieldValidator.required(status, valid(statuses));
+                fieldValidator.required(status, validValuesMessage(statuses));
             } else {
-                fieldValidator.oneOf(status, statuses.toArray(String[]::new));
+                fieldValidator.validateOneOf(status, statuses.toArray(String[]::new));
             }
         }
     }
 
-    static void validateSuccess(Field spec, FieldValidator fieldValidator) {
+    static void validateSuccessPolicy(Field spec, FieldValidator fieldValidator) {
         Field list = spec.get("successPolicy").get("rules");
         if (list.size() == 0) {
             fieldValidator.required(list, "at least one rules must be specified when the successPolicy is specified");
         }
-        if (list.size() > RULES_MAX) {
-            fieldValidator.errors().tooMany(list.path(), list.size(), RULES_MAX);
+        if (list.size() > MAX_RULES) {
+            fieldValidator.errors().tooMany(list.path(), list.size(), MAX_RULES);
         }
         list.items().forEach(rule -> validateSuccessRule(spec.get("completions").number(), rule, fieldValidator));
     }
@@ -152,7 +152,7 @@ final class JobPolicyRules {
         }
         long total = 0;
         if (indexes.isPresent()) {
-            fieldValidator.tooLong(indexes, INDEXES_MAX);
+            fieldValidator.validateMaxLength(indexes, INDEXES_MAX);
             IndexRanges parsed = IndexRanges.parse(indexes.text(), completions);
             total = parsed.total();
             if (!parsed.problem().isEmpty()) {
@@ -160,7 +160,7 @@ final class JobPolicyRules {
             }
         }
         if (count.isPresent()) {
-            fieldValidator.notNegative(count);
+            fieldValidator.validateNonNegative(count);
             if (count.number() > completions) {
                 fieldValidator.invalid(
                         count,

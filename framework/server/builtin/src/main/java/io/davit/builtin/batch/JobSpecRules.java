@@ -18,9 +18,9 @@ import java.util.regex.Pattern;
  */
 final class JobSpecRules {
 
-    private static final int MANAGED_BY_MAX = 63;
-    private static final int PARALLELISM_MAX = 100_000;
-    private static final int FAILED_INDEXES_MAX = 100_000;
+    private static final int MAX_MANAGED_BY_LENGTH = 63;
+    private static final int MAX_PARALLELISM = 100_000;
+    private static final int MAX_FAILED_INDEXES = 100_000;
     private static final int COMPLETIONS_SOFT_LIMIT = 100_000;
     private static final int LIMIT_FOR_HIGH_COMPLETIONS = 10_000;
     private static final Pattern PATH = Pattern.compile("[A-Za-z0-9/\\-._~%!$&'()*+,;=:]+");
@@ -34,7 +34,7 @@ final class JobSpecRules {
         if (selector.isAbsent()) {
             fieldValidator.required(selector);
         } else {
-            fieldValidator.labelSelector(selector);
+            fieldValidator.validateLabelSelector(selector);
         }
         Field labels = spec.get("template").get("metadata").get("labels");
         TreeMap<String, String> texts = new TreeMap<>();
@@ -58,7 +58,7 @@ final class JobSpecRules {
                 "ttlSecondsAfterFinished",
                 "backoffLimitPerIndex",
                 "maxFailedIndexes")) {
-            fieldValidator.notNegative(spec.get(field));
+            fieldValidator.validateNonNegative(spec.get(field));
         }
         if (spec.get("maxFailedIndexes").isPresent()
                 && spec.get("backoffLimitPerIndex").isAbsent()) {
@@ -66,10 +66,10 @@ final class JobSpecRules {
         }
         validateManagedBy(spec.get("managedBy"), fieldValidator);
         validateCompletionMode(spec, fieldValidator);
-        JobPolicyRules.failure(spec, fieldValidator);
+        JobPolicyRules.validatePodFailurePolicy(spec, fieldValidator);
         if (spec.get("successPolicy").isPresent()) {
-            if (spec.get("completionMode").is("Indexed")) {
-                JobPolicyRules.validateSuccess(spec, fieldValidator);
+            if (spec.get("completionMode").hasValue("Indexed")) {
+                JobPolicyRules.validateSuccessPolicy(spec, fieldValidator);
             } else {
                 fieldValidator
                         .errors()
@@ -110,17 +110,17 @@ final class JobSpecRules {
                                 "Invalid path (regex used for validation is '" + PATH.pattern() + "')");
             }
         }
-        fieldValidator.tooLong(managedBy, MANAGED_BY_MAX);
+        fieldValidator.validateMaxLength(managedBy, MAX_MANAGED_BY_LENGTH);
     }
 
     private static void validateCompletionMode(Field spec, FieldValidator fieldValidator) {
         Field mode = spec.get("completionMode");
         if (mode.isPresent()) {
-            fieldValidator.oneOf(mode, "NonIndexed", "Indexed");
+            fieldValidator.validateOneOf(mode, "NonIndexed", "Indexed");
         }
-        if (mode.is("Indexed")) {
+        if (mode.hasValue("Indexed")) {
             validateIndexed(spec, fieldValidator);
-        } else if (mode.isAbsent() || mode.is("NonIndexed")) {
+        } else if (mode.isAbsent() || mode.hasValue("NonIndexed")) {
             for (String field : List.of("backoffLimitPerIndex", "maxFailedIndexes")) {
                 if (spec.get(field).isPresent()) {
                     fieldValidator.invalid(spec.get(field), "requires indexed completion mode");
@@ -136,11 +136,11 @@ final class JobSpecRules {
         if (completions.isAbsent()) {
             fieldValidator.required(completions, "when completion mode is Indexed");
         }
-        validateMaximum(parallelism, PARALLELISM_MAX, " when completion mode is Indexed", fieldValidator);
+        validateMaximum(parallelism, MAX_PARALLELISM, " when completion mode is Indexed", fieldValidator);
         if (completions.isPresent() && failed.isPresent() && failed.number() > completions.number()) {
             fieldValidator.invalid(failed, "must be less than or equal to completions");
         }
-        validateMaximum(failed, FAILED_INDEXES_MAX, "", fieldValidator);
+        validateMaximum(failed, MAX_FAILED_INDEXES, "", fieldValidator);
         if (completions.number() > COMPLETIONS_SOFT_LIMIT
                 && spec.get("backoffLimitPerIndex").isPresent()) {
             String qualifier =
@@ -166,19 +166,19 @@ final class JobSpecRules {
             return;
         }
         if (spec.get("podFailurePolicy").isPresent()) {
-            fieldValidator.oneOf(policy, "Failed");
+            fieldValidator.validateOneOf(policy, "Failed");
         } else {
-            fieldValidator.oneOf(policy, "Failed", "TerminatingOrFailed");
+            fieldValidator.validateOneOf(policy, "Failed", "TerminatingOrFailed");
         }
     }
 
     private static void validateRestartPolicy(Field spec, FieldValidator fieldValidator) {
         Field policy = spec.get("template").get("spec").get("restartPolicy");
-        if (policy.text().isEmpty() || policy.is("Always")) {
+        if (policy.text().isEmpty() || policy.hasValue("Always")) {
             fieldValidator.required(policy, "valid values: \"OnFailure\", \"Never\"");
-        } else if (!policy.is("OnFailure") && !policy.is("Never")) {
-            fieldValidator.oneOf(policy, "OnFailure", "Never");
-        } else if (spec.get("podFailurePolicy").isPresent() && !policy.is("Never")) {
+        } else if (!policy.hasValue("OnFailure") && !policy.hasValue("Never")) {
+            fieldValidator.validateOneOf(policy, "OnFailure", "Never");
+        } else if (spec.get("podFailurePolicy").isPresent() && !policy.hasValue("Never")) {
             fieldValidator.invalid(policy, "only \"Never\" is supported when podFailurePolicy is specified");
         }
     }

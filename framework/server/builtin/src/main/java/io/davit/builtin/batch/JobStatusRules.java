@@ -19,7 +19,7 @@ final class JobStatusRules {
         Field status = job.get("status");
         Field before = old.get("status");
         for (String count : List.of("active", "succeeded", "failed", "ready", "terminating")) {
-            fieldValidator.notNegative(status.get(count));
+            fieldValidator.validateNonNegative(status.get(count));
         }
         validateUncountedPods(status.get("uncountedTerminatedPods"), fieldValidator);
         if (changesOutcome(status, before)) {
@@ -35,7 +35,7 @@ final class JobStatusRules {
         for (String list : List.of("succeeded", "failed")) {
             for (Field uid : pods.get(list).items()) {
                 if (uid.text().isEmpty()) {
-                    fieldValidator.invalidText(uid, "must not be empty");
+                    fieldValidator.invalidString(uid, "must not be empty");
                 } else if (!seen.add(uid.text())) {
                     fieldValidator.errors().duplicate(uid.path(), uid.text());
                 }
@@ -120,7 +120,7 @@ final class JobStatusRules {
         long completions = spec.get("completions").number();
         IndexRanges done = IndexRanges.parse(completed.text(), completions);
         IndexRanges lost = IndexRanges.parse(failed.text(), completions);
-        boolean indexed = spec.get("completionMode").is("Indexed");
+        boolean indexed = spec.get("completionMode").hasValue("Indexed");
         if (indexed
                 && hasCompletions
                 && !done.problem().isEmpty()
@@ -141,9 +141,9 @@ final class JobStatusRules {
         if (!perIndex && failed.isPresent()) {
             fieldValidator.invalid(failed, "cannot set non-null failedIndexes when backoffLimitPerIndex is null");
         }
-        if (hasCompletions && failed.isPresent() && done.overlap(lost) >= 0) {
+        if (hasCompletions && failed.isPresent() && done.firstCommonIndex(lost) >= 0) {
             fieldValidator.invalid(
-                    failed, "failedIndexes and completedIndexes overlap at index: " + done.overlap(lost));
+                    failed, "failedIndexes and completedIndexes overlap at index: " + done.firstCommonIndex(lost));
         }
         boolean finished = isTrue(status, "Complete") || isTrue(status, "Failed");
         if (status.get("terminating").number() > 0
@@ -184,7 +184,7 @@ final class JobStatusRules {
         }
         Field spec = job.get("spec");
         // Scaling an Indexed Job down drops the indexes that are cut off.
-        boolean elastic = spec.get("completionMode").is("Indexed")
+        boolean elastic = spec.get("completionMode").hasValue("Indexed")
                 && spec.get("completions").semanticallyEquals(spec.get("parallelism"));
         for (String counter : elastic ? List.of("failed") : List.of("failed", "succeeded")) {
             Field now = status.get(counter);
@@ -231,8 +231,8 @@ final class JobStatusRules {
 
     private static boolean hasCondition(Field status, String type, String value) {
         return status.get("conditions").items().stream()
-                .anyMatch(condition -> condition.get("type").is(type)
-                        && condition.get("status").is(value));
+                .anyMatch(condition -> condition.get("type").hasValue(type)
+                        && condition.get("status").hasValue(value));
     }
 
     private static boolean isBefore(Field completion, Field start) {

@@ -29,7 +29,7 @@ final class JobStrategy extends KindStrategy implements CompletedByUpdate, Delet
     }
 
     @Override
-    public void defaults(ObjectNode job) {
+    public void setDefaults(ObjectNode job) {
         JobDefaults.apply(job);
     }
 
@@ -51,8 +51,8 @@ final class JobStrategy extends KindStrategy implements CompletedByUpdate, Delet
     }
 
     @Override
-    protected void statusUpdated(ObjectNode job, ObjectNode old) {
-        JobDefaults.defaultLabels(job, Defaulting.object(job, "spec"));
+    protected void beforeStatusUpdate(ObjectNode job, ObjectNode old) {
+        JobDefaults.defaultLabels(job, Defaulting.ensureObject(job, "spec"));
     }
 
     @Override
@@ -62,7 +62,7 @@ final class JobStrategy extends KindStrategy implements CompletedByUpdate, Delet
         GeneratedSelector.check(object, fieldValidator);
         JobSpecRules.check(spec, fieldValidator);
         Field completions = spec.get("completions");
-        if (spec.get("completionMode").is("Indexed") && completions.number() > 0) {
+        if (spec.get("completionMode").hasValue("Indexed") && completions.number() > 0) {
             String name = Meta.of(object).name();
             String last = name + "-" + (completions.number() - 1);
             if (!Names.dns1123Label(last).isEmpty()) {
@@ -85,12 +85,12 @@ final class JobStrategy extends KindStrategy implements CompletedByUpdate, Delet
         JobSpecRules.check(spec, FieldValidator.into(templateErrors));
         errors.addAll(templateErrors.causes());
         validateCompletions(spec, before, fieldValidator);
-        fieldValidator.immutable(spec.get("selector"), before.get("selector"));
+        fieldValidator.validateImmutable(spec.get("selector"), before.get("selector"));
         validateTemplate(spec.get("template"), Field.of(old), fieldValidator);
-        fieldValidator.immutable(spec.get("completionMode"), before.get("completionMode"));
+        fieldValidator.validateImmutable(spec.get("completionMode"), before.get("completionMode"));
         validateImmutable(spec.get("podFailurePolicy"), before.get("podFailurePolicy"), "PodFailurePolicy", errors);
-        fieldValidator.immutable(spec.get("backoffLimitPerIndex"), before.get("backoffLimitPerIndex"));
-        fieldValidator.immutable(spec.get("managedBy"), before.get("managedBy"));
+        fieldValidator.validateImmutable(spec.get("backoffLimitPerIndex"), before.get("backoffLimitPerIndex"));
+        fieldValidator.validateImmutable(spec.get("managedBy"), before.get("managedBy"));
         validateImmutable(spec.get("successPolicy"), before.get("successPolicy"), "SuccessPolicy", errors);
     }
 
@@ -104,8 +104,8 @@ final class JobStrategy extends KindStrategy implements CompletedByUpdate, Delet
     /** Allows {@code completions} to change only for an Indexed Job, and only together with {@code parallelism}. */
     private static void validateCompletions(Field spec, Field before, FieldValidator fieldValidator) {
         Field now = spec.get("completions");
-        if (!spec.get("completionMode").is("Indexed")) {
-            fieldValidator.immutable(now, before.get("completions"));
+        if (!spec.get("completionMode").hasValue("Indexed")) {
+            fieldValidator.validateImmutable(now, before.get("completions"));
         } else if (!now.semanticallyEquals(before.get("completions"))
                 && now.isPresent()
                 && now.number() != spec.get("parallelism").number()) {
@@ -125,7 +125,8 @@ final class JobStrategy extends KindStrategy implements CompletedByUpdate, Delet
             if (!template.semanticallyEquals(before)) {
                 fieldValidator
                         .errors()
-                        .invalid(template.path(), PodSpecPrinter.template(template.value()), "field is immutable");
+                        .invalid(
+                                template.path(), PodSpecPrinter.formatTemplate(template.value()), "field is immutable");
             }
             return;
         }
@@ -134,24 +135,24 @@ final class JobStrategy extends KindStrategy implements CompletedByUpdate, Delet
         for (String field : List.of("nodeSelector", "tolerations", "schedulingGates")) {
             Defaulting.copyField(field, allowed, now);
         }
-        nodeAffinity(allowed, template.get("spec").get("affinity"));
+        copyNodeAffinity(allowed, template.get("spec").get("affinity"));
         validateResources(allowed, now);
         if (!SemanticEquality.equal(allowed, now)) {
             fieldValidator
                     .errors()
                     .invalid(
                             template.get("spec").path(),
-                            PodSpecPrinter.spec(template.get("spec").value()),
+                            PodSpecPrinter.formatSpec(template.get("spec").value()),
                             "field is immutable");
         }
     }
 
-    private static void nodeAffinity(ObjectNode allowed, Field affinity) {
+    private static void copyNodeAffinity(ObjectNode allowed, Field affinity) {
         ObjectNode old = Defaulting.objectOrNull(allowed, "affinity");
         if (old == null && affinity.get("nodeAffinity").isAbsent()) {
             return;
         }
-        ObjectNode changed = Defaulting.object(allowed, "affinity");
+        ObjectNode changed = Defaulting.ensureObject(allowed, "affinity");
         Defaulting.copyField("nodeAffinity", changed, affinity.object());
         if (changed.isEmpty() && affinity.isAbsent()) {
             allowed.remove("affinity");
@@ -174,12 +175,12 @@ final class JobStrategy extends KindStrategy implements CompletedByUpdate, Delet
     }
 
     @Override
-    public void warnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
+    public void addWarnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
         Field spec = Field.of(object).get("spec");
         if (old == null) {
-            JobWarnings.name(object, warn);
+            JobWarnings.checkName(object, warn);
         }
-        JobWarnings.spec(spec, warn);
+        JobWarnings.checkSpec(spec, warn);
         if (old == null || Meta.of(object).generation() != Meta.of(old).generation()) {
             PodWarnings.checkTemplate(spec.get("template"), warn);
         }

@@ -12,7 +12,7 @@ final class JobWarnings {
 
     private JobWarnings() {}
 
-    static void name(ObjectNode object, Consumer<String> warn) {
+    static void checkName(ObjectNode object, Consumer<String> warn) {
         List<String> problems = Names.dns1123Label(Meta.of(object).name());
         if (!problems.isEmpty()) {
             warn.accept(
@@ -21,8 +21,8 @@ final class JobWarnings {
         }
     }
 
-    static void spec(Field spec, Consumer<String> warn) {
-        boolean hasHighCompletions = spec.get("completionMode").is("Indexed")
+    static void checkSpec(Field spec, Consumer<String> warn) {
+        boolean hasHighCompletions = spec.get("completionMode").hasValue("Indexed")
                 && spec.get("completions").number() > 100_000
                 && spec.get("parallelism").number() > 10_000;
         if (hasHighCompletions) {

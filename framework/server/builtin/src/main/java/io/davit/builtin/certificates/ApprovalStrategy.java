@@ -14,10 +14,10 @@ record ApprovalStrategy(CertificateRequestStrategy main) implements Strategy {
     @Override
     public void prepareForUpdate(ObjectNode object, ObjectNode old) {
         Defaulting.copyField("spec", object, old);
-        ObjectNode status = Defaulting.object(object, "status");
+        ObjectNode status = Defaulting.ensureObject(object, "status");
         ObjectNode before = Defaulting.objectOrNull(old, "status");
         Defaulting.copyField("certificate", status, before);
-        CertificateConditions.stamp(status, before, main.now());
+        CertificateConditions.setTimestamps(status, before, main.now());
     }
 
     @Override

@@ -30,7 +30,7 @@ final class CertificateColumns {
 
     private static String duration(ObjectNode request) {
         return Cells.has(request, "spec", "expirationSeconds")
-                ? Ages.human(Duration.ofSeconds(Cells.integer(request, "spec", "expirationSeconds")))
+                ? Ages.humanDuration(Duration.ofSeconds(Cells.integer(request, "spec", "expirationSeconds")))
                 : Cells.NONE;
     }
 

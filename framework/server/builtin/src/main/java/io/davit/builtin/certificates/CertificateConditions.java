@@ -18,15 +18,15 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class CertificateConditions {
 
-    private static final List<String> DECISIONS = List.of("Approved", "Denied");
+    private static final List<String> DECISION_TYPES = List.of("Approved", "Denied");
     private static final List<String> PERMANENT_TYPES = List.of("Approved", "Denied", "Failed");
 
     private CertificateConditions() {}
 
     /** Sets missing timestamps: to now where the status of a condition changed, else to the previous value. */
-    static void stamp(ObjectNode status, @Nullable ObjectNode old, String now) {
+    static void setTimestamps(ObjectNode status, @Nullable ObjectNode old, String now) {
         for (ObjectNode condition : Defaulting.objects(status, "conditions")) {
-            Defaulting.text(condition, "lastUpdateTime", now);
+            Defaulting.defaultString(condition, "lastUpdateTime", now);
             if (!condition.hasNonNull("lastTransitionTime")) {
                 Field same = of(
                                 Field.of(old, FieldPath.root()),
@@ -51,7 +51,7 @@ final class CertificateConditions {
         for (ObjectNode condition : Defaulting.objects(status, "conditions")) {
             String type = Field.of(condition).get("type").text();
             List<Field> before = of(Field.of(old, FieldPath.root()), type);
-            boolean decided = DECISIONS.contains(type) && !before.isEmpty() && written.add(type);
+            boolean decided = DECISION_TYPES.contains(type) && !before.isEmpty() && written.add(type);
             next.add(decided ? before.getFirst().value().deepCopy() : condition);
         }
         if (!next.isEmpty()) {
@@ -68,14 +68,14 @@ final class CertificateConditions {
             if (status.isZero()) {
                 fieldValidator.required(status);
             } else if (PERMANENT_TYPES.contains(type.text())) {
-                fieldValidator.oneOf(status, "True");
+                fieldValidator.validateOneOf(status, "True");
             } else {
-                fieldValidator.oneOf(status, "False", "True", "Unknown");
+                fieldValidator.validateOneOf(status, "False", "True", "Unknown");
             }
             if (!seen.add(type.text())) {
                 fieldValidator.errors().duplicate(type.path(), type.text());
             }
-            if (DECISIONS.contains(type.text()) && seen.containsAll(DECISIONS)) {
+            if (DECISION_TYPES.contains(type.text()) && seen.containsAll(DECISION_TYPES)) {
                 fieldValidator
                         .errors()
                         .invalid(
@@ -94,7 +94,7 @@ final class CertificateConditions {
             String quoted = Json.quote(type);
             if (after < before) {
                 fieldValidator.forbidden(now, "updates may not remove a condition of type " + quoted);
-            } else if (after > before && !deciding && DECISIONS.contains(type)) {
+            } else if (after > before && !deciding && DECISION_TYPES.contains(type)) {
                 fieldValidator.forbidden(now, "updates may not add a condition of type " + quoted);
             }
         }
@@ -102,13 +102,13 @@ final class CertificateConditions {
 
     private static int count(Field conditions, String type) {
         return (int) conditions.items().stream()
-                .filter(each -> each.get("type").is(type))
+                .filter(each -> each.get("type").hasValue(type))
                 .count();
     }
 
     private static List<Field> of(Field status, String type) {
         return status.get("conditions").items().stream()
-                .filter(each -> each.get("type").is(type))
+                .filter(each -> each.get("type").hasValue(type))
                 .toList();
     }
 }

@@ -13,11 +13,11 @@ public final class CertificateKinds {
         return List.of(
                 BuiltInKind.of("certificates.k8s.io/v1", "CertificateSigningRequest", "certificatesigningrequests")
                         .shortNames("csr")
-                        .part("approval")
-                        .part("status")
-                        .selectable("spec.signerName")
+                        .subresource("approval")
+                        .subresource("status")
+                        .selectableFields("spec.signerName")
                         .columns(CertificateColumns::signingRequests)
                         .metadataChecks(2, 1, 2)
-                        .rules(new CertificateRequestStrategy(Clock.systemUTC())));
+                        .withStrategy(new CertificateRequestStrategy(Clock.systemUTC())));
     }
 }

@@ -7,14 +7,14 @@ import java.util.Base64;
 /** Validates {@code spec.request}, a Base64-encoded PEM certificate request. */
 final class CertificateRequestRules {
 
-    private static final String REQUEST = "CERTIFICATE REQUEST";
+    private static final String CSR_PEM_TYPE = "CERTIFICATE REQUEST";
 
     private CertificateRequestRules() {}
 
     static String problem(String request) {
         String pem = text(request);
         String type = blockType(pem);
-        if (!type.equals(REQUEST)) {
+        if (!type.equals(CSR_PEM_TYPE)) {
             return "PEM block type must be CERTIFICATE REQUEST";
         }
         byte[] der = content(pem, type);
@@ -24,7 +24,7 @@ final class CertificateRequestRules {
     /** Returns the DER bytes of the request; empty if there are none. */
     static byte[] der(String request) {
         String pem = text(request);
-        return blockType(pem).equals(REQUEST) ? content(pem, REQUEST) : new byte[0];
+        return blockType(pem).equals(CSR_PEM_TYPE) ? content(pem, CSR_PEM_TYPE) : new byte[0];
     }
 
     static String certificateProblem(String certificate) {

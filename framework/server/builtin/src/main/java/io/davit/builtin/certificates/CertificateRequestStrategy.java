@@ -75,8 +75,8 @@ public final class CertificateRequestStrategy extends KindStrategy {
         if (usages.size() == 0) {
             fieldValidator.required(usages);
         }
-        usages.items().forEach(usage -> fieldValidator.oneOf(usage, USAGES));
-        fieldValidator.noDuplicates(usages.items());
+        usages.items().forEach(usage -> fieldValidator.validateOneOf(usage, USAGES));
+        fieldValidator.validateNoDuplicates(usages.items());
         Field signer = spec.get("signerName");
         if (signer.text().equals(LEGACY_SIGNER)) {
             fieldValidator.invalid(signer, "the legacy signerName is not allowed via this API version");
@@ -96,10 +96,10 @@ public final class CertificateRequestStrategy extends KindStrategy {
     }
 
     @Override
-    protected void statusUpdated(ObjectNode object, ObjectNode old) {
-        ObjectNode status = Defaulting.object(object, "status");
+    protected void beforeStatusUpdate(ObjectNode object, ObjectNode old) {
+        ObjectNode status = Defaulting.ensureObject(object, "status");
         CertificateConditions.keepDecisions(status, Defaulting.objectOrNull(old, "status"));
-        CertificateConditions.stamp(status, Defaulting.objectOrNull(old, "status"), now());
+        CertificateConditions.setTimestamps(status, Defaulting.objectOrNull(old, "status"), now());
     }
 
     @Override

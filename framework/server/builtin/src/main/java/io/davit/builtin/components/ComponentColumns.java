@@ -17,25 +17,28 @@ final class ComponentColumns {
     static TablePrinter componentStatuses() {
         return TablePrinterBuilder.withNameColumn()
                 .text("Status", "Whether the component is healthy.", ComponentColumns::health)
-                .text("Message", "The message from the component's health check.", c -> ofHealthy(c, "message"))
-                .text("Error", "The error from the component's health check.", c -> ofHealthy(c, "error"))
+                .text(
+                        "Message",
+                        "The message from the component's health check.",
+                        c -> healthyConditionField(c, "message"))
+                .text("Error", "The error from the component's health check.", c -> healthyConditionField(c, "error"))
                 .build();
     }
 
     private static String health(ObjectNode component) {
-        JsonNode healthy = healthy(component);
+        JsonNode healthy = healthyCondition(component);
         if (healthy == null) {
             return "Unknown";
         }
         return Cells.text(healthy, "status").equals("True") ? "Healthy" : "Unhealthy";
     }
 
-    private static String ofHealthy(ObjectNode component, String field) {
-        JsonNode healthy = healthy(component);
+    private static String healthyConditionField(ObjectNode component, String field) {
+        JsonNode healthy = healthyCondition(component);
         return healthy == null ? "" : Cells.text(healthy, field);
     }
 
-    private static @Nullable JsonNode healthy(ObjectNode component) {
+    private static @Nullable JsonNode healthyCondition(ObjectNode component) {
         List<JsonNode> found = new ArrayList<>();
         for (JsonNode each : component.path("conditions")) {
             if (Cells.text(each, "type").equals("Healthy")) {

@@ -15,12 +15,12 @@ public final class ConfigKinds {
                         .shortNames("cm")
                         .columns(ConfigColumns::configMaps)
                         .metadataChecks(2, 1, 2)
-                        .rules(new ConfigMapStrategy()),
+                        .withStrategy(new ConfigMapStrategy()),
                 BuiltInKind.of("v1", "Secret", "secrets")
                         .namespaced()
-                        .selectable("type")
+                        .selectableFields("type")
                         .columns(ConfigColumns::secrets)
                         .metadataChecks(2, 1, 2)
-                        .rules(new SecretStrategy()));
+                        .withStrategy(new SecretStrategy()));
     }
 }

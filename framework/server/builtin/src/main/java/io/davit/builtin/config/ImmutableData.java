@@ -7,7 +7,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Enforces {@code immutable} on ConfigMaps and Secrets: neither the data nor the flag may change. */
 final class ImmutableData {
 
-    private static final String IMMUTABLE = "field is immutable when `immutable` is set";
+    private static final String IMMUTABLE_MESSAGE = "field is immutable when `immutable` is set";
 
     private ImmutableData() {}
 
@@ -18,11 +18,11 @@ final class ImmutableData {
         }
         Field now = Field.of(object);
         if (!now.get("immutable").isTrue()) {
-            fieldValidator.forbidden(now.get("immutable"), IMMUTABLE);
+            fieldValidator.forbidden(now.get("immutable"), IMMUTABLE_MESSAGE);
         }
         for (String field : fields) {
             if (!sameContent(now.get(field), Field.of(old).get(field))) {
-                fieldValidator.forbidden(now.get(field), IMMUTABLE);
+                fieldValidator.forbidden(now.get(field), IMMUTABLE_MESSAGE);
             }
         }
     }

@@ -16,23 +16,23 @@ import tools.jackson.databind.node.ObjectNode;
 /** Defaults and validation for Secrets. Each built-in type requires certain keys, and the type is immutable. */
 final class SecretStrategy extends KindStrategy {
 
-    private static final String ACCOUNT = "kubernetes.io/service-account.name";
-    private static final String TLS = "kubernetes.io/tls";
+    private static final String SERVICE_ACCOUNT_TOKEN_TYPE = "kubernetes.io/service-account.name";
+    private static final String TLS_TYPE = "kubernetes.io/tls";
 
     SecretStrategy() {
         super(Names::dns1123Subdomain);
     }
 
     @Override
-    public void defaults(ObjectNode object) {
+    public void setDefaults(ObjectNode object) {
         Field plain = Field.of(object).get("stringData");
         for (Field.Entry entry : plain.entries()) {
             byte[] bytes = entry.value().text().getBytes(StandardCharsets.UTF_8);
-            Defaulting.object(object, "data")
+            Defaulting.ensureObject(object, "data")
                     .put(entry.key(), Base64.getEncoder().encodeToString(bytes));
         }
         object.remove("stringData");
-        Defaulting.text(object, "type", "Opaque");
+        Defaulting.defaultString(object, "type", "Opaque");
     }
 
     @Override
@@ -46,7 +46,7 @@ final class SecretStrategy extends KindStrategy {
         switch (Field.of(object).get("type").text()) {
             case "kubernetes.io/service-account-token" ->
                 fieldValidator.requireNonEmpty(
-                        Field.of(object).get("metadata", "annotations").key(ACCOUNT));
+                        Field.of(object).get("metadata", "annotations").key(SERVICE_ACCOUNT_TOKEN_TYPE));
             case "kubernetes.io/dockercfg" -> validateJson(data.key(".dockercfg"), fieldValidator);
             case "kubernetes.io/dockerconfigjson" -> validateJson(data.key(".dockerconfigjson"), fieldValidator);
             case "kubernetes.io/basic-auth" -> {
@@ -56,7 +56,7 @@ final class SecretStrategy extends KindStrategy {
                 }
             }
             case "kubernetes.io/ssh-auth" -> fieldValidator.requireNonEmpty(data.key("ssh-privatekey"));
-            case TLS -> {
+            case TLS_TYPE -> {
                 requirePresent(data.key("tls.crt"), fieldValidator);
                 requirePresent(data.key("tls.key"), fieldValidator);
             }
@@ -84,16 +84,17 @@ final class SecretStrategy extends KindStrategy {
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         FieldValidator fieldValidator = FieldValidator.into(errors);
-        fieldValidator.immutable(Field.of(object).get("type"), Field.of(old).get("type"));
+        fieldValidator.validateImmutable(
+                Field.of(object).get("type"), Field.of(old).get("type"));
         ImmutableData.check(object, old, fieldValidator, "data");
         validate(object, errors);
     }
 
     @Override
-    public void warnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
+    public void addWarnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
         Field secret = Field.of(object);
-        if (secret.get("type").is(TLS)) {
-            TlsPair.problem(
+        if (secret.get("type").hasValue(TLS_TYPE)) {
+            TlsPair.warnings(
                             DataRules.decode(secret.get("data").key("tls.crt")),
                             DataRules.decode(secret.get("data").key("tls.key")))
                     .forEach(warn);

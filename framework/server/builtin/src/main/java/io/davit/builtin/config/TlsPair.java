@@ -9,25 +9,25 @@ import java.util.regex.Pattern;
 /** Warns if a TLS certificate and key do not form a valid pair, with the messages of Go's {@code crypto/tls}. */
 final class TlsPair {
 
-    private static final Pattern BLOCK =
+    private static final Pattern PEM_BLOCK =
             Pattern.compile("-----BEGIN ([^-\\n]+)-----\\s[A-Za-z0-9+/=\\s:,.-]*?-----END \\1-----");
 
     private TlsPair() {}
 
     /** Returns at most one warning. */
-    static List<String> problem(byte[] certificate, byte[] key) {
+    static List<String> warnings(byte[] certificate, byte[] key) {
         List<String> inCertificate = blocks(certificate);
         if (!inCertificate.contains("CERTIFICATE")) {
-            return List.of(noCertificate(inCertificate));
+            return List.of(noCertificateMessage(inCertificate));
         }
         List<String> inKey = blocks(key);
         if (inKey.stream().noneMatch(type -> type.endsWith("PRIVATE KEY"))) {
-            return List.of(noKey(inKey));
+            return List.of(noKeyMessage(inKey));
         }
         return List.of();
     }
 
-    private static String noCertificate(List<String> found) {
+    private static String noCertificateMessage(List<String> found) {
         if (found.isEmpty()) {
             return "tls: failed to find any PEM data in certificate input";
         }
@@ -39,7 +39,7 @@ final class TlsPair {
                 + " types: [" + String.join(" ", found) + "]";
     }
 
-    private static String noKey(List<String> found) {
+    private static String noKeyMessage(List<String> found) {
         if (found.isEmpty()) {
             return "tls: failed to find any PEM data in key input";
         }
@@ -52,7 +52,7 @@ final class TlsPair {
 
     private static List<String> blocks(byte[] pem) {
         List<String> types = new ArrayList<>();
-        Matcher matcher = BLOCK.matcher(new String(pem, StandardCharsets.ISO_8859_1));
+        Matcher matcher = PEM_BLOCK.matcher(new String(pem, StandardCharsets.ISO_8859_1));
         while (matcher.find()) {
             types.add(matcher.group(1));
         }

@@ -12,9 +12,9 @@ public final class CoordinationKinds {
         return List.of(BuiltInKind.of("coordination.k8s.io/v1", "Lease", "leases")
                 .namespaced()
                 .columns(LeaseColumns::leases)
-                .createdByPut()
-                .needsVersion()
+                .allowCreateOnUpdate()
+                .requiresResourceVersion()
                 .metadataChecks(2, 0, 0)
-                .rules(new LeaseStrategy()));
+                .withStrategy(new LeaseStrategy()));
     }
 }

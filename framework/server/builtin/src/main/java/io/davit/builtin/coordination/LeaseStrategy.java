@@ -18,17 +18,17 @@ public final class LeaseStrategy extends KindStrategy {
 
     @Override
     protected void beforeCreate(ObjectNode object) {
-        dropCoordinated(object);
+        dropCoordinatedElectionFields(object);
     }
 
     @Override
     protected void beforeUpdate(ObjectNode object, ObjectNode old) {
-        dropCoordinated(object);
+        dropCoordinatedElectionFields(object);
     }
 
     /** Drops the fields of coordinated leader election, which is disabled. */
-    private static void dropCoordinated(ObjectNode object) {
-        Defaulting.object(object, "spec").remove(List.of("strategy", "preferredHolder"));
+    private static void dropCoordinatedElectionFields(ObjectNode object) {
+        Defaulting.ensureObject(object, "spec").remove(List.of("strategy", "preferredHolder"));
     }
 
     @Override
@@ -38,6 +38,6 @@ public final class LeaseStrategy extends KindStrategy {
         if (duration.isPresent() && duration.number() <= 0) {
             fieldValidator.invalid(duration, "must be greater than 0");
         }
-        fieldValidator.notNegative(Field.of(object).get("spec", "leaseTransitions"));
+        fieldValidator.validateNonNegative(Field.of(object).get("spec", "leaseTransitions"));
     }
 }

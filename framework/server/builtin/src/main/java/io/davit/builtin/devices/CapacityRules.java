@@ -48,18 +48,18 @@ final class CapacityRules {
         List<Field> all = values.items();
         for (int i = 1; i < all.size(); i++) {
             if (all.get(i - 1).quantity().compareTo(all.get(i).quantity()) > 0) {
-                invalid(all.get(i), all.get(i).quantity(), "values must be sorted in ascending order");
+                reportInvalid(all.get(i), all.get(i).quantity(), "values must be sorted in ascending order");
             }
         }
-        ResourceSliceRules.set(values, MAX_VALUES, "", fieldValidator, value -> {
+        ResourceSliceRules.validateSet(values, MAX_VALUES, "", fieldValidator, value -> {
             if (value.quantity().compareTo(capacity) > 0) {
-                invalid(value, value.quantity(), "option is larger than capacity value: " + capacity);
+                reportInvalid(value, value.quantity(), "option is larger than capacity value: " + capacity);
             }
         });
         boolean known = all.size() <= MAX_VALUES
                 && all.stream().anyMatch(value -> value.quantity().compareTo(defaultValue) == 0);
         if (!known) {
-            invalid(values, defaultValue, "default value is not valid according to the requestPolicy");
+            reportInvalid(values, defaultValue, "default value is not valid according to the requestPolicy");
         }
     }
 
@@ -72,51 +72,51 @@ final class CapacityRules {
         }
         Quantity minimum = min.quantity();
         if (minimum.compareTo(capacity) > 0) {
-            invalid(min, minimum, "min is larger than capacity value: " + capacity);
+            reportInvalid(min, minimum, "min is larger than capacity value: " + capacity);
         }
         if (defaultValue.compareTo(minimum) < 0) {
-            invalid(min, defaultValue, "default is less than min: " + minimum);
+            reportInvalid(min, defaultValue, "default is less than min: " + minimum);
         }
         if (max.isPresent()) {
             Quantity limit = max.quantity();
             if (minimum.compareTo(limit) > 0) {
-                invalid(max, minimum, "min is larger than max: " + limit);
+                reportInvalid(max, minimum, "min is larger than max: " + limit);
             }
             if (limit.compareTo(capacity) > 0) {
-                invalid(max, limit, "max is larger than capacity value: " + capacity);
+                reportInvalid(max, limit, "max is larger than capacity value: " + capacity);
             }
             if (defaultValue.compareTo(limit) > 0) {
-                invalid(max, defaultValue, "default is more than max: " + limit);
+                reportInvalid(max, defaultValue, "default is more than max: " + limit);
             }
         }
         if (range.get("step").isPresent()) {
-            step(range, minimum, defaultValue);
+            validateStep(range, minimum, defaultValue);
         }
     }
 
-    private void step(Field range, Quantity min, Quantity defaultValue) {
+    private void validateStep(Field range, Quantity min, Quantity defaultValue) {
         Field step = range.get("step");
         Quantity first = min.plus(step.quantity());
         if (first.compareTo(capacity) > 0) {
-            invalid(step, step.quantity(), "one step " + first + " is larger than capacity value: " + capacity);
+            reportInvalid(step, step.quantity(), "one step " + first + " is larger than capacity value: " + capacity);
         }
-        multiple(defaultValue, min, step);
+        validateMultipleOfStep(defaultValue, min, step);
         if (range.get("max").isPresent()) {
-            multiple(range.get("max").quantity(), min, step);
+            validateMultipleOfStep(range.get("max").quantity(), min, step);
         }
     }
 
-    private void multiple(Quantity value, Quantity min, Field step) {
+    private void validateMultipleOfStep(Quantity value, Quantity min, Field step) {
         long each = step.quantity().value();
         if (each != 0 && (value.value() - min.value()) % each != 0) {
-            invalid(
+            reportInvalid(
                     step,
                     value,
                     "value is not a multiple of a given step (" + step.quantity() + ") from (" + min + ")");
         }
     }
 
-    private void invalid(Field at, Quantity badValue, String detail) {
+    private void reportInvalid(Field at, Quantity badValue, String detail) {
         fieldValidator.errors().invalid(at.path(), badValue.toString(), detail);
     }
 }

@@ -16,24 +16,24 @@ public final class DeviceKinds {
                         .columns(TablePrinters::age)
                         .returnsDeletedObject()
                         .metadataChecks(2, 1, 2)
-                        .rules(new DeviceClassStrategy()),
+                        .withStrategy(new DeviceClassStrategy()),
                 BuiltInKind.of("resource.k8s.io/v1", "ResourceClaim", "resourceclaims")
                         .namespaced()
-                        .part("status")
+                        .subresource("status")
                         .columns(DeviceColumns::claims)
                         .returnsDeletedObject()
                         .metadataChecks(2, 1, 2)
-                        .rules(new ResourceClaimStrategy()),
+                        .withStrategy(new ResourceClaimStrategy()),
                 BuiltInKind.of("resource.k8s.io/v1", "ResourceClaimTemplate", "resourceclaimtemplates")
                         .namespaced()
                         .columns(TablePrinters::age)
                         .returnsDeletedObject()
                         .metadataChecks(2, 1, 2)
-                        .rules(new ResourceClaimTemplateStrategy()),
+                        .withStrategy(new ResourceClaimTemplateStrategy()),
                 BuiltInKind.of("resource.k8s.io/v1", "ResourceSlice", "resourceslices")
-                        .selectable("spec.nodeName", "spec.driver")
+                        .selectableFields("spec.nodeName", "spec.driver")
                         .columns(DeviceColumns::slices)
                         .returnsDeletedObject()
-                        .rules(new ResourceSliceStrategy(Clock.systemUTC())));
+                        .withStrategy(new ResourceSliceStrategy(Clock.systemUTC())));
     }
 }

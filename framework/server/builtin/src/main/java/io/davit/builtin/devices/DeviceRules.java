@@ -39,7 +39,7 @@ final class DeviceRules {
     /** Validates a CEL expression. One that is too long is not compiled. */
     private static void validateExpression(Field expression, FieldValidator fieldValidator) {
         if (expression.text().length() > MAX_EXPRESSION_LENGTH) {
-            fieldValidator.tooLong(expression, MAX_EXPRESSION_LENGTH);
+            fieldValidator.validateMaxLength(expression, MAX_EXPRESSION_LENGTH);
         } else {
             DeviceExpressions.check(expression, fieldValidator);
         }
@@ -68,7 +68,7 @@ final class DeviceRules {
 
     static void validateDriver(Field driver, FieldValidator fieldValidator) {
         if (fieldValidator.requireNonEmpty(driver)) {
-            fieldValidator.tooLong(driver, Names.LABEL_MAX);
+            fieldValidator.validateMaxLength(driver, Names.LABEL_MAX);
             Names.dns1123Subdomain(driver.text().toLowerCase(Locale.ROOT))
                     .forEach(problem -> fieldValidator.invalid(driver, problem));
         }
@@ -80,12 +80,12 @@ final class DeviceRules {
                 fieldValidator.required(effect);
             }
         } else {
-            fieldValidator.oneOf(effect, "NoExecute", "NoSchedule", "None");
+            fieldValidator.validateOneOf(effect, "NoExecute", "NoSchedule", "None");
         }
     }
 
     /** Formats node selector terms for error messages. */
-    static JsonNode terms(Field terms) {
+    static JsonNode formatTerms(Field terms) {
         return GoStructFormat.listOf("NodeSelectorTerm", terms.value());
     }
 
@@ -93,7 +93,8 @@ final class DeviceRules {
     static void validateFullName(Field name, FieldValidator fieldValidator) {
         validateQualifiedName(name.text(), name.path(), fieldValidator);
         if (name.text().indexOf('/') < 0) {
-            fieldValidator.invalidText(name, "a fully qualified name must be a domain and a name separated by a slash");
+            fieldValidator.invalidString(
+                    name, "a fully qualified name must be a domain and a name separated by a slash");
         }
     }
 
@@ -125,7 +126,7 @@ final class DeviceRules {
 
     static void validatePoolName(Field name, FieldValidator fieldValidator) {
         if (fieldValidator.requireNonEmpty(name)) {
-            fieldValidator.tooLong(name, Names.SUBDOMAIN_MAX);
+            fieldValidator.validateMaxLength(name, Names.SUBDOMAIN_MAX);
             for (String part : name.text().split("/", -1)) {
                 Names.dns1123Subdomain(part)
                         .forEach(problem -> fieldValidator.errors().invalid(name.path(), part, problem));
@@ -139,14 +140,14 @@ final class DeviceRules {
         Field failing = device.get("bindingFailureConditions");
         validateConditionTypes(binding, fieldValidator);
         validateConditionTypes(failing, fieldValidator);
-        fieldValidator.noDuplicates(binding.items());
+        fieldValidator.validateNoDuplicates(binding.items());
         Set<String> seen = new HashSet<>();
         for (Field condition : failing.items()) {
             if (!seen.add(condition.text())) {
                 fieldValidator.errors().duplicate(condition.path(), condition.text());
             }
-            if (binding.texts().contains(condition.text())) {
-                fieldValidator.invalidText(
+            if (binding.strings().contains(condition.text())) {
+                fieldValidator.invalidString(
                         condition, "bindingFailureConditions must not overlap with bindingConditions");
             }
         }
@@ -162,7 +163,7 @@ final class DeviceRules {
         if (conditions.size() > MAX_CONDITIONS) {
             fieldValidator.errors().tooMany(conditions.path(), conditions.size(), MAX_CONDITIONS);
         } else {
-            conditions.items().forEach(fieldValidator::qualifiedName);
+            conditions.items().forEach(fieldValidator::validateQualifiedName);
         }
     }
 }

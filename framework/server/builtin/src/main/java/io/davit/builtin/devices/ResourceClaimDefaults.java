@@ -15,27 +15,27 @@ final class ResourceClaimDefaults {
         }
         for (ObjectNode request : Defaulting.objects(devices, "requests")) {
             if (request.get("exactly") instanceof ObjectNode exactly) {
-                request(exactly);
+                defaultRequest(exactly);
             }
-            Defaulting.objects(request, "firstAvailable").forEach(ResourceClaimDefaults::request);
+            Defaulting.objects(request, "firstAvailable").forEach(ResourceClaimDefaults::defaultRequest);
         }
     }
 
-    private static void request(ObjectNode request) {
-        Defaulting.text(request, "allocationMode", "ExactCount");
-        if (Field.of(request).get("allocationMode").is("ExactCount")) {
-            Defaulting.positive(request, "count", 1);
+    private static void defaultRequest(ObjectNode request) {
+        Defaulting.defaultString(request, "allocationMode", "ExactCount");
+        if (Field.of(request).get("allocationMode").hasValue("ExactCount")) {
+            Defaulting.defaultIfZero(request, "count", 1);
         }
-        tolerations(request);
+        defaultTolerations(request);
     }
 
     static void applyToStatus(ObjectNode claim) {
         Defaulting.objects(claim.at("/status/allocation/devices"), "results")
-                .forEach(ResourceClaimDefaults::tolerations);
+                .forEach(ResourceClaimDefaults::defaultTolerations);
     }
 
-    private static void tolerations(ObjectNode owner) {
+    private static void defaultTolerations(ObjectNode owner) {
         Defaulting.objects(owner, "tolerations")
-                .forEach(toleration -> Defaulting.text(toleration, "operator", "Equal"));
+                .forEach(toleration -> Defaulting.defaultString(toleration, "operator", "Equal"));
     }
 }

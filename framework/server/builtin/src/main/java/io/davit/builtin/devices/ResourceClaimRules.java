@@ -19,11 +19,11 @@ final class ResourceClaimRules {
     private static final int MAX_ALTERNATIVES = 8;
 
     private final FieldValidator fieldValidator;
-    private final Set<String> names = new HashSet<>();
+    private final Set<String> requestNames = new HashSet<>();
 
     ResourceClaimRules(Field spec, FieldValidator fieldValidator) {
         this.fieldValidator = fieldValidator;
-        spec.get("devices", "requests").items().forEach(this::gather);
+        spec.get("devices", "requests").items().forEach(this::collectRequestNames);
     }
 
     static void check(Field spec, FieldValidator fieldValidator) {
@@ -32,7 +32,7 @@ final class ResourceClaimRules {
 
     private void validateDevices(Field devices) {
         Field requests = devices.get("requests");
-        ResourceSliceRules.set(requests, MAX_ITEMS, "name", fieldValidator, this::validateRequest);
+        ResourceSliceRules.validateSet(requests, MAX_ITEMS, "name", fieldValidator, this::validateRequest);
         validateConstraints(devices.get("constraints"));
         Field configurations = devices.get("config");
         validateMaxItems(configurations, MAX_ITEMS);
@@ -42,16 +42,16 @@ final class ResourceClaimRules {
         }
     }
 
-    private void gather(Field request) {
+    private void collectRequestNames(Field request) {
         String name = request.get("name").text();
-        names.add(name);
+        requestNames.add(name);
         request.get("firstAvailable")
                 .items()
-                .forEach(part -> names.add(name + "/" + part.get("name").text()));
+                .forEach(part -> requestNames.add(name + "/" + part.get("name").text()));
     }
 
     private void validateRequest(Field request) {
-        fieldValidator.text(request.get("name"), Names::dns1123Label);
+        fieldValidator.validateString(request.get("name"), Names::dns1123Label);
         Field exactly = request.get("exactly");
         Field alternatives = request.get("firstAvailable");
         boolean several = alternatives.size() > 0;
@@ -68,14 +68,14 @@ final class ResourceClaimRules {
             validateContent(exactly);
             return;
         }
-        ResourceSliceRules.set(alternatives, MAX_ALTERNATIVES, "name", fieldValidator, alternative -> {
-            fieldValidator.text(alternative.get("name"), Names::dns1123Label);
+        ResourceSliceRules.validateSet(alternatives, MAX_ALTERNATIVES, "name", fieldValidator, alternative -> {
+            fieldValidator.validateString(alternative.get("name"), Names::dns1123Label);
             validateContent(alternative);
         });
     }
 
     private void validateContent(Field request) {
-        fieldValidator.neededText(request.get("deviceClassName"), Names::dns1123Subdomain);
+        fieldValidator.requireString(request.get("deviceClassName"), Names::dns1123Subdomain);
         DeviceRules.validateSelectors(request.get("selectors"), fieldValidator);
         Field count = request.get("count");
         switch (request.get("allocationMode").text()) {
@@ -89,7 +89,7 @@ final class ResourceClaimRules {
                     fieldValidator.invalid(count, "must be greater than zero");
                 }
             }
-            default -> fieldValidator.oneOf(request.get("allocationMode"), "All", "ExactCount");
+            default -> fieldValidator.validateOneOf(request.get("allocationMode"), "All", "ExactCount");
         }
         for (Field toleration : request.get("tolerations").items()) {
             validateToleration(toleration);
@@ -100,13 +100,13 @@ final class ResourceClaimRules {
         Field key = toleration.get("key");
         Field operator = toleration.get("operator");
         if (!key.isZero()) {
-            fieldValidator.qualifiedName(key);
+            fieldValidator.validateQualifiedName(key);
         }
-        if (fieldValidator.requireNonEmpty(operator) && fieldValidator.oneOf(operator, "Equal", "Exists")) {
-            if (operator.is("Exists") && !toleration.get("value").isZero()) {
-                fieldValidator.invalidText(toleration.get("value"), "must be empty for operator `Exists`");
-            } else if (operator.is("Equal")) {
-                fieldValidator.text(toleration.get("value"), Labels::value);
+        if (fieldValidator.requireNonEmpty(operator) && fieldValidator.validateOneOf(operator, "Equal", "Exists")) {
+            if (operator.hasValue("Exists") && !toleration.get("value").isZero()) {
+                fieldValidator.invalidString(toleration.get("value"), "must be empty for operator `Exists`");
+            } else if (operator.hasValue("Equal")) {
+                fieldValidator.validateString(toleration.get("value"), Labels::value);
             }
         }
         DeviceRules.validateEffect(toleration.get("effect"), false, fieldValidator);
@@ -132,7 +132,7 @@ final class ResourceClaimRules {
     }
 
     void validateRequestNames(Field requests) {
-        ResourceSliceRules.set(requests, MAX_ITEMS, "", fieldValidator, this::validateRequestName);
+        ResourceSliceRules.validateSet(requests, MAX_ITEMS, "", fieldValidator, this::validateRequestName);
     }
 
     void validateRequestName(Field request) {
@@ -143,8 +143,8 @@ final class ResourceClaimRules {
                         .forEach(problem -> fieldValidator.errors().invalid(request.path(), part, problem));
             }
         }
-        if (parts.length > 2 || !names.contains(request.text())) {
-            fieldValidator.invalidText(
+        if (parts.length > 2 || !requestNames.contains(request.text())) {
+            fieldValidator.invalidString(
                     request,
                     "must be the name of a request in the claim or the name of a request and a subrequest separated by"
                             + " '/'");

@@ -30,14 +30,14 @@ final class ResourceClaimStatusRules {
     private final Field claim;
     private final Field status;
     private final Field oldStatus;
-    private final ResourceClaimRules requests;
+    private final ResourceClaimRules claimRules;
     private final FieldValidator fieldValidator;
 
     ResourceClaimStatusRules(Field claim, Field old, FieldValidator fieldValidator) {
         this.claim = claim;
         this.status = claim.get("status");
         this.oldStatus = old.get("status");
-        this.requests = new ResourceClaimRules(claim.get("spec"), fieldValidator);
+        this.claimRules = new ResourceClaimRules(claim.get("spec"), fieldValidator);
         this.fieldValidator = fieldValidator;
     }
 
@@ -58,7 +58,7 @@ final class ResourceClaimStatusRules {
     void check() {
         Field reservedFor = status.get("reservedFor");
         Field allocation = status.get("allocation");
-        boolean consumerAdded = consumers(reservedFor);
+        boolean consumerAdded = validateReservedFor(reservedFor);
         validateDeviceStatuses(status.get("devices"));
         if (reservedFor.size() > 0 && allocation.isAbsent()) {
             fieldValidator.forbidden(reservedFor, "may not be specified when `allocated` is not set");
@@ -68,20 +68,20 @@ final class ResourceClaimStatusRules {
                     "new entries may not be added while `deallocationRequested` or `deletionTimestamp` are set");
         }
         if (allocation.isPresent() && oldStatus.get("allocation").isPresent()) {
-            fieldValidator.immutable(allocation, oldStatus.get("allocation"));
+            fieldValidator.validateImmutable(allocation, oldStatus.get("allocation"));
         } else if (allocation.isPresent()) {
             validateAllocation(allocation);
         }
     }
 
     /** Returns whether the update adds a consumer. */
-    private boolean consumers(Field reservedFor) {
+    private boolean validateReservedFor(Field reservedFor) {
         Field stored = oldStatus.get("reservedFor");
-        List<Field> added = added(reservedFor, stored);
+        List<Field> added = addedItems(reservedFor, stored);
         if (added.isEmpty() && reservedFor.size() <= stored.size()) {
             return false;
         }
-        ResourceSliceRules.set(reservedFor, MAX_CONSUMERS, "uid", fieldValidator, consumer -> {
+        ResourceSliceRules.validateSet(reservedFor, MAX_CONSUMERS, "uid", fieldValidator, consumer -> {
             if (added.stream().anyMatch(consumer::semanticallyEquals)) {
                 List.of("resource", "name", "uid")
                         .forEach(field -> fieldValidator.requireNonEmpty(consumer.get(field)));
@@ -90,7 +90,7 @@ final class ResourceClaimStatusRules {
         return !added.isEmpty();
     }
 
-    private static List<Field> added(Field list, Field stored) {
+    private static List<Field> addedItems(Field list, Field stored) {
         Set<Object> known = new HashSet<>();
         stored.items().forEach(item -> known.add(item.value()));
         return list.items().stream()
@@ -104,7 +104,7 @@ final class ResourceClaimStatusRules {
             return;
         }
         Set<List<String>> allocated = allocatedDevices(claim);
-        added(devices, stored).forEach(device -> validateDeviceStatus(device, allocated));
+        addedItems(devices, stored).forEach(device -> validateDeviceStatus(device, allocated));
         Set<List<String>> seen = new HashSet<>();
         for (Field device : devices.items()) {
             if (!seen.add(deviceId(device))) {
@@ -122,19 +122,19 @@ final class ResourceClaimStatusRules {
         }
         Field conditions = device.get("conditions");
         validateMaxItems(conditions, MAX_CONDITIONS);
-        fieldValidator.conditions(conditions);
+        fieldValidator.validateConditions(conditions);
         if (device.get("data").isPresent()) {
             DeviceRules.validateRawObject(device.get("data"), fieldValidator);
         }
         Field network = device.get("networkData");
-        fieldValidator.tooLong(network.get("interfaceName"), MAX_INTERFACE_NAME_LENGTH);
-        fieldValidator.tooLong(network.get("hardwareAddress"), MAX_HARDWARE_ADDRESS_LENGTH);
-        ResourceSliceRules.set(
+        fieldValidator.validateMaxLength(network.get("interfaceName"), MAX_INTERFACE_NAME_LENGTH);
+        fieldValidator.validateMaxLength(network.get("hardwareAddress"), MAX_HARDWARE_ADDRESS_LENGTH);
+        ResourceSliceRules.validateSet(
                 network.get("ips"),
                 MAX_IPS,
                 "",
                 fieldValidator,
-                ip -> fieldValidator.text(ip, IpValidation::interfaceAddress));
+                ip -> fieldValidator.validateString(ip, IpValidation::validateInterfaceAddress));
     }
 
     private static String formatId(Field device) {
@@ -146,7 +146,7 @@ final class ResourceClaimStatusRules {
         Field results = allocation.get("devices", "results");
         if (validateMaxItems(results, MAX_RESULTS)) {
             for (Field result : results.items()) {
-                requests.validateRequestName(result.get("request"));
+                claimRules.validateRequestName(result.get("request"));
                 validateDevice(result);
                 DeviceRules.validateBindingConditions(result, fieldValidator);
             }
@@ -162,19 +162,19 @@ final class ResourceClaimStatusRules {
 
     private void validateConfiguration(Field configuration) {
         if (fieldValidator.requireNonEmpty(configuration.get("source"))) {
-            fieldValidator.oneOf(configuration.get("source"), "FromClaim", "FromClass");
+            fieldValidator.validateOneOf(configuration.get("source"), "FromClaim", "FromClass");
         }
-        requests.validateRequestNames(configuration.get("requests"));
+        claimRules.validateRequestNames(configuration.get("requests"));
         DeviceRules.validateConfiguration(configuration, fieldValidator);
     }
 
     private void validateDevice(Field device) {
         DeviceRules.validateDriver(device.get("driver"), fieldValidator);
         DeviceRules.validatePoolName(device.get("pool"), fieldValidator);
-        fieldValidator.text(device.get("device"), Names::dns1123Label);
+        fieldValidator.validateString(device.get("device"), Names::dns1123Label);
         Field share = device.get("shareID");
         if (share.isPresent() && !UUID.matcher(share.text()).matches()) {
-            fieldValidator.invalidText(
+            fieldValidator.invalidString(
                     share,
                     "uid must be in RFC 4122 normalized form, `xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx` with lowercase hexadecimal characters");
         }

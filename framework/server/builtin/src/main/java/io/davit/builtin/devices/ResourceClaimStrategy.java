@@ -20,8 +20,8 @@ final class ResourceClaimStrategy extends KindStrategy {
     }
 
     @Override
-    public void defaults(ObjectNode object) {
-        ResourceClaimDefaults.apply(Defaulting.object(object, "spec"));
+    public void setDefaults(ObjectNode object) {
+        ResourceClaimDefaults.apply(Defaulting.ensureObject(object, "spec"));
         ResourceClaimDefaults.applyToStatus(object);
     }
 
@@ -40,7 +40,7 @@ final class ResourceClaimStrategy extends KindStrategy {
 
     /** Deallocating a device removes its status, which only its driver would otherwise remove. */
     @Override
-    protected void statusUpdated(ObjectNode object, ObjectNode old) {
+    protected void beforeStatusUpdate(ObjectNode object, ObjectNode old) {
         Set<List<String>> deallocated = ResourceClaimStatusRules.allocatedDevices(Field.of(old));
         deallocated.removeAll(ResourceClaimStatusRules.allocatedDevices(Field.of(object)));
         if (object.at("/status/devices") instanceof ArrayNode devices) {

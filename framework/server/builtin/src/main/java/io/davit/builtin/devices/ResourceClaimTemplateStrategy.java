@@ -17,15 +17,15 @@ final class ResourceClaimTemplateStrategy extends KindStrategy {
     }
 
     @Override
-    public void defaults(ObjectNode object) {
-        ResourceClaimDefaults.apply(Defaulting.object(Defaulting.object(object, "spec"), "spec"));
+    public void setDefaults(ObjectNode object) {
+        ResourceClaimDefaults.apply(Defaulting.ensureObject(Defaulting.ensureObject(object, "spec"), "spec"));
     }
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field template = Field.of(object).get("spec");
         FieldValidator fieldValidator = FieldValidator.into(errors);
-        fieldValidator.labels(template.get("metadata", "labels"));
+        fieldValidator.validateLabels(template.get("metadata", "labels"));
         ResourceClaimRules.check(template.get("spec"), fieldValidator);
     }
 

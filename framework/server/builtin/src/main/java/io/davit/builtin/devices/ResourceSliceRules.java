@@ -40,9 +40,9 @@ final class ResourceSliceRules {
         DeviceRules.validateDriver(spec.get("driver"), fieldValidator);
         validatePool(spec.get("pool"));
         if (old != null) {
-            fieldValidator.immutableText(spec.get("pool", "name"), old.get("pool", "name"));
-            fieldValidator.immutableText(spec.get("driver"), old.get("driver"));
-            fieldValidator.immutable(spec.get("nodeName"), old.get("nodeName"));
+            fieldValidator.validateImmutableString(spec.get("pool", "name"), old.get("pool", "name"));
+            fieldValidator.validateImmutableString(spec.get("driver"), old.get("driver"));
+            fieldValidator.validateImmutable(spec.get("nodeName"), old.get("nodeName"));
         }
         validateNodeSelection();
         Field devices = spec.get("devices");
@@ -52,19 +52,19 @@ final class ResourceSliceRules {
         boolean perDevice = spec.get("perDeviceNodeSelection").isTrue();
         int max =
                 devices.items().stream().anyMatch(ResourceSliceRules::isAdvanced) ? MAX_ADVANCED_DEVICES : MAX_DEVICES;
-        set(
+        validateSet(
                 devices,
                 max,
                 "name",
                 fieldValidator,
-                device -> new SliceDeviceRules(device, before(device), perDevice, fieldValidator).check());
-        set(spec.get("sharedCounters"), MAX_COUNTER_SETS, "name", fieldValidator, this::validateCounterSet);
+                device -> new SliceDeviceRules(device, findOldDevice(device), perDevice, fieldValidator).check());
+        validateSet(spec.get("sharedCounters"), MAX_COUNTER_SETS, "name", fieldValidator, this::validateCounterSet);
     }
 
     /**
      * Validates each element of a list, and that their names are unique. The elements of an oversized list are skipped.
      */
-    static void set(Field list, int max, String key, FieldValidator fieldValidator, Consumer<Field> check) {
+    static void validateSet(Field list, int max, String key, FieldValidator fieldValidator, Consumer<Field> check) {
         if (list.size() > max) {
             fieldValidator.errors().tooMany(list.path(), list.size(), max);
             return;
@@ -83,13 +83,13 @@ final class ResourceSliceRules {
         return device.get("taints").size() > 0 || device.get("consumesCounters").size() > 0;
     }
 
-    private @Nullable Field before(Field device) {
+    private @Nullable Field findOldDevice(Field device) {
         if (old == null) {
             return null;
         }
         String name = device.get("name").text();
         return old.get("devices").items().stream()
-                .filter(each -> each.get("name").is(name))
+                .filter(each -> each.get("name").hasValue(name))
                 .findFirst()
                 .orElse(null);
     }
@@ -109,10 +109,10 @@ final class ResourceSliceRules {
         List<String> setFields = new ArrayList<>();
         Field node = spec.get("nodeName");
         if (node.isPresent() && node.isZero()) {
-            fieldValidator.invalidText(node, "must be either unset or set to a non-empty string");
+            fieldValidator.invalidString(node, "must be either unset or set to a non-empty string");
         } else if (node.isPresent()) {
             setFields.add("`nodeName`");
-            fieldValidator.text(node, Names::dns1123Subdomain);
+            fieldValidator.validateString(node, Names::dns1123Subdomain);
         }
         Field selector = spec.get("nodeSelector");
         if (selector.isPresent()) {
@@ -122,7 +122,10 @@ final class ResourceSliceRules {
             if (terms.size() != 1) {
                 fieldValidator
                         .errors()
-                        .invalid(terms.path(), DeviceRules.terms(terms), "must have exactly one node selector term");
+                        .invalid(
+                                terms.path(),
+                                DeviceRules.formatTerms(terms),
+                                "must have exactly one node selector term");
             }
         }
         for (String flag : List.of("allNodes", "perDeviceNodeSelection")) {
@@ -145,7 +148,7 @@ final class ResourceSliceRules {
     }
 
     private void validateCounterSet(Field set) {
-        fieldValidator.neededText(set.get("name"), Names::dns1123Label);
+        fieldValidator.requireString(set.get("name"), Names::dns1123Label);
         validateCounters(set.get("counters"), MAX_COUNTERS, fieldValidator);
     }
 

@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Validation for ResourceSlices, whose driver, pool name and node are immutable. */
 final class ResourceSliceStrategy extends KindStrategy {
 
-    private static final List<String> LISTS = List.of("ints", "bools", "strings", "versions");
+    private static final List<String> LIST_ATTRIBUTE_FIELDS = List.of("ints", "bools", "strings", "versions");
 
     private final Clock clock;
 
@@ -24,14 +24,14 @@ final class ResourceSliceStrategy extends KindStrategy {
     }
 
     @Override
-    public void defaults(ObjectNode object) {
-        ObjectNode spec = Defaulting.object(object, "spec");
+    public void setDefaults(ObjectNode object) {
+        ObjectNode spec = Defaulting.ensureObject(object, "spec");
         for (ObjectNode device : Defaulting.objects(spec, "devices")) {
             for (ObjectNode taint : Defaulting.objects(device, "taints")) {
                 if (Field.of(taint).get("effect").isZero()) {
                     taint.remove("effect");
                 }
-                Defaulting.pointer(
+                Defaulting.defaultStringPointer(
                         taint,
                         "timeAdded",
                         clock.instant().truncatedTo(ChronoUnit.SECONDS).toString());
@@ -41,12 +41,12 @@ final class ResourceSliceStrategy extends KindStrategy {
 
     @Override
     protected void beforeCreate(ObjectNode object) {
-        dropUnready(object);
+        dropDisabledFields(object);
     }
 
     @Override
     protected void beforeUpdate(ObjectNode object, ObjectNode old) {
-        dropUnready(object);
+        dropDisabledFields(object);
         // An empty map is not stored, so it must not advance the generation.
         for (ObjectNode device : Defaulting.objects(object.get("spec"), "devices")) {
             if (device.path("capacity").isEmpty()) {
@@ -56,13 +56,13 @@ final class ResourceSliceStrategy extends KindStrategy {
     }
 
     /** Drops the fields of disabled features: list-valued attributes, and devices that map to node resources. */
-    private static void dropUnready(ObjectNode object) {
+    private static void dropDisabledFields(ObjectNode object) {
         for (ObjectNode device : Defaulting.objects(Defaulting.objectOrNull(object, "spec"), "devices")) {
             device.remove("nodeAllocatableResourceMappings");
             if (device.get("attributes") instanceof ObjectNode attributes) {
                 attributes.values().forEach(attribute -> {
                     if (attribute instanceof ObjectNode values) {
-                        values.remove(LISTS);
+                        values.remove(LIST_ATTRIBUTE_FIELDS);
                     }
                 });
             }

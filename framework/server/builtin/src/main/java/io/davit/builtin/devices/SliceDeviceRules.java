@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** Validates one device of a ResourceSlice. */
 final class SliceDeviceRules {
 
-    private static final int MAX_FACTS = 32;
+    private static final int MAX_ATTRIBUTES_AND_CAPACITIES = 32;
     private static final int MAX_VALUES = 48;
     private static final int MAX_TAINTS = 16;
     private static final int MAX_CONSUMPTIONS = 2;
@@ -44,14 +44,16 @@ final class SliceDeviceRules {
     }
 
     void check() {
-        fieldValidator.text(device.get("name"), Names::dns1123Label);
+        fieldValidator.validateString(device.get("name"), Names::dns1123Label);
         Field attributes = device.get("attributes");
         int entryCount = attributes.size() + device.get("capacity").size();
-        if (entryCount > MAX_FACTS) {
-            invalidCount(entryCount, "the total number of attributes and capacities must not exceed " + MAX_FACTS);
+        if (entryCount > MAX_ATTRIBUTES_AND_CAPACITIES) {
+            reportInvalidCount(
+                    entryCount,
+                    "the total number of attributes and capacities must not exceed " + MAX_ATTRIBUTES_AND_CAPACITIES);
         }
         if (attributes.size() > MAX_VALUES) {
-            invalidCount(attributes.size(), "the total number of attribute values must not exceed " + MAX_VALUES);
+            reportInvalidCount(attributes.size(), "the total number of attribute values must not exceed " + MAX_VALUES);
         }
         for (Field.Entry attribute : attributes.entries()) {
             DeviceRules.validateQualifiedName(attribute.key(), attributes.path(), fieldValidator);
@@ -61,16 +63,16 @@ final class SliceDeviceRules {
         if (old == null || !old.get("taints").semanticallyEquals(device.get("taints"))) {
             validateTaints(device.get("taints"));
         }
-        ResourceSliceRules.set(
+        ResourceSliceRules.validateSet(
                 device.get("consumesCounters"), MAX_CONSUMPTIONS, "counterSet", fieldValidator, consumption -> {
-                    fieldValidator.neededText(consumption.get("counterSet"), Names::dns1123Label);
+                    fieldValidator.requireString(consumption.get("counterSet"), Names::dns1123Label);
                     ResourceSliceRules.validateCounters(consumption.get("counters"), MAX_COUNTERS, fieldValidator);
                 });
         validateNodeSelection();
         DeviceRules.validateBindingConditions(device, fieldValidator);
     }
 
-    private void invalidCount(int count, String detail) {
+    private void reportInvalidCount(int count, String detail) {
         fieldValidator.errors().invalid(device.path(), count, detail);
     }
 
@@ -86,13 +88,13 @@ final class SliceDeviceRules {
         Field text = attribute.get("string");
         Field version = attribute.get("version");
         if (text.isPresent()) {
-            fieldValidator.tooLong(text, MAX_VALUE_LENGTH);
+            fieldValidator.validateMaxLength(text, MAX_VALUE_LENGTH);
         }
         if (version.isPresent()) {
             if (!VERSION.matcher(version.text()).matches()) {
-                fieldValidator.invalidText(version, "must be a string compatible with semver.org spec 2.0.0");
+                fieldValidator.invalidString(version, "must be a string compatible with semver.org spec 2.0.0");
             }
-            fieldValidator.tooLong(version, MAX_VALUE_LENGTH);
+            fieldValidator.validateMaxLength(version, MAX_VALUE_LENGTH);
         }
         long values = List.of("int", "bool", "string", "version").stream()
                 .filter(kind -> attribute.get(kind).isPresent())
@@ -123,8 +125,8 @@ final class SliceDeviceRules {
             return;
         }
         for (Field taint : taints.items()) {
-            fieldValidator.text(taint.get("key"), Labels::key);
-            fieldValidator.text(taint.get("value"), Labels::value);
+            fieldValidator.validateString(taint.get("key"), Labels::key);
+            fieldValidator.validateString(taint.get("value"), Labels::value);
             DeviceRules.validateEffect(taint.get("effect"), true, fieldValidator);
         }
     }
@@ -147,10 +149,10 @@ final class SliceDeviceRules {
         }
         List<String> setFields = new ArrayList<>();
         if (node.isPresent() && node.isZero()) {
-            fieldValidator.invalidText(node, "must not be empty");
+            fieldValidator.invalidString(node, "must not be empty");
         } else if (node.isPresent()) {
             setFields.add("`nodeName`");
-            fieldValidator.text(node, Names::dns1123Subdomain);
+            fieldValidator.validateString(node, Names::dns1123Subdomain);
         }
         if (selector.isPresent()) {
             setFields.add("`nodeSelector`");

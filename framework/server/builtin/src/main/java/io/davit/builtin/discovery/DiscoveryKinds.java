@@ -14,14 +14,14 @@ public final class DiscoveryKinds {
                         .namespaced()
                         .shortNames("ep")
                         .columns(EndpointColumns::endpoints)
-                        .createdByPut()
+                        .allowCreateOnUpdate()
                         .metadataChecks(2, 1, 2)
                         .deprecated("v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice")
-                        .rules(new EndpointsStrategy()),
+                        .withStrategy(new EndpointsStrategy()),
                 BuiltInKind.of("discovery.k8s.io/v1", "EndpointSlice", "endpointslices")
                         .namespaced()
                         .columns(EndpointColumns::endpointSlices)
                         .metadataChecks(1, 1, 1)
-                        .rules(new EndpointSliceStrategy()));
+                        .withStrategy(new EndpointSliceStrategy()));
     }
 }

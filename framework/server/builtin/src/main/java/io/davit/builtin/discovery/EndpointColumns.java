@@ -64,7 +64,7 @@ final class EndpointColumns {
 
     private static String sliceAddresses(ObjectNode slice) {
         List<String> all = new ArrayList<>();
-        slice.path("endpoints").forEach(each -> all.addAll(Cells.texts(each.path("addresses"))));
+        slice.path("endpoints").forEach(each -> all.addAll(Cells.strings(each.path("addresses"))));
         return unsetIfEmpty(Cells.joinTruncated(all, 3, ","));
     }
 

@@ -25,7 +25,7 @@ final class EndpointSliceStrategy extends KindStrategy {
     private static final int MAX_PORTS = 20000;
     private static final int MAX_ENDPOINTS = 1000;
     private static final int MAX_ADDRESSES = 100;
-    private static final int MAX_TOPOLOGY = 16;
+    private static final int MAX_TOPOLOGY_LABELS = 16;
     private static final int MAX_HINTS = 8;
 
     EndpointSliceStrategy() {
@@ -33,12 +33,12 @@ final class EndpointSliceStrategy extends KindStrategy {
     }
 
     @Override
-    public void defaults(ObjectNode object) {
+    public void setDefaults(ObjectNode object) {
         for (ObjectNode port : Defaulting.objects(object, "ports")) {
             if (Field.of(port).get("name").isAbsent()) {
                 port.put("name", "");
             }
-            Defaulting.pointer(port, "protocol", "TCP");
+            Defaulting.defaultStringPointer(port, "protocol", "TCP");
         }
     }
 
@@ -78,7 +78,7 @@ final class EndpointSliceStrategy extends KindStrategy {
         Field.of(object)
                 .get("endpoints")
                 .items()
-                .forEach(endpoint -> all.addAll(endpoint.get("addresses").texts()));
+                .forEach(endpoint -> all.addAll(endpoint.get("addresses").strings()));
         return all;
     }
 
@@ -90,7 +90,7 @@ final class EndpointSliceStrategy extends KindStrategy {
         FieldValidator fieldValidator = FieldValidator.into(errors);
         Field type = slice.get("addressType");
         if (fieldValidator.requireNonEmpty(type)) {
-            fieldValidator.oneOf(type, "FQDN", "IPv4", "IPv6");
+            fieldValidator.validateOneOf(type, "FQDN", "IPv4", "IPv6");
         }
         validatePorts(slice.get("ports"), fieldValidator);
         Field endpoints = slice.get("endpoints");
@@ -110,14 +110,14 @@ final class EndpointSliceStrategy extends KindStrategy {
         for (Field port : ports.items()) {
             Field name = port.get("name");
             if (!name.isZero()) {
-                fieldValidator.text(name, Names::dns1123Label);
+                fieldValidator.validateString(name, Names::dns1123Label);
             }
             if (!names.add(name.text())) {
                 fieldValidator.errors().duplicate(name.path(), name.text());
             }
-            fieldValidator.oneOf(port.get("protocol"), "SCTP", "TCP", "UDP");
+            fieldValidator.validateOneOf(port.get("protocol"), "SCTP", "TCP", "UDP");
             if (port.get("appProtocol").isPresent()) {
-                fieldValidator.qualifiedName(port.get("appProtocol"));
+                fieldValidator.validateQualifiedName(port.get("appProtocol"));
             }
         }
     }
@@ -134,16 +134,16 @@ final class EndpointSliceStrategy extends KindStrategy {
                 .filter(address -> !known.contains(address.text()))
                 .forEach(address -> validateAddress(addresses, address, type, fieldValidator));
         if (endpoint.get("hostname").isPresent()) {
-            fieldValidator.text(endpoint.get("hostname"), Names::dns1123Label);
+            fieldValidator.validateString(endpoint.get("hostname"), Names::dns1123Label);
         }
         if (endpoint.get("nodeName").isPresent()) {
-            fieldValidator.text(endpoint.get("nodeName"), Names::dns1123Subdomain);
+            fieldValidator.validateString(endpoint.get("nodeName"), Names::dns1123Subdomain);
         }
         Field topology = endpoint.get("deprecatedTopology");
-        if (topology.size() > MAX_TOPOLOGY) {
-            fieldValidator.errors().tooMany(topology.path(), topology.size(), MAX_TOPOLOGY);
+        if (topology.size() > MAX_TOPOLOGY_LABELS) {
+            fieldValidator.errors().tooMany(topology.path(), topology.size(), MAX_TOPOLOGY_LABELS);
         }
-        fieldValidator.labels(topology);
+        fieldValidator.validateLabels(topology);
         validateHints(endpoint.get("hints", "forZones"), Labels::value, fieldValidator);
         validateHints(endpoint.get("hints", "forNodes"), Names::dns1123Subdomain, fieldValidator);
     }
@@ -151,7 +151,7 @@ final class EndpointSliceStrategy extends KindStrategy {
     private static void validateAddress(Field addresses, Field address, String type, FieldValidator fieldValidator) {
         switch (type) {
             case "IPv4", "IPv6" -> {
-                if (!fieldValidator.text(address, IpValidation::address)) {
+                if (!fieldValidator.validateString(address, IpValidation::validateAddress)) {
                     return;
                 }
                 Ip parsed = Ip.lenient(address.text());
@@ -160,11 +160,11 @@ final class EndpointSliceStrategy extends KindStrategy {
                             .errors()
                             .invalid(addresses.path(), address.text(), "must be an " + type + " address");
                 }
-                fieldValidator.text(address, IpValidation::special);
+                fieldValidator.validateString(address, IpValidation::validateNonSpecial);
             }
             case "FQDN" -> {
                 if (fieldValidator.requireNonEmpty(address)) {
-                    fieldValidator.text(address, EndpointSliceStrategy::domainName);
+                    fieldValidator.validateString(address, EndpointSliceStrategy::validateDomainName);
                 }
             }
             default -> {}
@@ -172,7 +172,7 @@ final class EndpointSliceStrategy extends KindStrategy {
     }
 
     /** Validates a domain name with at least two labels and an optional trailing dot. */
-    private static List<String> domainName(String text) {
+    private static List<String> validateDomainName(String text) {
         String stripped = text.endsWith(".") ? text.substring(0, text.length() - 1) : text;
         List<String> problems = Names.dns1123Subdomain(stripped);
         if (!problems.isEmpty()) {
@@ -194,7 +194,7 @@ final class EndpointSliceStrategy extends KindStrategy {
             if (!names.add(name.text())) {
                 fieldValidator.errors().duplicate(name.path(), name.text());
             }
-            fieldValidator.text(name, rule);
+            fieldValidator.validateString(name, rule);
         }
     }
 
@@ -202,13 +202,14 @@ final class EndpointSliceStrategy extends KindStrategy {
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         check(object, addresses(old), errors);
         FieldValidator.into(errors)
-                .immutable(Field.of(object).get("addressType"), Field.of(old).get("addressType"));
+                .validateImmutable(
+                        Field.of(object).get("addressType"), Field.of(old).get("addressType"));
     }
 
     @Override
-    public void warnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
+    public void addWarnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
         Field slice = Field.of(object);
-        if (slice.get("addressType").is("FQDN")) {
+        if (slice.get("addressType").hasValue("FQDN")) {
             if (old == null) {
                 warn.accept("spec.addressType: FQDN endpoints are deprecated");
             }

@@ -20,9 +20,9 @@ final class EndpointsStrategy extends KindStrategy {
     }
 
     @Override
-    public void defaults(ObjectNode object) {
+    public void setDefaults(ObjectNode object) {
         for (ObjectNode subset : Defaulting.objects(object, "subsets")) {
-            Defaulting.objects(subset, "ports").forEach(port -> Defaulting.text(port, "protocol", "TCP"));
+            Defaulting.objects(subset, "ports").forEach(port -> Defaulting.defaultString(port, "protocol", "TCP"));
         }
     }
 
@@ -43,34 +43,34 @@ final class EndpointsStrategy extends KindStrategy {
     }
 
     private static void validateAddress(Field address, FieldValidator fieldValidator) {
-        fieldValidator.text(address.get("ip"), IpValidation::address);
+        fieldValidator.validateString(address.get("ip"), IpValidation::validateAddress);
         if (!address.get("hostname").isZero()) {
-            fieldValidator.text(address.get("hostname"), Names::dns1123Label);
+            fieldValidator.validateString(address.get("hostname"), Names::dns1123Label);
         }
         if (address.get("nodeName").isPresent()) {
-            fieldValidator.text(address.get("nodeName"), Names::dns1123Subdomain);
+            fieldValidator.validateString(address.get("nodeName"), Names::dns1123Subdomain);
         }
-        fieldValidator.text(address.get("ip"), IpValidation::special);
+        fieldValidator.validateString(address.get("ip"), IpValidation::validateNonSpecial);
     }
 
     private static void validatePort(Field port, boolean requireName, FieldValidator fieldValidator) {
         Field name = port.get("name");
         if (!name.isZero()) {
-            fieldValidator.text(name, Names::dns1123Label);
+            fieldValidator.validateString(name, Names::dns1123Label);
         } else if (requireName) {
             fieldValidator.required(name);
         }
-        fieldValidator.port(port.get("port"));
+        fieldValidator.validatePort(port.get("port"));
         if (fieldValidator.requireNonEmpty(port.get("protocol"))) {
-            fieldValidator.oneOf(port.get("protocol"), "SCTP", "TCP", "UDP");
+            fieldValidator.validateOneOf(port.get("protocol"), "SCTP", "TCP", "UDP");
         }
         if (port.get("appProtocol").isPresent()) {
-            fieldValidator.qualifiedName(port.get("appProtocol"));
+            fieldValidator.validateQualifiedName(port.get("appProtocol"));
         }
     }
 
     @Override
-    public void warnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
+    public void addWarnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
         for (Field subset : Field.of(object).get("subsets").items()) {
             for (String list : List.of("addresses", "notReadyAddresses")) {
                 for (Field address : subset.get(list).items()) {

@@ -14,7 +14,7 @@ public final class EventKinds {
                 BuiltInKind.of("v1", "Event", "events")
                         .namespaced()
                         .shortNames("ev")
-                        .selectable(
+                        .selectableFields(
                                 "involvedObject.kind",
                                 "involvedObject.namespace",
                                 "involvedObject.name",
@@ -27,14 +27,14 @@ public final class EventKinds {
                                 "source:source.component=.reportingComponent",
                                 "type")
                         .columns(EventColumns::events)
-                        .createdByPut()
+                        .allowCreateOnUpdate()
                         .metadataChecks(1, 0, 0)
                         .metadataTiming(MetadataChecks.Timing.WHEN_VALID)
-                        .rules(new EventStrategy(false)),
+                        .withStrategy(new EventStrategy(false)),
                 BuiltInKind.of("events.k8s.io/v1", "Event", "events")
                         .namespaced()
                         .shortNames("ev")
-                        .selectable(
+                        .selectableFields(
                                 "regarding.kind",
                                 "regarding.namespace",
                                 "regarding.name",
@@ -46,9 +46,9 @@ public final class EventKinds {
                                 "reportingController",
                                 "type")
                         .columns(EventColumns::events)
-                        .createdByPut()
+                        .allowCreateOnUpdate()
                         .metadataTiming(MetadataChecks.Timing.LAST)
                         .storedAs("v1", new EventConverter())
-                        .rules(new EventStrategy(true)));
+                        .withStrategy(new EventStrategy(true)));
     }
 }

@@ -23,7 +23,7 @@ final class EventStrategy extends KindStrategy implements DeletionRules {
 
     private static final int MAX_TEXT_LENGTH = 128;
     private static final int MAX_NOTE_LENGTH = 1024;
-    private static final List<String> FIXED = List.of(
+    private static final List<String> IMMUTABLE_FIELDS = List.of(
             "involvedObject",
             "reason",
             "message",
@@ -38,7 +38,7 @@ final class EventStrategy extends KindStrategy implements DeletionRules {
             "related",
             "reportingComponent",
             "reportingInstance");
-    private static final Set<String> TEXTS =
+    private static final Set<String> STRING_FIELDS =
             Set.of("reason", "message", "type", "action", "reportingComponent", "reportingInstance");
 
     private final boolean strict;
@@ -49,7 +49,7 @@ final class EventStrategy extends KindStrategy implements DeletionRules {
     }
 
     @Override
-    public boolean hasDependents() {
+    public boolean canHaveDependents() {
         return false;
     }
 
@@ -57,7 +57,7 @@ final class EventStrategy extends KindStrategy implements DeletionRules {
     public void validate(ObjectNode object, FieldErrors errors) {
         Field event = Field.of(object);
         FieldValidator fieldValidator = FieldValidator.into(errors);
-        validateLoose(event, fieldValidator);
+        validateLegacy(event, fieldValidator);
         if (!strict) {
             return;
         }
@@ -65,7 +65,7 @@ final class EventStrategy extends KindStrategy implements DeletionRules {
         if (event.get("eventTime").isZero()) {
             fieldValidator.required(event.get("eventTime"));
         }
-        if (!event.get("type").is("Normal") && !event.get("type").is("Warning")) {
+        if (!event.get("type").hasValue("Normal") && !event.get("type").hasValue("Warning")) {
             errors.invalid(
                     FieldPath.of("type"),
                     "",
@@ -83,7 +83,7 @@ final class EventStrategy extends KindStrategy implements DeletionRules {
     }
 
     private static @Nullable Object toErrorValue(String field, Field value) {
-        if (TEXTS.contains(field)) {
+        if (STRING_FIELDS.contains(field)) {
             return value.text();
         }
         return switch (field) {
@@ -95,19 +95,19 @@ final class EventStrategy extends KindStrategy implements DeletionRules {
         };
     }
 
-    private void validateLoose(Field event, FieldValidator fieldValidator) {
+    private void validateLegacy(Field event, FieldValidator fieldValidator) {
         Field field = event.get("involvedObject", "namespace");
         String namespace = event.get("metadata", "namespace").text();
         boolean timed = !event.get("eventTime").isZero();
         boolean clusterWide = namespace.equals("default") || (timed && namespace.equals("kube-system"));
-        boolean fits = field.text().isEmpty() ? clusterWide : timed || field.is(namespace);
+        boolean fits = field.text().isEmpty() ? clusterWide : timed || field.hasValue(namespace);
         if (!fits) {
-            fieldValidator.invalidText(field, "does not match event.namespace");
+            fieldValidator.invalidString(field, "does not match event.namespace");
         }
         if (timed) {
             validateWithEventTime(event, fieldValidator);
         }
-        fieldValidator.text(
+        fieldValidator.validateString(
                 event.get("metadata", "namespace").withPath(FieldPath.of("namespace")), Names::dns1123Subdomain);
     }
 
@@ -115,15 +115,15 @@ final class EventStrategy extends KindStrategy implements DeletionRules {
         Field reporter = event.get("reportingComponent")
                 .withPath(FieldPath.of(strict ? "reportingController" : "reportingComponent"));
         fieldValidator.requireNonEmpty(reporter);
-        fieldValidator.qualifiedName(reporter);
+        fieldValidator.validateQualifiedName(reporter);
         for (String text : List.of("reportingInstance", "action", "reason")) {
             fieldValidator.requireNonEmpty(event.get(text));
-            tooLong(event.get(text), MAX_TEXT_LENGTH, fieldValidator);
+            validateMaxLength(event.get(text), MAX_TEXT_LENGTH, fieldValidator);
         }
-        tooLong(event.get("message"), MAX_NOTE_LENGTH, fieldValidator);
+        validateMaxLength(event.get("message"), MAX_NOTE_LENGTH, fieldValidator);
     }
 
-    private static void tooLong(Field text, int max, FieldValidator fieldValidator) {
+    private static void validateMaxLength(Field text, int max, FieldValidator fieldValidator) {
         if (text.text().getBytes(StandardCharsets.UTF_8).length > max) {
             fieldValidator.errors().invalid(text.path(), "", "can have at most " + max + " characters");
         }
@@ -146,14 +146,14 @@ final class EventStrategy extends KindStrategy implements DeletionRules {
         FieldValidator fieldValidator = FieldValidator.into(errors);
         Field now = Field.of(object);
         Field before = Field.of(old);
-        validateLoose(now, fieldValidator);
+        validateLegacy(now, fieldValidator);
         if (!strict) {
             return;
         }
         if (!now.get("series").semanticallyEquals(before.get("series"))) {
             validateSeries(now.get("series"), fieldValidator);
         }
-        for (String field : FIXED) {
+        for (String field : IMMUTABLE_FIELDS) {
             Field each = now.get(field);
             FieldPath path = field.equals("reportingComponent") ? FieldPath.of("reportingController") : each.path();
             // Unlike the other structs, related is a pointer: an empty one is a value.

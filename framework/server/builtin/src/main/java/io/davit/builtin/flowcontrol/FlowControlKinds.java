@@ -11,17 +11,17 @@ public final class FlowControlKinds {
     public static List<BuiltInKind> all() {
         return List.of(
                 BuiltInKind.of("flowcontrol.apiserver.k8s.io/v1", "FlowSchema", "flowschemas")
-                        .part("status")
+                        .subresource("status")
                         .columns(FlowControlColumns::flowSchemas)
                         .metadataChecks(1, 1, 1)
-                        .rules(new FlowSchemaStrategy()),
+                        .withStrategy(new FlowSchemaStrategy()),
                 BuiltInKind.of(
                                 "flowcontrol.apiserver.k8s.io/v1",
                                 "PriorityLevelConfiguration",
                                 "prioritylevelconfigurations")
-                        .part("status")
+                        .subresource("status")
                         .columns(FlowControlColumns::priorityLevels)
                         .metadataChecks(1, 1, 1)
-                        .rules(new PriorityLevelStrategy()));
+                        .withStrategy(new PriorityLevelStrategy()));
     }
 }

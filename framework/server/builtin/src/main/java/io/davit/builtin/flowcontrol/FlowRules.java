@@ -31,7 +31,7 @@ final class FlowRules {
         rule.get("nonResourceRules").items().forEach(each -> validatePaths(each, fieldValidator));
     }
 
-    static void conditions(ObjectNode object, FieldErrors errors) {
+    static void validateConditions(ObjectNode object, FieldErrors errors) {
         Set<String> types = new HashSet<>();
         for (Field condition : Field.of(object).get("status", "conditions").items()) {
             Field type = condition.get("type");
@@ -44,7 +44,7 @@ final class FlowRules {
 
     private static void validateSubject(Field subject, FieldValidator fieldValidator) {
         String kind = subject.get("kind").text();
-        if (!fieldValidator.oneOf(subject.get("kind"), "Group", "ServiceAccount", "User")) {
+        if (!fieldValidator.validateOneOf(subject.get("kind"), "Group", "ServiceAccount", "User")) {
             return;
         }
         String kindField = lower(kind);
@@ -73,14 +73,14 @@ final class FlowRules {
         if (!kind.equals("ServiceAccount")) {
             return;
         }
-        if (exists && !name.is("*")) {
-            fieldValidator.text(name, Names::dns1123Subdomain);
+        if (exists && !name.hasValue("*")) {
+            fieldValidator.validateString(name, Names::dns1123Subdomain);
         }
         Field namespace = subject.get("namespace");
         if (namespace.isZero()) {
             fieldValidator.required(namespace, "must specify namespace for service account");
         } else {
-            fieldValidator.text(namespace, Names::dns1123Label);
+            fieldValidator.validateString(namespace, Names::dns1123Label);
         }
     }
 
@@ -88,14 +88,14 @@ final class FlowRules {
         if (verbs.size() == 0) {
             fieldValidator.required(verbs, "verbs must contain at least one value");
         } else if (validateWildcardIsAlone(verbs, "verbs", fieldValidator)
-                && !verbs.texts().equals(List.of("*"))
-                && !VERBS.containsAll(verbs.texts())) {
+                && !verbs.strings().equals(List.of("*"))
+                && !VERBS.containsAll(verbs.strings())) {
             fieldValidator.errors().notSupported(verbs.path(), verbs.value(), VERBS);
         }
     }
 
     private static boolean validateWildcardIsAlone(Field list, String description, FieldValidator fieldValidator) {
-        boolean mixed = list.size() > 1 && list.texts().contains("*");
+        boolean mixed = list.size() > 1 && list.strings().contains("*");
         if (mixed) {
             fieldValidator.invalid(list, "if '*' is present, must not specify other " + description);
         }
@@ -118,14 +118,14 @@ final class FlowRules {
                     namespaces, "resource rules that are not cluster scoped must supply at least one namespace");
         } else if (validateWildcardIsAlone(namespaces, "namespaces", fieldValidator)) {
             namespaces.items().stream()
-                    .filter(namespace -> !namespace.is("*"))
-                    .forEach(namespace -> namespace(namespace, fieldValidator));
+                    .filter(namespace -> !namespace.hasValue("*"))
+                    .forEach(namespace -> validateNamespace(namespace, fieldValidator));
         }
     }
 
-    private static void namespace(Field namespace, FieldValidator fieldValidator) {
+    private static void validateNamespace(Field namespace, FieldValidator fieldValidator) {
         Names.dns1123Label(namespace.text())
-                .forEach(problem -> fieldValidator.invalidText(
+                .forEach(problem -> fieldValidator.invalidString(
                         namespace, "each member of this list must be '*' or a DNS-1123 label; " + problem));
     }
 
@@ -135,7 +135,7 @@ final class FlowRules {
         if (urls.size() == 0) {
             fieldValidator.required(urls, "nonResourceURLs must contain at least one value");
         } else if (validateWildcardIsAlone(urls, "non-resource URLs", fieldValidator)
-                && !urls.texts().equals(List.of("*"))) {
+                && !urls.strings().equals(List.of("*"))) {
             urls.items().forEach(url -> validatePath(url, fieldValidator));
         }
     }
@@ -143,24 +143,24 @@ final class FlowRules {
     private static void validatePath(Field url, FieldValidator fieldValidator) {
         String text = url.text();
         if (text.isEmpty()) {
-            fieldValidator.invalidText(url, "must not be empty");
+            fieldValidator.invalidString(url, "must not be empty");
             return;
         }
         if (text.equals("/")) {
             return;
         }
         if (!text.startsWith("/")) {
-            fieldValidator.invalidText(url, "must start with slash");
+            fieldValidator.invalidString(url, "must start with slash");
         }
         if (text.contains(" ")) {
-            fieldValidator.invalidText(url, "must not contain white-space");
+            fieldValidator.invalidString(url, "must not contain white-space");
         }
         if (text.contains("//")) {
-            fieldValidator.invalidText(url, "must not contain double slash");
+            fieldValidator.invalidString(url, "must not contain double slash");
         }
         int star = text.indexOf('*');
         if (star >= 0 && (star != text.length() - 1 || !text.endsWith("/*"))) {
-            fieldValidator.invalidText(url, "wildcard can only do suffix matching");
+            fieldValidator.invalidString(url, "wildcard can only do suffix matching");
         }
     }
 }

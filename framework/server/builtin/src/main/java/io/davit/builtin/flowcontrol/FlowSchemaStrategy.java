@@ -21,8 +21,8 @@ final class FlowSchemaStrategy extends KindStrategy {
     }
 
     @Override
-    public void defaults(ObjectNode object) {
-        Defaulting.positive(Defaulting.object(object, "spec"), "matchingPrecedence", 1000);
+    public void setDefaults(ObjectNode object) {
+        Defaulting.defaultIfZero(Defaulting.ensureObject(object, "spec"), "matchingPrecedence", 1000);
     }
 
     @Override
@@ -42,7 +42,7 @@ final class FlowSchemaStrategy extends KindStrategy {
         if (level.isZero()) {
             fieldValidator.required(level, "must reference a priority level");
         } else {
-            fieldValidator.text(level, Names::dns1123Subdomain);
+            fieldValidator.validateString(level, Names::dns1123Subdomain);
         }
         spec.get("rules").items().forEach(rule -> FlowRules.check(rule, fieldValidator));
     }
@@ -61,6 +61,6 @@ final class FlowSchemaStrategy extends KindStrategy {
 
     @Override
     protected void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        FlowRules.conditions(object, errors);
+        FlowRules.validateConditions(object, errors);
     }
 }

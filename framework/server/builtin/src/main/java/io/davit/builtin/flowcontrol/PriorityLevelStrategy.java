@@ -20,20 +20,20 @@ final class PriorityLevelStrategy extends KindStrategy {
     }
 
     @Override
-    public void defaults(ObjectNode object) {
-        ObjectNode spec = Defaulting.object(object, "spec");
-        if (Field.of(spec).get("type").is("Exempt")) {
-            ObjectNode exempt = Defaulting.object(spec, "exempt");
-            Defaulting.number(exempt, "nominalConcurrencyShares", 0);
-            Defaulting.number(exempt, "lendablePercent", 0);
+    public void setDefaults(ObjectNode object) {
+        ObjectNode spec = Defaulting.ensureObject(object, "spec");
+        if (Field.of(spec).get("type").hasValue("Exempt")) {
+            ObjectNode exempt = Defaulting.ensureObject(spec, "exempt");
+            Defaulting.defaultNumber(exempt, "nominalConcurrencyShares", 0);
+            Defaulting.defaultNumber(exempt, "lendablePercent", 0);
         }
         if (spec.get("limited") instanceof ObjectNode limited) {
-            Defaulting.number(limited, "nominalConcurrencyShares", 30);
-            Defaulting.number(limited, "lendablePercent", 0);
-            if (Defaulting.object(limited, "limitResponse").get("queuing") instanceof ObjectNode queuing) {
-                Defaulting.positive(queuing, "queues", 64);
-                Defaulting.positive(queuing, "handSize", 8);
-                Defaulting.positive(queuing, "queueLengthLimit", 50);
+            Defaulting.defaultNumber(limited, "nominalConcurrencyShares", 30);
+            Defaulting.defaultNumber(limited, "lendablePercent", 0);
+            if (Defaulting.ensureObject(limited, "limitResponse").get("queuing") instanceof ObjectNode queuing) {
+                Defaulting.defaultIfZero(queuing, "queues", 64);
+                Defaulting.defaultIfZero(queuing, "handSize", 8);
+                Defaulting.defaultIfZero(queuing, "queueLengthLimit", 50);
             }
         }
     }
@@ -46,7 +46,7 @@ final class PriorityLevelStrategy extends KindStrategy {
         if (!fieldValidator.requireNonEmpty(type)) {
             return;
         }
-        if (Meta.of(object).name().equals("exempt") != type.is("Exempt")) {
+        if (Meta.of(object).name().equals("exempt") != type.hasValue("Exempt")) {
             fieldValidator.invalid(type, "must be 'Exempt' if and only if `name` is 'exempt'");
         }
         Field limited = spec.get("limited");
@@ -68,7 +68,7 @@ final class PriorityLevelStrategy extends KindStrategy {
                     validateLimited(limited, fieldValidator);
                 }
             }
-            default -> fieldValidator.oneOf(type, "Exempt", "Limited");
+            default -> fieldValidator.validateOneOf(type, "Exempt", "Limited");
         }
     }
 
@@ -118,19 +118,19 @@ final class PriorityLevelStrategy extends KindStrategy {
                     validateQueuing(queuing, fieldValidator);
                 }
             }
-            default -> fieldValidator.oneOf(response.get("type"), "Queue", "Reject");
+            default -> fieldValidator.validateOneOf(response.get("type"), "Queue", "Reject");
         }
     }
 
     private static void validateQueuing(Field queuing, FieldValidator fieldValidator) {
         Field queues = queuing.get("queues");
         Field handSize = queuing.get("handSize");
-        positive(queuing.get("queueLengthLimit"), fieldValidator);
-        positive(queues, fieldValidator);
+        validatePositive(queuing.get("queueLengthLimit"), fieldValidator);
+        validatePositive(queues, fieldValidator);
         if (queues.number() > MAX_QUEUES) {
             fieldValidator.invalid(queues, "must not be greater than " + MAX_QUEUES);
         }
-        if (!positive(handSize, fieldValidator)) {
+        if (!validatePositive(handSize, fieldValidator)) {
             return;
         }
         double bits = Math.ceil(Math.log(queues.number()) / Math.log(2) * handSize.number());
@@ -144,7 +144,7 @@ final class PriorityLevelStrategy extends KindStrategy {
         }
     }
 
-    private static boolean positive(Field number, FieldValidator fieldValidator) {
+    private static boolean validatePositive(Field number, FieldValidator fieldValidator) {
         if (number.number() <= 0) {
             fieldValidator.invalid(number, "must be positive");
         }
@@ -153,6 +153,6 @@ final class PriorityLevelStrategy extends KindStrategy {
 
     @Override
     protected void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        FlowRules.conditions(object, errors);
+        FlowRules.validateConditions(object, errors);
     }
 }

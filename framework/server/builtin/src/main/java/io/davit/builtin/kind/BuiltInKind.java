@@ -21,13 +21,13 @@ import java.util.function.Supplier;
 
 /**
  * One version of a built-in kind, with its resource definition, strategy and converter. Its fields come from
- * Kubernetes' published types, or from {@link Declaration#field}.
+ * Kubernetes' published types, or from {@link KindBuilder#field}.
  *
- * @param stored the resource version in which its objects are stored
+ * @param storageVersion the resource version in which its objects are stored
  * @param converter converts between this version and the storage version
  */
 public record BuiltInKind(
-        ResourceDefinition definition, Strategy strategy, GroupVersionResource stored, Converter converter) {
+        ResourceDefinition definition, Strategy strategy, GroupVersionResource storageVersion, Converter converter) {
 
     /**
      * Starts a declaration. By default, the kind is cluster-scoped and supports all verbs.
@@ -35,27 +35,27 @@ public record BuiltInKind(
      * @param apiVersion such as {@code apps/v1}
      * @param resource the plural name used in URLs
      */
-    public static Declaration of(String apiVersion, String kind, String resource) {
-        return new Declaration(GroupVersion.parse(apiVersion).kind(kind), resource);
+    public static KindBuilder of(String apiVersion, String kind, String resource) {
+        return new KindBuilder(GroupVersion.parse(apiVersion).kind(kind), resource);
     }
 
     /** The builder of a {@link BuiltInKind}. */
-    public static final class Declaration {
+    public static final class KindBuilder {
 
         private static final Set<String> VERBS =
                 Set.of("create", "delete", "deletecollection", "get", "list", "patch", "update", "watch");
-        private static final Set<String> PART_VERBS = Set.of("get", "patch", "update");
+        private static final Set<String> SUBRESOURCE_VERBS = Set.of("get", "patch", "update");
 
         private final GroupVersionKind kind;
         private final ResourceDefinition.Builder definition;
-        private GroupVersionResource stored;
+        private GroupVersionResource storageVersion;
         private Converter converter = Converter.IDENTITY;
         private MetadataChecks checks = MetadataChecks.DEFAULT;
         private final Map<String, String> fields = new LinkedHashMap<>();
 
-        private Declaration(GroupVersionKind kind, String resource) {
+        private KindBuilder(GroupVersionKind kind, String resource) {
             this.kind = kind;
-            this.stored = kind.groupVersion().resource(resource);
+            this.storageVersion = kind.groupVersion().resource(resource);
             this.definition =
                     ResourceDefinition.builder(kind, resource).verbs(VERBS).schema(() -> BuiltInSchemas.of(kind));
         }
@@ -66,46 +66,46 @@ public record BuiltInKind(
          * @param path such as {@code spec.size}; parent objects are declared implicitly
          * @param goType such as {@code int32}, {@code []string} or {@code io.k8s.api.core.v1.PodTemplateSpec}
          */
-        public Declaration field(String path, String goType) {
+        public KindBuilder field(String path, String goType) {
             fields.put(path, goType);
             return this;
         }
 
         /** Makes the kind namespaced. */
-        public Declaration namespaced() {
+        public KindBuilder namespaced() {
             definition.namespaced(true);
             return this;
         }
 
-        public Declaration shortNames(String... names) {
+        public KindBuilder shortNames(String... names) {
             definition.shortNames(List.of(names));
             return this;
         }
 
-        public Declaration categories(String... categories) {
+        public KindBuilder categories(String... categories) {
             definition.categories(List.of(categories));
             return this;
         }
 
         /** Restricts the kind to these verbs. */
-        public Declaration verbs(String... verbs) {
+        public KindBuilder verbs(String... verbs) {
             definition.verbs(Set.of(verbs));
             return this;
         }
 
         /** Adds a subresource that reads and writes the object's own kind, such as {@code status}. */
-        public Declaration part(String name) {
-            definition.subresource(new Subresource(name, kind, false, PART_VERBS));
+        public KindBuilder subresource(String name) {
+            definition.subresource(new Subresource(name, kind, false, SUBRESOURCE_VERBS));
             return this;
         }
 
         /** Adds the {@code scale} subresource. */
-        public Declaration scale() {
-            return part("scale", "autoscaling/v1", "Scale", PART_VERBS.toArray(String[]::new));
+        public KindBuilder scale() {
+            return subresource("scale", "autoscaling/v1", "Scale", SUBRESOURCE_VERBS.toArray(String[]::new));
         }
 
         /** Adds a subresource with its own kind and verbs. */
-        public Declaration part(String name, String apiVersion, String partKind, String... verbs) {
+        public KindBuilder subresource(String name, String apiVersion, String partKind, String... verbs) {
             GroupVersion version = GroupVersion.parse(apiVersion);
             boolean foreign = !version.equals(kind.groupVersion());
             definition.subresource(new Subresource(name, version.kind(partKind), foreign, Set.of(verbs)));
@@ -113,84 +113,85 @@ public record BuiltInKind(
         }
 
         /** Declares the fields that field selectors support, in the syntax of {@link SelectableField#parse}. */
-        public Declaration selectable(String... fields) {
+        public KindBuilder selectableFields(String... fields) {
             definition.selectableFields(
                     Arrays.stream(fields).map(SelectableField::parse).toList());
             return this;
         }
 
         /** Sets the columns for {@code kubectl get}. The default is the name and the creation time. */
-        public Declaration columns(Supplier<TablePrinter> columns) {
+        public KindBuilder columns(Supplier<TablePrinter> columns) {
             definition.table(columns);
             return this;
         }
 
         /** Allows PUT to create an object that does not exist. */
-        public Declaration createdByPut() {
-            definition.createdByPut(true);
+        public KindBuilder allowCreateOnUpdate() {
+            definition.allowCreateOnUpdate(true);
             return this;
         }
 
         /** Requires a {@code resourceVersion} in PUT requests. */
-        public Declaration needsVersion() {
-            definition.needsVersion(true);
+        public KindBuilder requiresResourceVersion() {
+            definition.requiresResourceVersion(true);
             return this;
         }
 
         /** Makes a DELETE that removes the object return it instead of a Status. */
-        public Declaration returnsDeletedObject() {
-            definition.returnsDeletedObject(true).documentsDeleted(true);
+        public KindBuilder returnsDeletedObject() {
+            definition.returnsDeletedObject(true).documentsDeletedObject(true);
             return this;
         }
 
         /** Makes OpenAPI declare a Status as the DELETE response, regardless of the actual response. */
-        public Declaration documentsStatusOfDeletion() {
-            definition.documentsDeleted(false);
+        public KindBuilder documentsDeleteAsStatus() {
+            definition.documentsDeletedObject(false);
             return this;
         }
 
         /** Sets how many times an update's metadata is validated. See {@link MetadataChecks}. */
-        public Declaration metadataChecks(int changes, int wholes, int finalizers) {
+        public KindBuilder metadataChecks(int changes, int wholes, int finalizers) {
             checks = new MetadataChecks(checks.timing(), changes, wholes, finalizers);
             return this;
         }
 
         /** Sets when the metadata of a new object is validated. */
-        public Declaration metadataTiming(MetadataChecks.Timing timing) {
-            checks = new MetadataChecks(timing, checks.changes(), checks.wholes(), checks.finalizers());
+        public KindBuilder metadataTiming(MetadataChecks.Timing timing) {
+            checks = new MetadataChecks(
+                    timing, checks.immutabilityChecks(), checks.fullChecks(), checks.finalizerChecks());
             return this;
         }
 
         /** Stores the objects in another version or group, under the same resource name. */
-        public Declaration storedAs(String apiVersion, Converter between) {
-            stored = GroupVersion.parse(apiVersion).resource(stored.resource());
+        public KindBuilder storedAs(String apiVersion, Converter between) {
+            storageVersion = GroupVersion.parse(apiVersion).resource(storageVersion.resource());
             converter = between;
-            return hashedAs(apiVersion);
+            return storageVersionHashOf(apiVersion);
         }
 
         /**
          * Sets the version for discovery's storage version hash, if Kubernetes stores the kind in a different version.
          */
-        public Declaration hashedAs(String apiVersion) {
-            definition.hashedAs(GroupVersion.parse(apiVersion).kind(kind.kind()));
+        public KindBuilder storageVersionHashOf(String apiVersion) {
+            definition.storageVersionHashKind(GroupVersion.parse(apiVersion).kind(kind.kind()));
             return this;
         }
 
         /** Marks the version as deprecated, with a warning for every request. */
-        public Declaration deprecated(String warning) {
+        public KindBuilder deprecated(String warning) {
             definition.deprecationWarning(warning);
             return this;
         }
 
         /** Builds the kind with its own strategy. */
-        public BuiltInKind rules(Strategy strategy) {
-            return new BuiltInKind(build(), strategy, stored, converter);
+        public BuiltInKind withStrategy(Strategy strategy) {
+            return new BuiltInKind(build(), strategy, storageVersion, converter);
         }
 
         /** Builds the kind with the generic strategy. */
         public BuiltInKind withGenericStrategy() {
             ResourceDefinition built = build();
-            return new BuiltInKind(built, GenericStrategy.of(built), stored, converter);
+            return new BuiltInKind(built, GenericStrategy.of(built), storageVersion, converter);
         }
 
         private ResourceDefinition build() {

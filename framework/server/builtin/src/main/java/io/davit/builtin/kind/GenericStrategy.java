@@ -14,10 +14,10 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class GenericStrategy implements Strategy {
 
-    private final boolean status;
+    private final boolean hasStatus;
 
-    private GenericStrategy(boolean status) {
-        this.status = status;
+    private GenericStrategy(boolean hasStatus) {
+        this.hasStatus = hasStatus;
     }
 
     static Strategy of(ResourceDefinition definition) {
@@ -26,14 +26,14 @@ final class GenericStrategy implements Strategy {
 
     @Override
     public void prepareForCreate(ObjectNode object) {
-        if (status) {
+        if (hasStatus) {
             object.remove("status");
         }
     }
 
     @Override
     public void prepareForUpdate(ObjectNode object, ObjectNode old) {
-        if (status) {
+        if (hasStatus) {
             Defaulting.copyField("status", object, old);
         }
     }
@@ -45,11 +45,11 @@ final class GenericStrategy implements Strategy {
 
     @Override
     public @Nullable Strategy subresource(String name) {
-        return name.equals("status") && status ? new StatusOnly(this) : null;
+        return name.equals("status") && hasStatus ? new StatusStrategy(this) : null;
     }
 
     /** The strategy for the {@code status} subresource, which changes only the status and the metadata. */
-    private record StatusOnly(Strategy main) implements Strategy {
+    private record StatusStrategy(Strategy main) implements Strategy {
 
         @Override
         public void prepareForUpdate(ObjectNode object, ObjectNode old) {

@@ -86,7 +86,7 @@ public abstract class KindStrategy implements Strategy {
     protected void beforeUpdate(ObjectNode object, ObjectNode old) {}
 
     /** A hook that runs before an update of the {@code status} subresource. */
-    protected void statusUpdated(ObjectNode object, ObjectNode old) {}
+    protected void beforeStatusUpdate(ObjectNode object, ObjectNode old) {}
 
     protected void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {}
 
@@ -121,8 +121,8 @@ public abstract class KindStrategy implements Strategy {
     private record StatusStrategy(KindStrategy kind) implements Strategy {
 
         @Override
-        public void defaults(ObjectNode object) {
-            kind.defaults(object);
+        public void setDefaults(ObjectNode object) {
+            kind.setDefaults(object);
         }
 
         @Override
@@ -145,7 +145,7 @@ public abstract class KindStrategy implements Strategy {
                 Defaulting.copyField(
                         "generation", Meta.of(object).node(), Meta.of(old).node());
             }
-            kind.statusUpdated(object, old);
+            kind.beforeStatusUpdate(object, old);
         }
 
         @Override
@@ -154,7 +154,7 @@ public abstract class KindStrategy implements Strategy {
         }
 
         @Override
-        public void warnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
+        public void addWarnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
             // A status update does not change the spec, so there are no new warnings.
         }
 

@@ -14,8 +14,8 @@ public abstract class SubresourceStrategy implements Strategy {
     }
 
     @Override
-    public final void defaults(ObjectNode object) {
-        kind.defaults(object);
+    public final void setDefaults(ObjectNode object) {
+        kind.setDefaults(object);
     }
 
     @Override

@@ -13,15 +13,15 @@ public final class LimitKinds {
                 BuiltInKind.of("v1", "LimitRange", "limitranges")
                         .namespaced()
                         .shortNames("limits")
-                        .createdByPut()
+                        .allowCreateOnUpdate()
                         .metadataChecks(1, 1, 1)
-                        .rules(new LimitRangeStrategy()),
+                        .withStrategy(new LimitRangeStrategy()),
                 BuiltInKind.of("v1", "ResourceQuota", "resourcequotas")
                         .namespaced()
                         .shortNames("quota")
-                        .part("status")
+                        .subresource("status")
                         .columns(QuotaColumns::quotas)
                         .returnsDeletedObject()
-                        .rules(new ResourceQuotaStrategy()));
+                        .withStrategy(new ResourceQuotaStrategy()));
     }
 }

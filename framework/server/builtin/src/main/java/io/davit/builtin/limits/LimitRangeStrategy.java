@@ -23,13 +23,13 @@ final class LimitRangeStrategy extends KindStrategy {
     }
 
     @Override
-    public void defaults(ObjectNode object) {
-        ObjectNode spec = Defaulting.object(object, "spec");
+    public void setDefaults(ObjectNode object) {
+        ObjectNode spec = Defaulting.ensureObject(object, "spec");
         for (ObjectNode limit : Defaulting.objects(spec, "limits")) {
-            if (Field.of(limit).get("type").is("Container")) {
-                copy(limit, "max", "default");
-                copy(limit, "default", "defaultRequest");
-                copy(limit, "min", "defaultRequest");
+            if (Field.of(limit).get("type").hasValue("Container")) {
+                copyMissing(limit, "max", "default");
+                copyMissing(limit, "default", "defaultRequest");
+                copyMissing(limit, "min", "defaultRequest");
                 // An empty map is equivalent to an absent one here, because defaulting always creates the map.
                 limit.removeIf(amounts -> amounts.isObject() && amounts.isEmpty() && isDefault(limit, amounts));
             }
@@ -49,9 +49,9 @@ final class LimitRangeStrategy extends KindStrategy {
     }
 
     /** Copies the quantities that {@code to} does not have yet. */
-    private static void copy(ObjectNode limit, String from, String to) {
+    private static void copyMissing(ObjectNode limit, String from, String to) {
         if (limit.get(from) instanceof ObjectNode amounts && !amounts.isEmpty()) {
-            ObjectNode target = Defaulting.object(limit, to);
+            ObjectNode target = Defaulting.ensureObject(limit, to);
             amounts.properties().forEach(amount -> {
                 if (!target.has(amount.getKey())) {
                     target.set(amount.getKey(), amount.getValue());
@@ -76,8 +76,8 @@ final class LimitRangeStrategy extends KindStrategy {
 
     private static void validateType(Field type, FieldValidator fieldValidator) {
         boolean standard = List.of("Pod", "Container", "PersistentVolumeClaim").contains(type.text());
-        if (fieldValidator.text(type, Labels::key) && !type.text().contains("/") && !standard) {
-            fieldValidator.invalidText(type, "must be a standard limit type or fully qualified");
+        if (fieldValidator.validateString(type, Labels::key) && !type.text().contains("/") && !standard) {
+            fieldValidator.invalidString(type, "must be a standard limit type or fully qualified");
         }
     }
 }

@@ -22,17 +22,17 @@ final class LimitRules {
         Set<String> names = new TreeSet<>();
         validateNames("max", names);
         validateNames("min", names);
-        if (limit.get("type").is("Pod")) {
+        if (limit.get("type").hasValue("Pod")) {
             validateNotForPods("default");
             validateNotForPods("defaultRequest");
         } else {
             validateNames("default", names);
             validateNames("defaultRequest", names);
         }
-        boolean claim = limit.get("type").is("PersistentVolumeClaim");
+        boolean claim = limit.get("type").hasValue("PersistentVolumeClaim");
         if (claim
-                && amount("min", "storage").isAbsent()
-                && amount("max", "storage").isAbsent()) {
+                && quantity("min", "storage").isAbsent()
+                && quantity("max", "storage").isAbsent()) {
             fieldValidator.required(
                     limit.get("limits"),
                     "either minimum or maximum storage value is required, but neither was provided");
@@ -43,8 +43,8 @@ final class LimitRules {
 
     private void validateNames(String list, Set<String> into) {
         for (Field.Entry entry : limit.get(list).entries()) {
-            if (limit.get("type").is("Pod") || limit.get("type").is("Container")) {
-                ResourceNames.checkOfContainer(entry.value().path(), entry.key(), fieldValidator);
+            if (limit.get("type").hasValue("Pod") || limit.get("type").hasValue("Container")) {
+                ResourceNames.checkContainerResource(entry.value().path(), entry.key(), fieldValidator);
             } else {
                 ResourceNames.check(entry.value().path(), entry.key(), fieldValidator);
             }
@@ -58,16 +58,16 @@ final class LimitRules {
         }
     }
 
-    private Field amount(String list, String name) {
-        boolean ofPod = limit.get("type").is("Pod") && list.startsWith("default");
+    private Field quantity(String list, String name) {
+        boolean ofPod = limit.get("type").hasValue("Pod") && list.startsWith("default");
         return ofPod ? Field.of(null, limit.get(list).path()) : limit.get(list).key(name);
     }
 
     private void validateRange(String name) {
-        Field min = amount("min", name);
-        Field max = amount("max", name);
-        Field defaultLimit = amount("default", name);
-        Field request = amount("defaultRequest", name);
+        Field min = quantity("min", name);
+        Field max = quantity("max", name);
+        Field defaultLimit = quantity("default", name);
+        Field request = quantity("defaultRequest", name);
         validateNotGreater(min, max, min, min, "min value %s is greater than max value %s");
         validateNotGreater(min, request, request, request, "min value %s is greater than default request value %s");
         validateNotGreater(request, max, request, request, "default request value %s is greater than max value %s");
@@ -79,7 +79,7 @@ final class LimitRules {
                 "default request value %s is greater than default limit value %s");
         validateNotGreater(min, defaultLimit, defaultLimit, min, "min value %s is greater than default value %s");
         validateNotGreater(defaultLimit, max, defaultLimit, max, "default value %s is greater than max value %s");
-        ratio(amount("maxLimitRequestRatio", name), min, max);
+        validateRatio(quantity("maxLimitRequestRatio", name), min, max);
         boolean differ = defaultLimit.isPresent()
                 && request.isPresent()
                 && defaultLimit.quantity().compareTo(request.quantity()) != 0;
@@ -98,7 +98,7 @@ final class LimitRules {
         }
     }
 
-    private void ratio(Field ratio, Field min, Field max) {
+    private void validateRatio(Field ratio, Field min, Field max) {
         if (ratio.isAbsent()) {
             return;
         }

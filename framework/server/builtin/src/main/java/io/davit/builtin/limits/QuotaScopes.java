@@ -18,36 +18,36 @@ final class QuotaScopes {
     private static final Set<String> PODS_ONLY = Set.of("pods");
     private static final Set<String> PODS_AND_COMPUTE =
             Set.of("pods", "cpu", "memory", "limits.cpu", "limits.memory", "requests.cpu", "requests.memory");
-    private static final Set<String> CLAIMS = Set.of("persistentvolumeclaims", "requests.storage");
-    private static final String UNSUPPORTED_SCOPE = "unsupported scope applied to resource";
-    private static final String EXISTS_ONLY =
+    private static final Set<String> PVC_RESOURCES = Set.of("persistentvolumeclaims", "requests.storage");
+    private static final String UNSUPPORTED_SCOPE_MESSAGE = "unsupported scope applied to resource";
+    private static final String EXISTS_ONLY_MESSAGE =
             "must be 'Exists' when scope is any of ResourceQuotaScopeTerminating, ResourceQuotaScopeNotTerminating,"
                     + " ResourceQuotaScopeBestEffort, ResourceQuotaScopeNotBestEffort or"
                     + " ResourceQuotaScopeCrossNamespacePodAffinity";
-    private static final Map<String, Set<String>> SUPPORTED = Map.of(
+    private static final Map<String, Set<String>> RESOURCES_BY_SCOPE = Map.of(
             "BestEffort", PODS_ONLY,
             "NotBestEffort", PODS_AND_COMPUTE,
             "Terminating", PODS_AND_COMPUTE,
             "NotTerminating", PODS_AND_COMPUTE,
             "PriorityClass", PODS_AND_COMPUTE,
             "CrossNamespacePodAffinity", PODS_AND_COMPUTE,
-            "VolumeAttributesClass", CLAIMS);
+            "VolumeAttributesClass", PVC_RESOURCES);
 
-    private static final List<List<String>> EXCLUSIVE =
+    private static final List<List<String>> CONFLICTING_SCOPES =
             List.of(List.of("BestEffort", "NotBestEffort"), List.of("Terminating", "NotTerminating"));
 
     private QuotaScopes() {}
 
     static void check(Field spec, FieldValidator fieldValidator) {
         Field scopes = spec.get("scopes");
-        for (String scope : scopes.texts()) {
-            if (!SUPPORTED.containsKey(scope)) {
+        for (String scope : scopes.strings()) {
+            if (!RESOURCES_BY_SCOPE.containsKey(scope)) {
                 fieldValidator.invalid(scopes, "unsupported scope");
             }
             unsupportedResources(scope, spec.get("hard"))
-                    .forEach(each -> fieldValidator.invalid(scopes, UNSUPPORTED_SCOPE));
+                    .forEach(each -> fieldValidator.invalid(scopes, UNSUPPORTED_SCOPE_MESSAGE));
         }
-        conflicts(scopes.texts()).forEach(each -> fieldValidator.invalid(scopes, "conflicting scopes"));
+        conflicts(scopes.strings()).forEach(each -> fieldValidator.invalid(scopes, "conflicting scopes"));
         validateSelector(spec, fieldValidator);
     }
 
@@ -57,8 +57,8 @@ final class QuotaScopes {
         for (Field expression : expressions.items()) {
             Field scope =
                     expression.get("scopeName").withPath(expressions.path().child("scopeName"));
-            if (!SUPPORTED.containsKey(scope.text())) {
-                fieldValidator.invalidText(scope, "unsupported scope");
+            if (!RESOURCES_BY_SCOPE.containsKey(scope.text())) {
+                fieldValidator.invalidString(scope, "unsupported scope");
             }
             unsupportedResources(scope.text(), spec.get("hard"))
                     .forEach(each -> fieldValidator
@@ -66,7 +66,7 @@ final class QuotaScopes {
                             .invalid(
                                     expressions.path(),
                                     GoStructFormat.of("ScopeSelector", selector.value()),
-                                    UNSUPPORTED_SCOPE));
+                                    UNSUPPORTED_SCOPE_MESSAGE));
             validateOperator(expression, expressions.path(), fieldValidator);
         }
         List<String> scopes = expressions.items().stream()
@@ -86,9 +86,10 @@ final class QuotaScopes {
         Field values = expression.get("values").withPath(path.child("values"));
         boolean selected = List.of("PriorityClass", "VolumeAttributesClass")
                 .contains(expression.get("scopeName").text());
-        boolean supported = SUPPORTED.containsKey(expression.get("scopeName").text());
-        if (supported && !selected && !operator.is("Exists")) {
-            fieldValidator.invalidText(operator, EXISTS_ONLY);
+        boolean supported =
+                RESOURCES_BY_SCOPE.containsKey(expression.get("scopeName").text());
+        if (supported && !selected && !operator.hasValue("Exists")) {
+            fieldValidator.invalidString(operator, EXISTS_ONLY_MESSAGE);
         }
         switch (operator.text()) {
             case "In", "NotIn" -> {
@@ -103,21 +104,21 @@ final class QuotaScopes {
                             values, "must be no value when `operator` is 'Exist' or 'DoesNotExist' for scope selector");
                 }
             }
-            default -> fieldValidator.invalidText(operator, "not a valid selector operator");
+            default -> fieldValidator.invalidString(operator, "not a valid selector operator");
         }
     }
 
     /** Returns the limited resources that the scope does not support. */
     private static List<String> unsupportedResources(String scope, Field hard) {
-        Set<String> supported = SUPPORTED.get(scope);
+        Set<String> supported = RESOURCES_BY_SCOPE.get(scope);
         return hard.entries().stream()
                 .map(Field.Entry::key)
-                .filter(ResourceNames::isOfQuota)
+                .filter(ResourceNames::isQuotaResource)
                 .filter(name -> supported != null && !supported.contains(name))
                 .toList();
     }
 
     private static List<List<String>> conflicts(List<String> scopes) {
-        return EXCLUSIVE.stream().filter(scopes::containsAll).toList();
+        return CONFLICTING_SCOPES.stream().filter(scopes::containsAll).toList();
     }
 }

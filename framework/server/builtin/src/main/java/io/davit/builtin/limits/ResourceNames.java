@@ -16,7 +16,7 @@ public final class ResourceNames {
 
     private static final String DOMAIN = "kubernetes.io/";
     private static final Set<String> CONTAINER_RESOURCES = Set.of("cpu", "memory", "ephemeral-storage");
-    private static final Set<String> OBJECTS = Set.of(
+    private static final Set<String> OBJECT_COUNT_RESOURCES = Set.of(
             "pods",
             "resourcequotas",
             "services",
@@ -55,7 +55,7 @@ public final class ResourceNames {
 
     /** Returns whether quantities of the resource must be integers. */
     public static boolean isIntegerResource(String name) {
-        return OBJECTS.contains(name) || isExtended(name);
+        return OBJECT_COUNT_RESOURCES.contains(name) || isExtended(name);
     }
 
     /** Returns whether the resource can be overcommitted, so that its limit may exceed its request. */
@@ -63,16 +63,16 @@ public final class ResourceNames {
         return isNative(name) && !isHugePages(name);
     }
 
-    static boolean isOfQuota(String name) {
+    static boolean isQuotaResource(String name) {
         return CONTAINER_RESOURCES.contains(name)
-                || OBJECTS.contains(name)
+                || OBJECT_COUNT_RESOURCES.contains(name)
                 || REQUESTS_AND_LIMITS.contains(name)
                 || isHugePages(name)
                 || name.startsWith("requests.hugepages-");
     }
 
     /** Validates the name of a container resource. */
-    public static void checkOfContainer(FieldPath path, String name, FieldValidator fieldValidator) {
+    public static void checkContainerResource(FieldPath path, String name, FieldValidator fieldValidator) {
         check(path, name, fieldValidator);
         if (!name.contains("/")) {
             if (!CONTAINER_RESOURCES.contains(name) && !isHugePages(name)) {
@@ -83,9 +83,9 @@ public final class ResourceNames {
         }
     }
 
-    static void checkOfQuota(FieldPath path, String name, FieldValidator fieldValidator) {
+    static void checkQuotaResource(FieldPath path, String name, FieldValidator fieldValidator) {
         check(path, name, fieldValidator);
-        if (!name.contains("/") && !isOfQuota(name)) {
+        if (!name.contains("/") && !isQuotaResource(name)) {
             fieldValidator.errors().invalid(path, name, "must be a standard resource for quota");
         }
     }
@@ -97,7 +97,7 @@ public final class ResourceNames {
         if (!problems.isEmpty()) {
             return false;
         }
-        if (!name.contains("/") && !isOfQuota(name) && !name.equals("storage")) {
+        if (!name.contains("/") && !isQuotaResource(name) && !name.equals("storage")) {
             fieldValidator.errors().invalid(path, name, "must be a standard resource type or fully qualified");
             return false;
         }
@@ -105,8 +105,8 @@ public final class ResourceNames {
     }
 
     /** Checks that a quantity is not negative, and is an integer if the resource is indivisible. */
-    public static void checkAmount(String name, Field amount, FieldValidator fieldValidator) {
-        fieldValidator.notNegativeQuantity(amount);
+    public static void checkQuantity(String name, Field amount, FieldValidator fieldValidator) {
+        fieldValidator.validateNonNegativeQuantity(amount);
         if (isIntegerResource(name) && !amount.quantity().isWhole()) {
             fieldValidator.errors().invalid(amount.path(), amount.quantity().toString(), "must be an integer");
         }

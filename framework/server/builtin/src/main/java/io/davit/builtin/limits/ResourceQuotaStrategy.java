@@ -21,14 +21,14 @@ final class ResourceQuotaStrategy extends KindStrategy {
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
-        validateAmounts(spec.get("hard"), FieldValidator.into(errors));
+        validateQuantities(spec.get("hard"), FieldValidator.into(errors));
         QuotaScopes.check(spec, FieldValidator.into(errors));
     }
 
-    private static void validateAmounts(Field amounts, FieldValidator fieldValidator) {
+    private static void validateQuantities(Field amounts, FieldValidator fieldValidator) {
         for (Field.Entry amount : amounts.entries()) {
-            ResourceNames.checkOfQuota(amount.value().path(), amount.key(), fieldValidator);
-            ResourceNames.checkAmount(amount.key(), amount.value(), fieldValidator);
+            ResourceNames.checkQuotaResource(amount.value().path(), amount.key(), fieldValidator);
+            ResourceNames.checkQuantity(amount.key(), amount.value(), fieldValidator);
         }
     }
 
@@ -37,7 +37,7 @@ final class ResourceQuotaStrategy extends KindStrategy {
         validate(object, errors);
         Field now = Field.of(object).get("spec", "scopes");
         Field before = Field.of(old).get("spec", "scopes");
-        if (!Set.copyOf(now.texts()).equals(Set.copyOf(before.texts()))) {
+        if (!Set.copyOf(now.strings()).equals(Set.copyOf(before.strings()))) {
             errors.invalid(now.path(), now.errorValue(), "field is immutable");
         }
     }
@@ -45,12 +45,12 @@ final class ResourceQuotaStrategy extends KindStrategy {
     @Override
     protected void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {
         Field status = Field.of(object).get("status");
-        validateAmounts(status.get("hard"), FieldValidator.into(errors));
-        validateAmounts(status.get("used"), FieldValidator.into(errors));
+        validateQuantities(status.get("hard"), FieldValidator.into(errors));
+        validateQuantities(status.get("used"), FieldValidator.into(errors));
     }
 
     @Override
-    public void warnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
+    public void addWarnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
         if (old != null) {
             return;
         }

@@ -14,21 +14,21 @@ public final class NamespaceKinds {
                 BuiltInKind.of("v1", "Namespace", "namespaces")
                         .shortNames("ns")
                         .verbs("create", "delete", "get", "list", "patch", "update", "watch")
-                        .part("finalize", "v1", "Namespace", "update")
-                        .part("status")
-                        .selectable("status.phase")
+                        .subresource("finalize", "v1", "Namespace", "update")
+                        .subresource("status")
+                        .selectableFields("status.phase")
                         .columns(NamespaceColumns::namespaces)
                         .returnsDeletedObject()
-                        .documentsStatusOfDeletion()
+                        .documentsDeleteAsStatus()
                         .metadataChecks(2, 1, 2)
-                        .rules(new NamespaceStrategy()),
+                        .withStrategy(new NamespaceStrategy()),
                 BuiltInKind.of("v1", "ServiceAccount", "serviceaccounts")
                         .namespaced()
                         .shortNames("sa")
-                        .part("token", "authentication.k8s.io/v1", "TokenRequest", "create")
+                        .subresource("token", "authentication.k8s.io/v1", "TokenRequest", "create")
                         .columns(TablePrinters::age)
                         .returnsDeletedObject()
                         .metadataChecks(2, 1, 2)
-                        .rules(new ServiceAccountStrategy()));
+                        .withStrategy(new ServiceAccountStrategy()));
     }
 }

@@ -26,19 +26,19 @@ import tools.jackson.databind.node.ObjectNode;
 final class NamespaceStrategy extends KindStrategy implements DeletionRules {
 
     private static final String NAME_LABEL = "kubernetes.io/metadata.name";
-    private static final String CONTENT = "kubernetes";
+    private static final String KUBERNETES_FINALIZER = "kubernetes";
 
     NamespaceStrategy() {
         super(Names::dns1123Label, Trait.STATUS);
     }
 
     @Override
-    public void defaults(ObjectNode object) {
+    public void setDefaults(ObjectNode object) {
         Meta meta = Meta.of(object);
         if (!meta.name().isEmpty()) {
             meta.label(NAME_LABEL, meta.name());
         }
-        Defaulting.text(Defaulting.object(object, "status"), "phase", "Active");
+        Defaulting.defaultString(Defaulting.ensureObject(object, "status"), "phase", "Active");
     }
 
     @Override
@@ -48,12 +48,12 @@ final class NamespaceStrategy extends KindStrategy implements DeletionRules {
 
     @Override
     protected void beforeCreate(ObjectNode object) {
-        ObjectNode spec = Defaulting.object(object, "spec");
-        List<String> finalizers = Field.of(spec).get("finalizers").texts();
-        if (!finalizers.contains(CONTENT)) {
+        ObjectNode spec = Defaulting.ensureObject(object, "spec");
+        List<String> finalizers = Field.of(spec).get("finalizers").strings();
+        if (!finalizers.contains(KUBERNETES_FINALIZER)) {
             ArrayNode all = Json.array();
             finalizers.forEach(all::add);
-            spec.set("finalizers", all.add(CONTENT));
+            spec.set("finalizers", all.add(KUBERNETES_FINALIZER));
         }
     }
 
@@ -70,10 +70,11 @@ final class NamespaceStrategy extends KindStrategy implements DeletionRules {
 
     static void validateFinalizer(Field finalizer, FieldErrors errors) {
         FieldValidator fieldValidator = FieldValidator.into(errors);
-        boolean isStandard = List.of(CONTENT, "orphan", "foregroundDeletion").contains(finalizer.text());
-        fieldValidator.text(finalizer, Labels::key);
+        boolean isStandard =
+                List.of(KUBERNETES_FINALIZER, "orphan", "foregroundDeletion").contains(finalizer.text());
+        fieldValidator.validateString(finalizer, Labels::key);
         if (!finalizer.text().contains("/") && !isStandard) {
-            fieldValidator.invalidText(
+            fieldValidator.invalidString(
                     finalizer, "name is neither a standard finalizer name nor is it fully qualified");
         }
     }
@@ -96,18 +97,18 @@ final class NamespaceStrategy extends KindStrategy implements DeletionRules {
     }
 
     @Override
-    public boolean finishesByUpdate(ObjectNode object) {
+    public boolean shouldDeleteDuringUpdate(ObjectNode object) {
         return Field.of(object).get("spec", "finalizers").size() == 0;
     }
 
     @Override
-    public boolean marksItself() {
+    public boolean hasCustomDeletionMarking() {
         return true;
     }
 
     @Override
     public void markDeleted(ObjectNode object) {
-        Defaulting.object(object, "status").put("phase", "Terminating");
+        Defaulting.ensureObject(object, "status").put("phase", "Terminating");
     }
 
     @Override

@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** The strategy for ServiceAccounts. Their Secret references are reduced to names. */
 final class ServiceAccountStrategy extends KindStrategy {
 
-    private static final String MOUNTABLE = "kubernetes.io/enforce-mountable-secrets";
+    private static final String ENFORCE_MOUNTABLE_SECRETS = "kubernetes.io/enforce-mountable-secrets";
 
     ServiceAccountStrategy() {
         super(Names::dns1123Subdomain);
@@ -19,24 +19,24 @@ final class ServiceAccountStrategy extends KindStrategy {
 
     @Override
     protected void beforeCreate(ObjectNode object) {
-        namesOnly(object);
+        cleanSecretReferences(object);
     }
 
     @Override
     protected void beforeUpdate(ObjectNode object, ObjectNode old) {
-        namesOnly(object);
+        cleanSecretReferences(object);
     }
 
     @Override
-    public void warnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
-        boolean before = old != null && Meta.of(old).annotations().containsKey(MOUNTABLE);
-        if (!before && Meta.of(object).annotations().containsKey(MOUNTABLE)) {
-            warn.accept("metadata.annotations[" + MOUNTABLE + "]: deprecated in v1.32+; prefer separate namespaces to"
-                    + " isolate access to mounted secrets");
+    public void addWarnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
+        boolean before = old != null && Meta.of(old).annotations().containsKey(ENFORCE_MOUNTABLE_SECRETS);
+        if (!before && Meta.of(object).annotations().containsKey(ENFORCE_MOUNTABLE_SECRETS)) {
+            warn.accept("metadata.annotations[" + ENFORCE_MOUNTABLE_SECRETS
+                    + "]: deprecated in v1.32+; prefer separate namespaces to" + " isolate access to mounted secrets");
         }
     }
 
-    private static void namesOnly(ObjectNode account) {
+    private static void cleanSecretReferences(ObjectNode account) {
         Defaulting.objects(account, "secrets").forEach(secret -> secret.retain("name"));
     }
 }

@@ -19,10 +19,10 @@ final class IngressClassStrategy extends KindStrategy {
     }
 
     @Override
-    public void defaults(ObjectNode object) {
+    public void setDefaults(ObjectNode object) {
         ObjectNode parameters = Defaulting.objectOrNull(Defaulting.objectOrNull(object, "spec"), "parameters");
         if (parameters != null) {
-            Defaulting.pointer(parameters, "scope", "Cluster");
+            Defaulting.defaultStringPointer(parameters, "scope", "Cluster");
         }
     }
 
@@ -30,7 +30,7 @@ final class IngressClassStrategy extends KindStrategy {
     public void validate(ObjectNode object, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
         FieldValidator fieldValidator = FieldValidator.into(errors);
-        fieldValidator.tooLong(spec.get("controller"), MAX_LENGTH);
+        fieldValidator.validateMaxLength(spec.get("controller"), MAX_LENGTH);
         validateController(spec.get("controller"), fieldValidator);
         Field parameters = spec.get("parameters");
         if (parameters.isPresent()) {
@@ -64,15 +64,15 @@ final class IngressClassStrategy extends KindStrategy {
             fieldValidator.required(scope);
             return;
         }
-        fieldValidator.oneOf(scope, "Cluster", "Namespace");
-        if (scope.is("Namespace")) {
+        fieldValidator.validateOneOf(scope, "Cluster", "Namespace");
+        if (scope.hasValue("Namespace")) {
             if (namespace.isAbsent()) {
                 fieldValidator.required(namespace, "`parameters.scope` is set to 'Namespace'");
             } else {
-                fieldValidator.text(namespace, Names::dns1123Label);
+                fieldValidator.validateString(namespace, Names::dns1123Label);
             }
         }
-        if (scope.is("Cluster") && namespace.isPresent()) {
+        if (scope.hasValue("Cluster") && namespace.isPresent()) {
             fieldValidator.forbidden(namespace, "`parameters.scope` is set to 'Cluster'");
         }
     }
@@ -80,7 +80,7 @@ final class IngressClassStrategy extends KindStrategy {
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         FieldValidator.into(errors)
-                .immutableText(
+                .validateImmutableString(
                         Field.of(object).get("spec", "controller"),
                         Field.of(old).get("spec", "controller"));
         validate(object, errors);

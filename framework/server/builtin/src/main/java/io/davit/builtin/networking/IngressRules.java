@@ -15,8 +15,8 @@ final class IngressRules {
 
     static final String CLASS_ANNOTATION = "kubernetes.io/ingress.class";
 
-    private static final List<String> BAD_SEQUENCES = List.of("//", "/./", "/../", "%2f", "%2F");
-    private static final List<String> BAD_ENDS = List.of("/..", "/.");
+    private static final List<String> INVALID_PATH_SEQUENCES = List.of("//", "/./", "/../", "%2f", "%2F");
+    private static final List<String> INVALID_PATH_SUFFIXES = List.of("/..", "/.");
 
     private final ObjectNode ingress;
     private final Field spec;
@@ -40,11 +40,11 @@ final class IngressRules {
         for (Field tls : spec.get("tls").items()) {
             tls.get("hosts").items().forEach(this::validateHost);
             if (!tls.get("secretName").isZero()) {
-                fieldValidator.text(tls.get("secretName"), Names::dns1123Subdomain);
+                fieldValidator.validateString(tls.get("secretName"), Names::dns1123Subdomain);
             }
         }
         if (spec.get("ingressClassName").isPresent()) {
-            fieldValidator.text(spec.get("ingressClassName"), Names::dns1123Subdomain);
+            fieldValidator.validateString(spec.get("ingressClassName"), Names::dns1123Subdomain);
         }
     }
 
@@ -80,7 +80,8 @@ final class IngressRules {
     }
 
     private void validateHost(Field host) {
-        fieldValidator.text(host, host.text().contains("*") ? Names::wildcardSubdomain : Names::dns1123Subdomain);
+        fieldValidator.validateString(
+                host, host.text().contains("*") ? Names::wildcardSubdomain : Names::dns1123Subdomain);
     }
 
     private void validatePath(Field path) {
@@ -92,13 +93,13 @@ final class IngressRules {
         }
         switch (type.text()) {
             case "Exact", "Prefix" -> {
-                validateAbsolute(text);
-                for (String bad : BAD_SEQUENCES) {
+                validateAbsolutePath(text);
+                for (String bad : INVALID_PATH_SEQUENCES) {
                     if (text.text().contains(bad)) {
                         fieldValidator.invalid(text, "must not contain '" + bad + "'");
                     }
                 }
-                for (String bad : BAD_ENDS) {
+                for (String bad : INVALID_PATH_SUFFIXES) {
                     if (text.text().endsWith(bad)) {
                         fieldValidator.invalid(text, "cannot end with '" + bad + "'");
                     }
@@ -106,17 +107,17 @@ final class IngressRules {
             }
             case "ImplementationSpecific" -> {
                 if (!text.isZero()) {
-                    validateAbsolute(text);
+                    validateAbsolutePath(text);
                 }
             }
-            default -> fieldValidator.oneOf(type, "Exact", "ImplementationSpecific", "Prefix");
+            default -> fieldValidator.validateOneOf(type, "Exact", "ImplementationSpecific", "Prefix");
         }
         validateBackend(path.get("backend"));
     }
 
-    private void validateAbsolute(Field path) {
+    private void validateAbsolutePath(Field path) {
         if (!path.text().startsWith("/")) {
-            fieldValidator.invalidText(path, "must be an absolute path");
+            fieldValidator.invalidString(path, "must be an absolute path");
         }
     }
 
@@ -135,15 +136,15 @@ final class IngressRules {
     }
 
     private void validateService(Field backend, Field service) {
-        fieldValidator.neededText(service.get("name"), Names::dns1123Label);
+        fieldValidator.requireString(service.get("name"), Names::dns1123Label);
         Field name = service.get("port", "name");
         Field number = service.get("port", "number");
         if (!name.isZero() && !number.isZero()) {
             fieldValidator.errors().invalid(backend.path(), "", "cannot set both port name & port number");
         } else if (!name.isZero()) {
-            fieldValidator.text(name, Names::portName);
+            fieldValidator.validateString(name, Names::portName);
         } else if (!number.isZero()) {
-            fieldValidator.port(number);
+            fieldValidator.validatePort(number);
         } else {
             fieldValidator.required(backend, "port name or number is required");
         }
@@ -153,11 +154,11 @@ final class IngressRules {
         for (Field each :
                 Field.of(ingress).get("status", "loadBalancer", "ingress").items()) {
             if (!each.get("ip").isZero()) {
-                fieldValidator.text(each.get("ip"), IpValidation::address);
+                fieldValidator.validateString(each.get("ip"), IpValidation::validateAddress);
             }
             Field host = each.get("hostname");
             if (!host.isZero()) {
-                fieldValidator.text(host, Names::dns1123Subdomain);
+                fieldValidator.validateString(host, Names::dns1123Subdomain);
                 if (Ip.lenient(host.text()) != null) {
                     fieldValidator.invalid(host, "must be a DNS name, not an IP address");
                 }

@@ -41,7 +41,7 @@ final class IngressStrategy extends KindStrategy {
     }
 
     @Override
-    public void warnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
+    public void addWarnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
         Field ingress = Field.of(object);
         boolean annotated = ingress.get("metadata", "annotations", IngressRules.CLASS_ANNOTATION)
                 .isPresent();

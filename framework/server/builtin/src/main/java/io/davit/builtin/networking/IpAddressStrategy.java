@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class IpAddressStrategy extends KindStrategy {
 
     IpAddressStrategy() {
-        super(IpValidation::canonicalAddress);
+        super(IpValidation::validateCanonicalAddress);
     }
 
     @Override
@@ -25,12 +25,12 @@ final class IpAddressStrategy extends KindStrategy {
             return;
         }
         if (!parent.get("group").isZero()) {
-            fieldValidator.text(parent.get("group"), Names::dns1123Subdomain);
+            fieldValidator.validateString(parent.get("group"), Names::dns1123Subdomain);
         }
-        fieldValidator.neededText(parent.get("resource"), Names::pathSegment);
-        fieldValidator.neededText(parent.get("name"), Names::pathSegment);
+        fieldValidator.requireString(parent.get("resource"), Names::pathSegment);
+        fieldValidator.requireString(parent.get("name"), Names::pathSegment);
         if (!parent.get("namespace").isZero()) {
-            fieldValidator.text(parent.get("namespace"), Names::pathSegment);
+            fieldValidator.validateString(parent.get("namespace"), Names::pathSegment);
         }
     }
 

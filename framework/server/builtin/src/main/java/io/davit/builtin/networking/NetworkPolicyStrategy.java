@@ -24,12 +24,13 @@ final class NetworkPolicyStrategy extends KindStrategy {
     }
 
     @Override
-    public void defaults(ObjectNode object) {
-        ObjectNode spec = Defaulting.object(object, "spec");
-        Defaulting.object(spec, "podSelector");
+    public void setDefaults(ObjectNode object) {
+        ObjectNode spec = Defaulting.ensureObject(object, "spec");
+        Defaulting.ensureObject(spec, "podSelector");
         for (String direction : List.of("ingress", "egress")) {
             for (ObjectNode rule : Defaulting.objects(spec, direction)) {
-                Defaulting.objects(rule, "ports").forEach(port -> Defaulting.pointer(port, "protocol", "TCP"));
+                Defaulting.objects(rule, "ports")
+                        .forEach(port -> Defaulting.defaultStringPointer(port, "protocol", "TCP"));
             }
         }
         if (Field.of(spec).get("policyTypes").size() == 0) {
@@ -51,7 +52,7 @@ final class NetworkPolicyStrategy extends KindStrategy {
     public void validate(ObjectNode object, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
         FieldValidator fieldValidator = FieldValidator.into(errors);
-        fieldValidator.labelSelector(spec.get("podSelector"));
+        fieldValidator.validateLabelSelector(spec.get("podSelector"));
         for (Field rule : spec.get("ingress").items()) {
             rule.get("ports").items().forEach(port -> validatePort(port, fieldValidator));
             rule.get("from").items().forEach(peer -> validatePeer(peer, fieldValidator));
@@ -65,12 +66,12 @@ final class NetworkPolicyStrategy extends KindStrategy {
             fieldValidator.invalid(types, "may not specify more than two policyTypes");
             return;
         }
-        types.items().forEach(type -> fieldValidator.oneOf(type, "Ingress", "Egress"));
+        types.items().forEach(type -> fieldValidator.validateOneOf(type, "Ingress", "Egress"));
     }
 
     private static void validatePort(Field entry, FieldValidator fieldValidator) {
         if (entry.get("protocol").isPresent()) {
-            fieldValidator.oneOf(entry.get("protocol"), "TCP", "UDP", "SCTP");
+            fieldValidator.validateOneOf(entry.get("protocol"), "TCP", "UDP", "SCTP");
         }
         Field port = entry.get("port");
         Field end = entry.get("endPort");
@@ -79,20 +80,20 @@ final class NetworkPolicyStrategy extends KindStrategy {
                 fieldValidator.invalid(end, "may not be specified when `port` is not specified");
             }
         } else if (port.value().isNumber()) {
-            fieldValidator.port(port);
+            fieldValidator.validatePort(port);
             if (end.isPresent()) {
                 if (end.number() < port.number()) {
                     fieldValidator
                             .errors()
                             .invalid(end.path(), port.number(), "must be greater than or equal to `port`");
                 }
-                fieldValidator.port(end);
+                fieldValidator.validatePort(end);
             }
         } else {
             if (end.isPresent()) {
                 fieldValidator.invalid(end, "may not be specified when `port` is non-numeric");
             }
-            fieldValidator.text(port, Names::portName);
+            fieldValidator.validateString(port, Names::portName);
         }
     }
 
@@ -100,10 +101,10 @@ final class NetworkPolicyStrategy extends KindStrategy {
         Field pods = peer.get("podSelector");
         Field namespaces = peer.get("namespaceSelector");
         Field block = peer.get("ipBlock");
-        fieldValidator.labelSelector(pods);
-        fieldValidator.labelSelector(namespaces);
+        fieldValidator.validateLabelSelector(pods);
+        fieldValidator.validateLabelSelector(namespaces);
         if (block.isPresent()) {
-            validateBlock(block, fieldValidator);
+            validateIpBlock(block, fieldValidator);
             if (pods.isPresent() || namespaces.isPresent()) {
                 fieldValidator.forbidden(peer, "may not specify both ipBlock and another peer");
             }
@@ -112,18 +113,18 @@ final class NetworkPolicyStrategy extends KindStrategy {
         }
     }
 
-    private static void validateBlock(Field block, FieldValidator fieldValidator) {
+    private static void validateIpBlock(Field block, FieldValidator fieldValidator) {
         Field cidr = block.get("cidr");
         if (!fieldValidator.requireNonEmpty(cidr)) {
             return;
         }
-        fieldValidator.text(cidr, IpValidation::block);
+        fieldValidator.validateString(cidr, IpValidation::validateCidr);
         Cidr outer = Cidr.lenient(cidr.text());
         if (outer == null) {
             return;
         }
         for (Field except : block.get("except").items()) {
-            fieldValidator.text(except, IpValidation::block);
+            fieldValidator.validateString(except, IpValidation::validateCidr);
             Cidr inner = Cidr.lenient(except.text());
             if (inner != null && !IpValidation.strictlyContains(outer, inner)) {
                 fieldValidator.invalid(except, "must be a strict subset of `cidr`");
@@ -132,21 +133,21 @@ final class NetworkPolicyStrategy extends KindStrategy {
     }
 
     @Override
-    public void warnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
+    public void addWarnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
         Field spec = Field.of(object).get("spec");
-        spec.get("ingress").items().forEach(rule -> warnOfPeers(rule.get("from"), warn));
-        spec.get("egress").items().forEach(rule -> warnOfPeers(rule.get("to"), warn));
+        spec.get("ingress").items().forEach(rule -> warnAboutPeers(rule.get("from"), warn));
+        spec.get("egress").items().forEach(rule -> warnAboutPeers(rule.get("to"), warn));
     }
 
-    private static void warnOfPeers(Field peers, Consumer<String> warn) {
+    private static void warnAboutPeers(Field peers, Consumer<String> warn) {
         for (Field peer : peers.items()) {
             Field block = peer.get("ipBlock");
-            IpValidation.blockWarning(
+            IpValidation.cidrWarning(
                             block.get("cidr").path().toString(),
                             block.get("cidr").text())
                     .forEach(warn);
             for (Field except : block.get("except").items()) {
-                IpValidation.blockWarning(except.path().toString(), except.text())
+                IpValidation.cidrWarning(except.path().toString(), except.text())
                         .forEach(warn);
             }
         }

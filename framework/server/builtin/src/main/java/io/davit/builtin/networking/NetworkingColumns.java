@@ -78,7 +78,7 @@ final class NetworkingColumns {
                 .text(
                         "Pod-Selector",
                         "The label selector for the pods to which the policy applies.",
-                        p -> Selectors.orNone(Cells.at(p, "spec", "podSelector")))
+                        p -> Selectors.formatOrNone(Cells.at(p, "spec", "podSelector")))
                 .age()
                 .build();
     }

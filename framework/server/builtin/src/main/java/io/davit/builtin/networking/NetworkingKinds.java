@@ -13,26 +13,26 @@ public final class NetworkingKinds {
                 BuiltInKind.of("networking.k8s.io/v1", "IngressClass", "ingressclasses")
                         .columns(NetworkingColumns::ingressClasses)
                         .metadataChecks(2, 1, 2)
-                        .rules(new IngressClassStrategy()),
+                        .withStrategy(new IngressClassStrategy()),
                 BuiltInKind.of("networking.k8s.io/v1", "Ingress", "ingresses")
                         .namespaced()
                         .shortNames("ing")
-                        .part("status")
+                        .subresource("status")
                         .columns(NetworkingColumns::ingresses)
                         .metadataChecks(2, 1, 2)
-                        .rules(new IngressStrategy()),
+                        .withStrategy(new IngressStrategy()),
                 BuiltInKind.of("networking.k8s.io/v1", "IPAddress", "ipaddresses")
                         .shortNames("ip")
                         .columns(NetworkingColumns::ipAddresses)
-                        .rules(new IpAddressStrategy()),
+                        .withStrategy(new IpAddressStrategy()),
                 BuiltInKind.of("networking.k8s.io/v1", "NetworkPolicy", "networkpolicies")
                         .namespaced()
                         .shortNames("netpol")
                         .columns(NetworkingColumns::networkPolicies)
-                        .rules(new NetworkPolicyStrategy()),
+                        .withStrategy(new NetworkPolicyStrategy()),
                 BuiltInKind.of("networking.k8s.io/v1", "ServiceCIDR", "servicecidrs")
-                        .part("status")
+                        .subresource("status")
                         .columns(NetworkingColumns::serviceCidrs)
-                        .rules(new ServiceCidrStrategy()));
+                        .withStrategy(new ServiceCidrStrategy()));
     }
 }

@@ -11,9 +11,9 @@ final class ReferenceRules {
 
     static void validateTypedReference(Field reference, FieldValidator fieldValidator) {
         if (reference.get("apiGroup").isPresent()) {
-            fieldValidator.text(reference.get("apiGroup"), Names::dns1123Subdomain);
+            fieldValidator.validateString(reference.get("apiGroup"), Names::dns1123Subdomain);
         }
-        fieldValidator.neededText(reference.get("kind"), Names::pathSegment);
-        fieldValidator.neededText(reference.get("name"), Names::pathSegment);
+        fieldValidator.requireString(reference.get("kind"), Names::pathSegment);
+        fieldValidator.requireString(reference.get("name"), Names::pathSegment);
     }
 }

@@ -35,9 +35,10 @@ final class ServiceCidrStrategy extends KindStrategy {
                     "may only hold up to 2 values");
             return;
         }
-        blocks.items().forEach(block -> fieldValidator.text(block, IpValidation::canonicalBlock));
+        blocks.items().forEach(block -> fieldValidator.validateString(block, IpValidation::validateCanonicalCidr));
         if (blocks.size() == 2
-                && IpValidation.sameFamily(blocks.texts().get(0), blocks.texts().get(1))) {
+                && IpValidation.sameFamily(
+                        blocks.strings().get(0), blocks.strings().get(1))) {
             fieldValidator.invalid(
                     blocks, "may specify no more than one IP for each IP family, i.e 192.168.0.0/24 and 2001:db8::/64");
         }
@@ -54,7 +55,7 @@ final class ServiceCidrStrategy extends KindStrategy {
             return;
         }
         for (int i = 0; i < before.size(); i++) {
-            FieldValidator.into(errors).immutable(now.get(i), before.get(i));
+            FieldValidator.into(errors).validateImmutable(now.get(i), before.get(i));
         }
         if (second) {
             validate(object, errors);
@@ -62,9 +63,9 @@ final class ServiceCidrStrategy extends KindStrategy {
     }
 
     @Override
-    public void warnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
+    public void addWarnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
         for (Field block : Field.of(object).get("spec", "cidrs").items()) {
-            IpValidation.blockWarning(block.path().toString(), block.text()).forEach(warn);
+            IpValidation.cidrWarning(block.path().toString(), block.text()).forEach(warn);
         }
     }
 }

@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Table columns for Nodes and RuntimeClasses. */
 final class NodeColumns {
 
-    private static final String ROLE = "node-role.kubernetes.io/";
+    private static final String ROLE_LABEL_PREFIX = "node-role.kubernetes.io/";
 
     private NodeColumns() {}
 
@@ -45,8 +45,8 @@ final class NodeColumns {
     private static String roles(ObjectNode node) {
         TreeSet<String> roles = new TreeSet<>();
         Cells.at(node, "metadata", "labels").properties().forEach(label -> {
-            if (label.getKey().startsWith(ROLE)) {
-                roles.add(label.getKey().substring(ROLE.length()));
+            if (label.getKey().startsWith(ROLE_LABEL_PREFIX)) {
+                roles.add(label.getKey().substring(ROLE_LABEL_PREFIX.length()));
             } else if (label.getKey().equals("kubernetes.io/role")) {
                 roles.add(label.getValue().asString(""));
             }

@@ -12,16 +12,16 @@ public final class NodeKinds {
         return List.of(
                 BuiltInKind.of("v1", "Node", "nodes")
                         .shortNames("no")
-                        .part("proxy", "v1", "NodeProxyOptions", "create", "delete", "get", "patch", "update")
-                        .part("status")
-                        .selectable("spec.unschedulable=false")
+                        .subresource("proxy", "v1", "NodeProxyOptions", "create", "delete", "get", "patch", "update")
+                        .subresource("status")
+                        .selectableFields("spec.unschedulable=false")
                         .columns(NodeColumns::nodes)
                         .metadataChecks(2, 1, 2)
-                        .rules(new NodeStrategy()),
+                        .withStrategy(new NodeStrategy()),
                 BuiltInKind.of("node.k8s.io/v1", "RuntimeClass", "runtimeclasses")
                         .columns(NodeColumns::runtimeClasses)
-                        .needsVersion()
+                        .requiresResourceVersion()
                         .metadataChecks(2, 1, 0)
-                        .rules(new RuntimeClassStrategy()));
+                        .withStrategy(new RuntimeClassStrategy()));
     }
 }

@@ -22,7 +22,7 @@ final class NodeStatusStrategy extends SubresourceStrategy {
     public void prepareForUpdate(ObjectNode object, ObjectNode old) {
         Defaulting.copyField("spec", object, old);
         if (!old.path("status").hasNonNull("config")) {
-            Defaulting.object(object, "status").remove("config");
+            Defaulting.ensureObject(object, "status").remove("config");
         }
     }
 

@@ -24,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Defaults and validation for Nodes. {@code podCIDRs} and {@code providerID} can be set only once. */
 final class NodeStrategy extends KindStrategy {
 
-    private static final String AVOID = "scheduler.alpha.kubernetes.io/preferAvoidPods";
+    private static final String PREFER_AVOID_PODS = "scheduler.alpha.kubernetes.io/preferAvoidPods";
     private static final String CIDR_IMMUTABLE = "node updates may not change podCIDR except from \"\" to valid";
 
     NodeStrategy() {
@@ -32,19 +32,19 @@ final class NodeStrategy extends KindStrategy {
     }
 
     @Override
-    public void defaults(ObjectNode object) {
-        ObjectNode spec = Defaulting.object(object, "spec");
-        ranges(spec);
-        ObjectNode status = Defaulting.object(object, "status");
+    public void setDefaults(ObjectNode object) {
+        ObjectNode spec = Defaulting.ensureObject(object, "spec");
+        syncPodCidrs(spec);
+        ObjectNode status = Defaulting.ensureObject(object, "status");
         if (status.path("allocatable").isEmpty() && status.get("capacity") instanceof ObjectNode capacity) {
             status.set("allocatable", capacity.deepCopy());
         }
     }
 
     /** Keeps {@code podCIDR} equal to the first entry of {@code podCIDRs}. */
-    private static void ranges(ObjectNode spec) {
+    private static void syncPodCidrs(ObjectNode spec) {
         String one = Field.of(spec).get("podCIDR").text();
-        List<String> all = Field.of(spec).get("podCIDRs").texts();
+        List<String> all = Field.of(spec).get("podCIDRs").strings();
         if (!one.isEmpty() && (all.isEmpty() || !all.getFirst().equals(one))) {
             spec.set("podCIDRs", Json.array().add(one));
         } else if (one.isEmpty() && !all.isEmpty()) {
@@ -54,14 +54,14 @@ final class NodeStrategy extends KindStrategy {
 
     @Override
     protected void beforeCreate(ObjectNode object) {
-        Defaulting.object(object, "status").remove("config");
-        Defaulting.object(object, "spec").remove("configSource");
+        Defaulting.ensureObject(object, "status").remove("config");
+        Defaulting.ensureObject(object, "spec").remove("configSource");
     }
 
     @Override
     protected void beforeUpdate(ObjectNode object, ObjectNode old) {
         Defaulting.copyField("status", object, old);
-        Defaulting.object(object, "spec").remove("configSource");
+        Defaulting.ensureObject(object, "spec").remove("configSource");
     }
 
     @Override
@@ -72,31 +72,31 @@ final class NodeStrategy extends KindStrategy {
         for (String list : List.of("capacity", "allocatable")) {
             for (Field.Entry amount : Field.of(object).get("status", list).entries()) {
                 FieldPath path = FieldPath.of("status", list, amount.key());
-                ResourceNames.checkAmount(amount.key(), amount.value().withPath(path), fieldValidator);
+                ResourceNames.checkQuantity(amount.key(), amount.value().withPath(path), fieldValidator);
             }
         }
         Field ranges = Field.of(object).get("spec", "podCIDRs");
-        ranges.items().forEach(range -> fieldValidator.text(range, IpValidation::block));
-        if (ranges.size() > 2 || (ranges.size() == 2 && !IpValidation.isDualStack(ranges.texts()))) {
+        ranges.items().forEach(range -> fieldValidator.validateString(range, IpValidation::validateCidr));
+        if (ranges.size() > 2 || (ranges.size() == 2 && !IpValidation.isDualStack(ranges.strings()))) {
             fieldValidator.invalid(ranges, "may specify no more than one CIDR for each IP family");
         }
     }
 
     private static void validateAvoidedPods(Field node, FieldValidator fieldValidator) {
-        Field annotation = node.get("metadata", "annotations").get(AVOID);
+        Field annotation = node.get("metadata", "annotations").get(PREFER_AVOID_PODS);
         if (annotation.isAbsent()) {
             return;
         }
         FieldPath path = FieldPath.of("metadata", "annotations");
         String problem = GoJson.objectProblem(annotation.text());
         if (!problem.isEmpty()) {
-            fieldValidator.errors().invalid(path.child("AvoidPods"), AVOID, problem);
+            fieldValidator.errors().invalid(path.child("AvoidPods"), PREFER_AVOID_PODS, problem);
             return;
         }
         Field entries = Field.of(Json.parse(annotation.text())).get("preferAvoidPods");
         for (int i = 0; i < entries.size(); i++) {
             Field controller = entries.items().get(i).get("podSignature", "podController");
-            FieldPath signature = path.child(AVOID).index(i).child("PodSignature");
+            FieldPath signature = path.child(PREFER_AVOID_PODS).index(i).child("PodSignature");
             if (controller.isAbsent()) {
                 fieldValidator.errors().required(signature, "");
             } else if (!controller.get("controller").isTrue()) {
@@ -115,16 +115,16 @@ final class NodeStrategy extends KindStrategy {
         validate(object, errors);
         FieldValidator fieldValidator = FieldValidator.into(errors);
         validateAvoidedPods(Field.of(object), fieldValidator);
-        addresses(Field.of(object).get("status", "addresses"), errors);
+        validateAddresses(Field.of(object).get("status", "addresses"), errors);
         Field now = Field.of(object).get("spec");
         Field before = Field.of(old).get("spec");
         Field ranges = now.get("podCIDRs");
-        List<String> previous = before.get("podCIDRs").texts();
+        List<String> previous = before.get("podCIDRs").strings();
         if (!previous.isEmpty() && ranges.size() != previous.size()) {
             fieldValidator.forbidden(ranges, CIDR_IMMUTABLE);
         } else {
             for (int i = 0; i < previous.size(); i++) {
-                if (!previous.get(i).equals(ranges.texts().get(i))) {
+                if (!previous.get(i).equals(ranges.strings().get(i))) {
                     fieldValidator.forbidden(ranges, CIDR_IMMUTABLE);
                 }
             }
@@ -139,7 +139,7 @@ final class NodeStrategy extends KindStrategy {
         }
     }
 
-    private static void addresses(Field addresses, FieldErrors errors) {
+    private static void validateAddresses(Field addresses, FieldErrors errors) {
         Set<JsonNode> seen = new HashSet<>();
         for (Field address : addresses.items()) {
             if (!seen.add(address.value())) {
@@ -149,7 +149,7 @@ final class NodeStrategy extends KindStrategy {
     }
 
     @Override
-    public void warnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
+    public void addWarnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
         if (!Field.of(object).get("spec", "externalID").isZero()) {
             warn.accept("spec.externalID: this field is deprecated, and is unused by Kubernetes");
         }

@@ -23,19 +23,19 @@ final class RuntimeClassStrategy extends KindStrategy {
     public void validate(ObjectNode object, FieldErrors errors) {
         FieldValidator fieldValidator = FieldValidator.into(errors);
         Field runtimeClass = Field.of(object);
-        fieldValidator.neededText(runtimeClass.get("handler"), Names::dns1123Label);
+        fieldValidator.requireString(runtimeClass.get("handler"), Names::dns1123Label);
         for (Field.Entry amount : runtimeClass.get("overhead", "podFixed").entries()) {
             FieldPath path = FieldPath.of("overhead", "limits").key(amount.key());
-            ResourceNames.checkOfContainer(path, amount.key(), fieldValidator);
-            ResourceNames.checkAmount(amount.key(), amount.value().withPath(path), fieldValidator);
+            ResourceNames.checkContainerResource(path, amount.key(), fieldValidator);
+            ResourceNames.checkQuantity(amount.key(), amount.value().withPath(path), fieldValidator);
         }
         Field scheduling = runtimeClass.get("scheduling");
-        fieldValidator.labels(scheduling.get("nodeSelector"));
+        fieldValidator.validateLabels(scheduling.get("nodeSelector"));
         SchedulingRules.validateTolerations(scheduling.get("tolerations"), fieldValidator);
-        unique(scheduling.get("tolerations"), errors);
+        validateUniqueTolerations(scheduling.get("tolerations"), errors);
     }
 
-    private static void unique(Field tolerations, FieldErrors errors) {
+    private static void validateUniqueTolerations(Field tolerations, FieldErrors errors) {
         List<Field> all = tolerations.items();
         for (int i = 1; i < all.size(); i++) {
             Field each = all.get(i);
@@ -49,6 +49,7 @@ final class RuntimeClassStrategy extends KindStrategy {
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         validate(object, errors);
         FieldValidator.into(errors)
-                .immutable(Field.of(object).get("handler"), Field.of(old).get("handler"));
+                .validateImmutable(
+                        Field.of(object).get("handler"), Field.of(old).get("handler"));
     }
 }

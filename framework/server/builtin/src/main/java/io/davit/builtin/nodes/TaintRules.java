@@ -20,7 +20,7 @@ final class TaintRules {
         Set<String> seen = new HashSet<>();
         for (Field taint : taints.items()) {
             FieldPath path = FieldPath.of("metadata", "taints").index(indexOf(taint));
-            fieldValidator.text(taint.get("key").withPath(path.child("key")), Labels::key);
+            fieldValidator.validateString(taint.get("key").withPath(path.child("key")), Labels::key);
             Field value = taint.get("value");
             List<String> problems = Labels.value(value.text());
             if (!problems.isEmpty()) {
@@ -40,7 +40,7 @@ final class TaintRules {
 
     private static void validateEffect(Field effect, FieldValidator fieldValidator) {
         if (fieldValidator.requireNonEmpty(effect)) {
-            fieldValidator.oneOf(effect, "NoSchedule", "PreferNoSchedule", "NoExecute");
+            fieldValidator.validateOneOf(effect, "NoSchedule", "PreferNoSchedule", "NoExecute");
         }
     }
 

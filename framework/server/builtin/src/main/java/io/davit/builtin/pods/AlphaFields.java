@@ -14,13 +14,13 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class AlphaFields {
 
-    private static final String SOURCES = "volumes.projected.sources.";
+    private static final String PROJECTED_SOURCES_PATH = "volumes.projected.sources.";
 
     /** The field paths of each feature. The paths in one list are kept or dropped together. */
     private static final List<List<String>> SPEC_FIELDS = List.of(
             List.of("schedulingGroup"),
-            List.of(SOURCES + "clusterTrustBundle"),
-            List.of(SOURCES + "podCertificate"),
+            List.of(PROJECTED_SOURCES_PATH + "clusterTrustBundle"),
+            List.of(PROJECTED_SOURCES_PATH + "podCertificate"),
             List.of(
                     "containers.lifecycle.stopSignal",
                     "initContainers.lifecycle.stopSignal",
@@ -67,15 +67,15 @@ public final class AlphaFields {
 
     private static void drop(List<List<String>> features, @Nullable ObjectNode from, @Nullable ObjectNode old) {
         for (List<String> paths : features) {
-            if (paths.stream().allMatch(path -> owners(old, path).isEmpty())) {
-                paths.forEach(path ->
-                        owners(from, path).forEach(owner -> owner.remove(path.substring(path.lastIndexOf('.') + 1))));
+            if (paths.stream().allMatch(path -> findParents(old, path).isEmpty())) {
+                paths.forEach(path -> findParents(from, path)
+                        .forEach(owner -> owner.remove(path.substring(path.lastIndexOf('.') + 1))));
             }
         }
     }
 
     /** Returns the objects that have a value at the last segment of the path. */
-    private static List<ObjectNode> owners(@Nullable ObjectNode from, String path) {
+    private static List<ObjectNode> findParents(@Nullable ObjectNode from, String path) {
         List<ObjectNode> found = new ArrayList<>();
         if (from != null) {
             collect(from, path, found);

@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Handles the deprecated AppArmor annotations, which {@code appArmorProfile} replaces. */
 final class AppArmor {
 
-    static final String OLD = ": deprecated since v1.30; use the \"appArmorProfile\" field instead";
+    static final String DEPRECATION_WARNING = ": deprecated since v1.30; use the \"appArmorProfile\" field instead";
 
     private static final String LOCALHOST = "localhost/";
     private static final String FIELD = "appArmorProfile";
@@ -35,12 +35,14 @@ final class AppArmor {
     }
 
     private static boolean isPath(String path) {
-        return !path.isEmpty() && !PodFieldChecks.isBlankPadded(path) && path.length() <= SecurityRules.APP_ARMOR_MAX;
+        return !path.isEmpty()
+                && !PodFieldChecks.hasSurroundingWhitespace(path)
+                && path.length() <= SecurityRules.MAX_APP_ARMOR_PROFILE_LENGTH;
     }
 
     /** Copies the annotations to the fields of containers that have no profile. */
     static void copyAnnotationsToFields(ObjectNode pod) {
-        ObjectNode spec = Defaulting.object(pod, "spec");
+        ObjectNode spec = Defaulting.ensureObject(pod, "spec");
         if (spec.path("os").path("name").asString("").equals("windows")) {
             return;
         }
@@ -53,7 +55,7 @@ final class AppArmor {
                     && !container.path("securityContext").has(FIELD)
                     && !SemanticEquality.equal(
                             profile, spec.path("securityContext").get(FIELD))) {
-                Defaulting.object(container, "securityContext").set(FIELD, profile);
+                Defaulting.ensureObject(container, "securityContext").set(FIELD, profile);
             }
         }
     }
@@ -67,7 +69,7 @@ final class AppArmor {
     /** Warns about annotations that will be converted to fields, and about those that cannot be. */
     static void warn(Field pod, Consumer<String> warn) {
         Field spec = pod.get("spec");
-        if (spec.get("os").get("name").is("windows")) {
+        if (spec.get("os").get("name").hasValue("windows")) {
             return;
         }
         for (Field container : Containers.all(spec)) {
@@ -81,7 +83,7 @@ final class AppArmor {
             ObjectNode profile = profile(annotation.text());
             Field ofPod = spec.get("securityContext").get(FIELD);
             if (profile == null || !SemanticEquality.equal(profile, ofPod.object())) {
-                warn.accept(annotation.path() + OLD);
+                warn.accept(annotation.path() + DEPRECATION_WARNING);
             }
         }
     }

@@ -17,19 +17,21 @@ final class ContainerPortRules {
         Set<String> names = new HashSet<>();
         for (Field port : ports.items()) {
             Field name = port.get("name");
-            if (!name.text().isEmpty() && fieldValidator.text(name, Names::portName) && !names.add(name.text())) {
+            if (!name.text().isEmpty()
+                    && fieldValidator.validateString(name, Names::portName)
+                    && !names.add(name.text())) {
                 fieldValidator.errors().duplicate(name.path(), name.text());
             }
             Field number = port.get("containerPort");
             if (number.number() == 0) {
                 fieldValidator.required(number);
             } else {
-                fieldValidator.port(number);
+                fieldValidator.validatePort(number);
             }
             if (port.get("hostPort").number() != 0) {
-                fieldValidator.port(port.get("hostPort"));
+                fieldValidator.validatePort(port.get("hostPort"));
             }
-            PodFieldChecks.neededOneOf(port.get("protocol"), fieldValidator, "SCTP", "TCP", "UDP");
+            PodFieldChecks.requireOneOf(port.get("protocol"), fieldValidator, "SCTP", "TCP", "UDP");
         }
     }
 

@@ -10,19 +10,20 @@ import java.util.Set;
 /** Validates regular, init, sidecar and ephemeral containers. */
 final class ContainerRules {
 
-    private static final int RESTART_RULES_MAX = 20;
-    private static final int EXIT_CODES_MAX = 255;
-    private static final String ONLY_SIDECARS = "may not be set for init containers without restartPolicy=Always";
-    private static final String NOT_EPHEMERAL = "cannot be set for an Ephemeral Container";
-    private static final List<String> NEVER_EPHEMERAL_LISTS =
+    private static final int MAX_RESTART_RULES = 20;
+    private static final int MAX_EXIT_CODES = 255;
+    private static final String ONLY_SIDECARS_MESSAGE =
+            "may not be set for init containers without restartPolicy=Always";
+    private static final String EPHEMERAL_FORBIDDEN_MESSAGE = "cannot be set for an Ephemeral Container";
+    private static final List<String> EPHEMERAL_FORBIDDEN_LISTS =
             List.of("ports", "resources", "resizePolicy", "restartPolicyRules");
-    private static final List<String> NEVER_EPHEMERAL =
+    private static final List<String> EPHEMERAL_FORBIDDEN_FIELDS =
             List.of("restartPolicy", "livenessProbe", "readinessProbe", "startupProbe", "lifecycle");
 
     private ContainerRules() {}
 
     static void validateContainers(PodContext pod) {
-        FieldValidator fieldValidator = pod.rules();
+        FieldValidator fieldValidator = pod.validator();
         Field containers = pod.spec().get("containers");
         if (containers.size() == 0) {
             fieldValidator.required(containers);
@@ -32,7 +33,7 @@ final class ContainerRules {
         for (Field container : containers.items()) {
             validateCommon(container, pod);
             validateUnique(container, names, fieldValidator);
-            ProbeRules.lifecycle(container.get("lifecycle"), pod);
+            ProbeRules.validateLifecycle(container.get("lifecycle"), pod);
             ProbeRules.validateProbes(container, pod);
             validateRestartPolicy(container, fieldValidator);
         }
@@ -40,7 +41,7 @@ final class ContainerRules {
     }
 
     static void validateInitContainers(PodContext pod) {
-        FieldValidator fieldValidator = pod.rules();
+        FieldValidator fieldValidator = pod.validator();
         Set<String> names = new HashSet<>(names(pod.spec().get("containers")));
         Field all = pod.spec().get("initContainers");
         for (Field container : all.items()) {
@@ -50,11 +51,11 @@ final class ContainerRules {
             // Each container is checked alone, so errors always show index 0.
             ContainerPortRules.validateHostPortsDiffer(List.of(container), all.path(), fieldValidator);
             if (Containers.isSidecar(container)) {
-                ProbeRules.lifecycle(container.get("lifecycle"), pod);
+                ProbeRules.validateLifecycle(container.get("lifecycle"), pod);
                 ProbeRules.validateProbes(container, pod);
             } else {
                 for (String field : List.of("lifecycle", "livenessProbe", "readinessProbe", "startupProbe")) {
-                    PodFieldChecks.forbidIfSet(container.get(field), ONLY_SIDECARS, fieldValidator);
+                    PodFieldChecks.forbidIfSet(container.get(field), ONLY_SIDECARS_MESSAGE, fieldValidator);
                 }
                 if (container.get("resizePolicy").size() > 0) {
                     fieldValidator.invalid(container.get("resizePolicy"), "must not be set for init containers");
@@ -64,13 +65,13 @@ final class ContainerRules {
     }
 
     static void validateEphemeralContainers(PodContext pod) {
-        FieldValidator fieldValidator = pod.rules();
+        FieldValidator fieldValidator = pod.validator();
         Set<String> others = new HashSet<>(names(pod.spec().get("containers")));
         others.addAll(names(pod.spec().get("initContainers")));
         Set<String> names = new HashSet<>(others);
         for (Field container : pod.spec().get("ephemeralContainers").items()) {
             validateCommon(container, pod);
-            validateImageWithoutBlanks(container, fieldValidator);
+            validateImageWhitespace(container, fieldValidator);
             Field name = container.get("name");
             if (!names.add(name.text())) {
                 fieldValidator.errors().duplicate(name.path(), name.text());
@@ -79,19 +80,19 @@ final class ContainerRules {
             if (!target.text().isEmpty() && !others.contains(target.text())) {
                 fieldValidator.errors().notFound(target.path(), target.text());
             }
-            for (String field : NEVER_EPHEMERAL_LISTS) {
+            for (String field : EPHEMERAL_FORBIDDEN_LISTS) {
                 if (container.get(field).size() > 0
                         || container.get(field).value().isArray()) {
-                    fieldValidator.forbidden(container.get(field), NOT_EPHEMERAL);
+                    fieldValidator.forbidden(container.get(field), EPHEMERAL_FORBIDDEN_MESSAGE);
                 }
             }
-            for (String field : NEVER_EPHEMERAL) {
-                PodFieldChecks.forbidIfSet(container.get(field), NOT_EPHEMERAL, fieldValidator);
+            for (String field : EPHEMERAL_FORBIDDEN_FIELDS) {
+                PodFieldChecks.forbidIfSet(container.get(field), EPHEMERAL_FORBIDDEN_MESSAGE, fieldValidator);
             }
             for (Field mount : container.get("volumeMounts").items()) {
                 for (String sub : List.of("subPath", "subPathExpr")) {
                     if (!mount.get(sub).text().isEmpty()) {
-                        fieldValidator.forbidden(mount.get(sub), NOT_EPHEMERAL);
+                        fieldValidator.forbidden(mount.get(sub), EPHEMERAL_FORBIDDEN_MESSAGE);
                     }
                 }
             }
@@ -99,21 +100,21 @@ final class ContainerRules {
     }
 
     /** Rejects whitespace around an image name in a pod. Templates allow it for backward compatibility. */
-    static void validateImageWithoutBlanks(Field container, FieldValidator fieldValidator) {
-        if (PodFieldChecks.isBlankPadded(container.get("image").text())) {
+    static void validateImageWhitespace(Field container, FieldValidator fieldValidator) {
+        if (PodFieldChecks.hasSurroundingWhitespace(container.get("image").text())) {
             fieldValidator.invalid(container.get("image"), "must not have leading or trailing whitespace");
         }
     }
 
     private static void validateCommon(Field container, PodContext pod) {
-        FieldValidator fieldValidator = pod.rules();
-        fieldValidator.neededText(container.get("name"), Names::dns1123Label);
+        FieldValidator fieldValidator = pod.validator();
+        fieldValidator.requireString(container.get("name"), Names::dns1123Label);
         fieldValidator.requireNonEmpty(container.get("image"));
-        PodFieldChecks.neededOneOf(
+        PodFieldChecks.requireOneOf(
                 container.get("terminationMessagePolicy"), fieldValidator, "File", "FallbackToLogsOnError");
         ContainerPortRules.check(container.get("ports"), fieldValidator);
         EnvRules.check(container.get("env"), pod.volumes(), fieldValidator);
-        EnvRules.checkFrom(container.get("envFrom"), fieldValidator);
+        EnvRules.checkEnvFrom(container.get("envFrom"), fieldValidator);
         MountRules.check(container, pod);
         PodFieldChecks.validatePullPolicy(container.get("imagePullPolicy"), fieldValidator);
         ResourceRules.check(container.get("resources"), pod.claims(), fieldValidator);
@@ -135,39 +136,39 @@ final class ContainerRules {
         if (restartRules.size() > 0 && policy.isAbsent()) {
             fieldValidator.required(policy, "must specify restartPolicy when restart rules are used");
         }
-        if (restartRules.size() > RESTART_RULES_MAX) {
-            fieldValidator.errors().tooMany(restartRules.path(), restartRules.size(), RESTART_RULES_MAX);
+        if (restartRules.size() > MAX_RESTART_RULES) {
+            fieldValidator.errors().tooMany(restartRules.path(), restartRules.size(), MAX_RESTART_RULES);
         }
         for (Field rule : restartRules.items()) {
-            fieldValidator.oneOf(rule.get("action"), "Restart", "RestartAllContainers");
+            fieldValidator.validateOneOf(rule.get("action"), "Restart", "RestartAllContainers");
             Field codes = rule.get("exitCodes");
             if (codes.isAbsent()) {
                 fieldValidator.required(codes, "must be specified");
                 continue;
             }
-            PodFieldChecks.neededOneOf(codes.get("operator"), fieldValidator, "In", "NotIn");
-            if (codes.get("values").size() > EXIT_CODES_MAX) {
+            PodFieldChecks.requireOneOf(codes.get("operator"), fieldValidator, "In", "NotIn");
+            if (codes.get("values").size() > MAX_EXIT_CODES) {
                 fieldValidator
                         .errors()
-                        .tooMany(codes.get("values").path(), codes.get("values").size(), EXIT_CODES_MAX);
+                        .tooMany(codes.get("values").path(), codes.get("values").size(), MAX_EXIT_CODES);
             }
         }
     }
 
     private static void validateResizePolicy(Field policies, PodContext pod) {
-        FieldValidator fieldValidator = pod.rules();
+        FieldValidator fieldValidator = pod.validator();
         Set<String> resources = new HashSet<>();
         for (Field policy : policies.items()) {
             String resource = policy.get("resourceName").text();
             if (!resources.add(resource)) {
                 fieldValidator.errors().duplicate(policy.path(), resource);
             }
-            PodFieldChecks.neededOneOf(
+            PodFieldChecks.requireOneOf(
                     policy.get("resourceName").withPath(policies.path()), fieldValidator, "cpu", "memory");
             Field restart = policy.get("restartPolicy").withPath(policies.path());
-            PodFieldChecks.neededOneOf(restart, fieldValidator, "NotRequired", "RestartContainer");
-            if (pod.spec().get("restartPolicy").is("Never") && !restart.is("NotRequired")) {
-                fieldValidator.invalidText(restart, "must be 'NotRequired' when `restartPolicy` is 'Never'");
+            PodFieldChecks.requireOneOf(restart, fieldValidator, "NotRequired", "RestartContainer");
+            if (pod.spec().get("restartPolicy").hasValue("Never") && !restart.hasValue("NotRequired")) {
+                fieldValidator.invalidString(restart, "must be 'NotRequired' when `restartPolicy` is 'Never'");
             }
         }
     }

@@ -11,26 +11,26 @@ import java.util.stream.Stream;
 /** Validates the container statuses that a kubelet reports. */
 final class ContainerStatusRules {
 
-    private static final String LAST = "ephemeralContainerStatuses";
-    private static final long HIGHEST_ID = Integer.MAX_VALUE;
+    private static final String EPHEMERAL_STATUSES = "ephemeralContainerStatuses";
+    private static final long MAX_ID = Integer.MAX_VALUE;
 
     private ContainerStatusRules() {}
 
     /** Rejects the restart of a terminated container whose restart policy forbids it. */
-    static void restarts(Field status, Field oldStatus, Field spec, FieldValidator fieldValidator) {
+    static void validateRestarts(Field status, Field oldStatus, Field spec, FieldValidator fieldValidator) {
         boolean anyMayRestartAll = Stream.of("initContainers", "containers")
                 .flatMap(list -> spec.get(list).items().stream())
                 .flatMap(container -> container.get("restartPolicyRules").items().stream())
-                .anyMatch(rule -> rule.get("action").is("RestartAllContainers"));
+                .anyMatch(rule -> rule.get("action").hasValue("RestartAllContainers"));
         if (!anyMayRestartAll) {
-            restarts(
+            validateRestarts(
                     "containerStatuses",
                     status,
                     oldStatus,
                     spec.get("containers").items(),
                     spec,
                     fieldValidator);
-            restarts(
+            validateRestarts(
                     "initContainerStatuses",
                     status,
                     oldStatus,
@@ -38,10 +38,10 @@ final class ContainerStatusRules {
                     spec,
                     fieldValidator);
         }
-        restarts(LAST, status, oldStatus, List.of(), spec, fieldValidator);
+        validateRestarts(EPHEMERAL_STATUSES, status, oldStatus, List.of(), spec, fieldValidator);
     }
 
-    private static void restarts(
+    private static void validateRestarts(
             String list,
             Field status,
             Field oldStatus,
@@ -54,7 +54,7 @@ final class ContainerStatusRules {
             String name = before.get(i).get("name").text();
             boolean restarted = terminated.isPresent()
                     && status.get(list).items().stream()
-                            .anyMatch(now -> now.get("name").is(name)
+                            .anyMatch(now -> now.get("name").hasValue(name)
                                     && now.get("state").get("terminated").isAbsent());
             if (restarted
                     && !canRestart(
@@ -71,7 +71,9 @@ final class ContainerStatusRules {
     }
 
     private static Optional<Field> findByName(List<Field> containers, String name) {
-        return containers.stream().filter(each -> each.get("name").is(name)).findFirst();
+        return containers.stream()
+                .filter(each -> each.get("name").hasValue(name))
+                .findFirst();
     }
 
     /**
@@ -85,9 +87,9 @@ final class ContainerStatusRules {
         Field containerPolicy = container.get().get("restartPolicy");
         boolean byRule = containerPolicy.isPresent()
                 && container.get().get("restartPolicyRules").items().stream()
-                        .filter(rule -> fits(rule.get("exitCodes"), exitCode))
+                        .filter(rule -> matchesExitCode(rule.get("exitCodes"), exitCode))
                         .findFirst()
-                        .filter(rule -> rule.get("action").is("Restart"))
+                        .filter(rule -> rule.get("action").hasValue("Restart"))
                         .isPresent();
         String policy = containerPolicy.isPresent()
                 ? containerPolicy.text()
@@ -100,17 +102,17 @@ final class ContainerStatusRules {
                 };
     }
 
-    private static boolean fits(Field exitCodes, long exitCode) {
+    private static boolean matchesExitCode(Field exitCodes, long exitCode) {
         boolean listed = exitCodes.get("values").items().stream().anyMatch(each -> each.number() == exitCode);
-        return exitCodes.get("operator").is("In") && listed
-                || exitCodes.get("operator").is("NotIn") && !listed;
+        return exitCodes.get("operator").hasValue("In") && listed
+                || exitCodes.get("operator").hasValue("NotIn") && !listed;
     }
 
     /**
      * @param system the pod's {@code spec.os}; Linux if it is not set
      */
     static void validateUsers(Field status, String system, FieldValidator fieldValidator) {
-        for (String list : List.of("containerStatuses", "initContainerStatuses", LAST)) {
+        for (String list : List.of("containerStatuses", "initContainerStatuses", EPHEMERAL_STATUSES)) {
             for (Field container : status.get(list).items()) {
                 Field linux = container.get("user").get("linux");
                 if (linux.isPresent() && system.equals("windows")) {
@@ -125,10 +127,8 @@ final class ContainerStatusRules {
     }
 
     private static void validateId(Field id, FieldValidator fieldValidator) {
-        if (id.number() < 0 || id.number() > HIGHEST_ID) {
-            fieldValidator
-                    .errors()
-                    .invalid(id.path(), id.number(), "must be between 0 and " + HIGHEST_ID + ", inclusive");
+        if (id.number() < 0 || id.number() > MAX_ID) {
+            fieldValidator.errors().invalid(id.path(), id.number(), "must be between 0 and " + MAX_ID + ", inclusive");
         }
     }
 
@@ -138,7 +138,7 @@ final class ContainerStatusRules {
                 status.get("containerStatuses"), spec.get("containers").items(), fieldValidator);
         validateResources(
                 status.get("initContainerStatuses"), spec.get("initContainers").items(), fieldValidator);
-        for (Field container : status.get(LAST).items()) {
+        for (Field container : status.get(EPHEMERAL_STATUSES).items()) {
             Field field = container.get("allocatedResourcesStatus");
             if (field.size() > 0) {
                 fieldValidator.forbidden(field, "must not be specified in container status");
@@ -155,7 +155,7 @@ final class ContainerStatusRules {
                         validateRequested(resource.get("name"), requester.get("resources"), fieldValidator));
                 Set<String> seen = new HashSet<>();
                 for (Field device : resource.get("resources").items()) {
-                    fieldValidator.oneOf(device.get("health"), "Healthy", "Unhealthy", "Unknown");
+                    fieldValidator.validateOneOf(device.get("health"), "Healthy", "Unhealthy", "Unknown");
                     Field id = device.get("resourceID");
                     if (!seen.add(id.text())) {
                         fieldValidator.errors().duplicate(id.path(), id.text());
@@ -168,16 +168,16 @@ final class ContainerStatusRules {
     private static void validateRequested(Field name, Field resources, FieldValidator fieldValidator) {
         if (!name.text().startsWith("claim:")) {
             if (resources.get("requests").key(name.text()).isAbsent()) {
-                fieldValidator.invalidText(name, "must match one of the container's resource requests");
+                fieldValidator.invalidString(name, "must match one of the container's resource requests");
             }
             return;
         }
         boolean claimed = resources.get("claims").items().stream().anyMatch(claim -> {
             String request = claim.get("request").text();
-            return name.is("claim:" + claim.get("name").text() + (request.isEmpty() ? "" : "/" + request));
+            return name.hasValue("claim:" + claim.get("name").text() + (request.isEmpty() ? "" : "/" + request));
         });
         if (!claimed) {
-            fieldValidator.invalidText(
+            fieldValidator.invalidString(
                     name,
                     "must match one of the container's resource claims in a format 'claim:<claimName>/<request>' or"
                             + " 'claim:<claimName>' if request is empty");

@@ -13,15 +13,15 @@ import java.util.List;
  */
 final class DnsRules {
 
-    private static final int NAMESERVERS_MAX = 3;
-    private static final int SEARCHES_MAX = 32;
-    private static final int SEARCH_CHARACTERS_MAX = 2048;
+    private static final int MAX_NAMESERVERS = 3;
+    private static final int MAX_SEARCHES = 32;
+    private static final int MAX_SEARCH_CHARACTERS = 2048;
 
     private DnsRules() {}
 
     static void validateDns(Field spec, FieldValidator fieldValidator) {
         Field config = spec.get("dnsConfig");
-        if (spec.get("dnsPolicy").is("None")) {
+        if (spec.get("dnsPolicy").hasValue("None")) {
             if (config.isAbsent()) {
                 fieldValidator.required(config, "must provide `dnsConfig` when `dnsPolicy` is None");
                 return;
@@ -33,10 +33,10 @@ final class DnsRules {
             }
         }
         Field servers = config.get("nameservers");
-        if (servers.size() > NAMESERVERS_MAX) {
-            fieldValidator.invalid(servers, "must not have more than " + NAMESERVERS_MAX + " nameservers");
+        if (servers.size() > MAX_NAMESERVERS) {
+            fieldValidator.invalid(servers, "must not have more than " + MAX_NAMESERVERS + " nameservers");
         }
-        servers.items().forEach(server -> fieldValidator.text(server, IpValidation::address));
+        servers.items().forEach(server -> fieldValidator.validateString(server, IpValidation::validateAddress));
         validateSearches(config.get("searches"), fieldValidator);
         for (Field option : config.get("options").items()) {
             if (option.get("name").text().isEmpty()) {
@@ -46,13 +46,13 @@ final class DnsRules {
     }
 
     private static void validateSearches(Field searches, FieldValidator fieldValidator) {
-        if (searches.size() > SEARCHES_MAX) {
-            fieldValidator.invalid(searches, "must not have more than " + SEARCHES_MAX + " search paths");
+        if (searches.size() > MAX_SEARCHES) {
+            fieldValidator.invalid(searches, "must not have more than " + MAX_SEARCHES + " search paths");
         }
-        if (String.join(" ", searches.texts()).length() > SEARCH_CHARACTERS_MAX) {
+        if (String.join(" ", searches.strings()).length() > MAX_SEARCH_CHARACTERS) {
             fieldValidator.invalid(
                     searches,
-                    "must not have more than " + SEARCH_CHARACTERS_MAX
+                    "must not have more than " + MAX_SEARCH_CHARACTERS
                             + " characters (including spaces) in the search list");
         }
         for (Field search : searches.items()) {
@@ -68,8 +68,10 @@ final class DnsRules {
 
     static void validateHostAliases(Field aliases, FieldValidator fieldValidator) {
         for (Field alias : aliases.items()) {
-            fieldValidator.text(alias.get("ip"), IpValidation::address);
-            alias.get("hostnames").items().forEach(name -> fieldValidator.text(name, Names::dns1123Subdomain));
+            fieldValidator.validateString(alias.get("ip"), IpValidation::validateAddress);
+            alias.get("hostnames")
+                    .items()
+                    .forEach(name -> fieldValidator.validateString(name, Names::dns1123Subdomain));
         }
     }
 }

@@ -66,9 +66,9 @@ final class DownwardApiRules {
         String path = field.text();
         int bracket = path.endsWith("']") ? path.indexOf("['") : -1;
         String stripped = bracket < 0 ? path : path.substring(0, bracket);
-        String problem = !version.is("v1")
+        String problem = !version.hasValue("v1")
                 ? "unsupported pod version: " + version.text()
-                : bracket < 0 && !KNOWN_FIELD_PATHS.contains(path) || bracket >= 0 && !subscripts(stripped)
+                : bracket < 0 && !KNOWN_FIELD_PATHS.contains(path) || bracket >= 0 && !supportsSubscript(stripped)
                         ? "field label not supported: " + path
                         : "";
         if (!problem.isEmpty()) {
@@ -83,7 +83,7 @@ final class DownwardApiRules {
         }
     }
 
-    private static boolean subscripts(String path) {
+    private static boolean supportsSubscript(String path) {
         return path.equals("metadata.annotations") || path.equals("metadata.labels");
     }
 

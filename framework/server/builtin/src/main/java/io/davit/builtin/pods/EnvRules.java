@@ -16,7 +16,7 @@ final class EnvRules {
 
     static void check(Field env, Map<String, Field> volumes, FieldValidator fieldValidator) {
         for (Field variable : env.items()) {
-            fieldValidator.neededText(variable.get("name"), Names::relaxedEnvVarName);
+            fieldValidator.requireString(variable.get("name"), Names::relaxedEnvVarName);
             Field from = variable.get("valueFrom");
             if (from.isPresent()) {
                 validateSource(variable, from, volumes, fieldValidator);
@@ -58,12 +58,12 @@ final class EnvRules {
     }
 
     private static void validateKey(Field selector, FieldValidator fieldValidator) {
-        fieldValidator.text(selector.get("name"), Names::dns1123Subdomain);
-        fieldValidator.neededText(selector.get("key"), Names::configMapKey);
+        fieldValidator.validateString(selector.get("name"), Names::dns1123Subdomain);
+        fieldValidator.requireString(selector.get("key"), Names::configMapKey);
     }
 
     private static void validateFileKey(Field selector, Map<String, Field> volumes, FieldValidator fieldValidator) {
-        fieldValidator.neededText(selector.get("key"), Names::relaxedEnvVarName);
+        fieldValidator.requireString(selector.get("key"), Names::relaxedEnvVarName);
         Field volume = selector.get("volumeName");
         fieldValidator.requireNonEmpty(volume);
         if (fieldValidator.requireNonEmpty(selector.get("path"))) {
@@ -73,20 +73,20 @@ final class EnvRules {
         if (source == null) {
             fieldValidator.errors().notFound(volume.path(), volume.text());
         } else if (source.get("emptyDir").isAbsent()) {
-            fieldValidator.invalidText(volume, "referenced volume must be of type emptyDir");
+            fieldValidator.invalidString(volume, "referenced volume must be of type emptyDir");
         }
     }
 
-    static void checkFrom(Field envFrom, FieldValidator fieldValidator) {
+    static void checkEnvFrom(Field envFrom, FieldValidator fieldValidator) {
         for (Field each : envFrom.items()) {
             if (!each.get("prefix").text().isEmpty()) {
-                fieldValidator.text(each.get("prefix"), Names::relaxedEnvVarName);
+                fieldValidator.validateString(each.get("prefix"), Names::relaxedEnvVarName);
             }
             int sources = 0;
             for (String kind : List.of("configMapRef", "secretRef")) {
                 if (each.get(kind).isPresent()) {
                     sources++;
-                    fieldValidator.neededText(each.get(kind).get("name"), Names::dns1123Subdomain);
+                    fieldValidator.requireString(each.get(kind).get("name"), Names::dns1123Subdomain);
                 }
             }
             if (sources == 0) {

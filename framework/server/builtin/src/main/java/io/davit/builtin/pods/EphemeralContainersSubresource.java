@@ -18,7 +18,7 @@ record EphemeralContainersSubresource() implements PodSubresourceStrategy.PodSub
     public void prepare(ObjectNode pod, ObjectNode old) {
         JsonNode containers = pod.path("spec").get("ephemeralContainers");
         PodSubresourceStrategy.restore(pod, old);
-        ObjectNode spec = Defaulting.object(pod, "spec");
+        ObjectNode spec = Defaulting.ensureObject(pod, "spec");
         if (containers == null || containers.isNull()) {
             spec.remove("ephemeralContainers");
         } else {

@@ -20,28 +20,29 @@ final class MatchLabelKeys {
         for (String kind : List.of("podAffinity", "podAntiAffinity")) {
             JsonNode affinity = spec.path("affinity").path(kind);
             for (ObjectNode term : Defaulting.objects(affinity, "requiredDuringSchedulingIgnoredDuringExecution")) {
-                term(term, labels);
+                mergeIntoTerm(term, labels);
             }
             for (ObjectNode term : Defaulting.objects(affinity, "preferredDuringSchedulingIgnoredDuringExecution")) {
                 if (term.get("podAffinityTerm") instanceof ObjectNode inner) {
-                    term(inner, labels);
+                    mergeIntoTerm(inner, labels);
                 }
             }
         }
         for (ObjectNode constraint : Defaulting.objects(spec, "topologySpreadConstraints")) {
-            term(constraint, labels);
+            mergeIntoTerm(constraint, labels);
         }
     }
 
-    private static void term(ObjectNode term, Map<String, String> labels) {
+    private static void mergeIntoTerm(ObjectNode term, Map<String, String> labels) {
         ObjectNode selector = Defaulting.objectOrNull(term, "labelSelector");
         if (selector != null) {
-            require(term.path("matchLabelKeys"), "In", selector, labels);
-            require(term.path("mismatchLabelKeys"), "NotIn", selector, labels);
+            addRequirements(term.path("matchLabelKeys"), "In", selector, labels);
+            addRequirements(term.path("mismatchLabelKeys"), "NotIn", selector, labels);
         }
     }
 
-    private static void require(JsonNode keys, String operator, ObjectNode selector, Map<String, String> labels) {
+    private static void addRequirements(
+            JsonNode keys, String operator, ObjectNode selector, Map<String, String> labels) {
         for (JsonNode key : keys) {
             String value = labels.get(key.asString(""));
             if (value == null) {

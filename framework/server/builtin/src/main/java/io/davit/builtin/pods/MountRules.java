@@ -18,7 +18,7 @@ final class MountRules {
     }
 
     private static void validateMounts(Field container, PodContext pod) {
-        FieldValidator fieldValidator = pod.rules();
+        FieldValidator fieldValidator = pod.validator();
         Field mounts = container.get("volumeMounts");
         Map<String, String> devices = paths(container.get("volumeDevices"), "devicePath");
         Set<String> mountPaths = new HashSet<>();
@@ -31,13 +31,13 @@ final class MountRules {
             }
             fieldValidator.requireNonEmpty(field);
             if (!mountPaths.add(field.text())) {
-                fieldValidator.invalidText(field, "must be unique");
+                fieldValidator.invalidString(field, "must be unique");
             }
             if (devices.containsKey(name.text())) {
-                fieldValidator.invalidText(name, "must not already exist in volumeDevices");
+                fieldValidator.invalidString(name, "must not already exist in volumeDevices");
             }
             if (devices.containsValue(field.text())) {
-                fieldValidator.invalidText(field, "must not already exist as a path in volumeDevices");
+                fieldValidator.invalidString(field, "must not already exist as a path in volumeDevices");
             }
             validateSubPaths(mount, mounts, fieldValidator);
             validatePropagation(mount, mounts, container, fieldValidator);
@@ -66,8 +66,8 @@ final class MountRules {
         if (propagation.isAbsent()) {
             return;
         }
-        fieldValidator.oneOf(propagation, "Bidirectional", "HostToContainer", "None");
-        if (propagation.is("Bidirectional")
+        fieldValidator.validateOneOf(propagation, "Bidirectional", "HostToContainer", "None");
+        if (propagation.hasValue("Bidirectional")
                 && !container.get("securityContext").get("privileged").isTrue()) {
             fieldValidator.forbidden(
                     propagation, "Bidirectional mount propagation is available only to privileged containers");
@@ -77,24 +77,24 @@ final class MountRules {
     private static void validateRecursiveReadOnly(Field mount, Field mounts, FieldValidator fieldValidator) {
         Field recursive = mount.get("recursiveReadOnly")
                 .withPath(mounts.get("recursiveReadOnly").path());
-        if (recursive.isAbsent() || recursive.is("Disabled")) {
+        if (recursive.isAbsent() || recursive.hasValue("Disabled")) {
             return;
         }
-        if (!recursive.is("Enabled") && !recursive.is("IfPossible")) {
-            fieldValidator.oneOf(recursive, "Disabled", "Enabled", "IfPossible");
+        if (!recursive.hasValue("Enabled") && !recursive.hasValue("IfPossible")) {
+            fieldValidator.validateOneOf(recursive, "Disabled", "Enabled", "IfPossible");
             return;
         }
         if (!mount.get("readOnly").isTrue()) {
             fieldValidator.forbidden(recursive, "may only be specified when readOnly is true");
         }
         Field propagation = mount.get("mountPropagation");
-        if (propagation.isPresent() && !propagation.is("None")) {
+        if (propagation.isPresent() && !propagation.hasValue("None")) {
             fieldValidator.forbidden(recursive, "may only be specified when mountPropagation is None or not specified");
         }
     }
 
     private static void validateDevices(Field container, PodContext pod) {
-        FieldValidator fieldValidator = pod.rules();
+        FieldValidator fieldValidator = pod.validator();
         Map<String, String> mounts = paths(container.get("volumeMounts"), "mountPath");
         Set<String> names = new HashSet<>();
         Set<String> mountPaths = new HashSet<>();
@@ -104,29 +104,29 @@ final class MountRules {
             Field volume = pod.volumes().get(name.text());
             fieldValidator.requireNonEmpty(name);
             if (names.contains(name.text())) {
-                fieldValidator.invalidText(name, "must be unique");
+                fieldValidator.invalidString(name, "must be unique");
             }
             if (volume == null) {
                 fieldValidator.errors().notFound(name.path(), name.text());
             } else if (volume.get("persistentVolumeClaim").isAbsent()
                     && volume.get("ephemeral").isAbsent()) {
-                fieldValidator.invalidText(
+                fieldValidator.invalidString(
                         name, "can only use volume source type of PersistentVolumeClaim or Ephemeral for block mode");
             }
             fieldValidator.requireNonEmpty(field);
             if (mountPaths.contains(field.text())) {
-                fieldValidator.invalidText(field, "must be unique");
+                fieldValidator.invalidString(field, "must be unique");
             }
             if (PodFieldChecks.hasBacksteps(field.text())) {
-                fieldValidator.invalidText(field, "can not contain backsteps ('..')");
+                fieldValidator.invalidString(field, "can not contain backsteps ('..')");
             } else {
                 mountPaths.add(field.text());
             }
             if (mounts.containsKey(name.text())) {
-                fieldValidator.invalidText(name, "must not already exist in volumeMounts");
+                fieldValidator.invalidString(name, "must not already exist in volumeMounts");
             }
             if (mounts.containsValue(field.text())) {
-                fieldValidator.invalidText(field, "must not already exist as a path in volumeMounts");
+                fieldValidator.invalidString(field, "must not already exist as a path in volumeMounts");
             }
             if (!name.text().isEmpty()) {
                 names.add(name.text());

@@ -21,7 +21,7 @@ final class PodAnnotationRules {
             fieldValidator.invalid(mirror, "must set spec.nodeName if mirror pod annotation is set");
         }
         Field cost = annotations.key(DELETION_COST);
-        if (cost.isPresent() && !isCost(cost.text())) {
+        if (cost.isPresent() && !isValidDeletionCost(cost.text())) {
             fieldValidator.invalid(cost, "must be a 32bit integer");
         }
         Field ofPod = annotations.get(SECCOMP_POD);
@@ -41,7 +41,7 @@ final class PodAnnotationRules {
         }
     }
 
-    private static boolean isCost(String text) {
+    private static boolean isValidDeletionCost(String text) {
         // Kubernetes rejects a plus sign and leading zeros, so that each number has only one form.
         if (!text.equals("0") && !text.matches("-?[1-9][0-9]*")) {
             return text.isEmpty();
@@ -68,7 +68,7 @@ final class PodAnnotationRules {
         String container = annotation.key().substring(APP_ARMOR.length());
         String profile = annotation.value().text();
         boolean containerExists =
-                Containers.all(spec).stream().anyMatch(each -> each.get("name").is(container));
+                Containers.all(spec).stream().anyMatch(each -> each.get("name").hasValue(container));
         if (!containerExists) {
             fieldValidator.errors().invalid(annotation.value().path(), container, "container not found");
         }
@@ -97,7 +97,7 @@ final class PodAnnotationRules {
                     "seccomp",
                     fieldValidator);
         }
-        if (spec.get("os").get("name").is("windows")) {
+        if (spec.get("os").get("name").hasValue("windows")) {
             return;
         }
         Field ofPod = spec.get("securityContext").get("appArmorProfile");

@@ -44,7 +44,10 @@ final class PodColumns {
                         "Nominated Node",
                         "The node on which pods are being preempted for this pod.",
                         pod -> Cells.textOr(Cells.NONE, pod, "status", "nominatedNodeName"))
-                .text("Readiness Gates", "The number of satisfied readiness gates and of all gates.", PodColumns::gates)
+                .text(
+                        "Readiness Gates",
+                        "The number of satisfied readiness gates and of all gates.",
+                        PodColumns::readinessGates)
                 .conditions(PodColumns::conditions)
                 .build();
     }
@@ -54,17 +57,17 @@ final class PodColumns {
         return first.isEmpty() ? Cells.textOr(Cells.NONE, pod, "status", "podIP") : first;
     }
 
-    private static String gates(ObjectNode pod) {
+    private static String readinessGates(ObjectNode pod) {
         JsonNode gates = Cells.at(pod, "spec", "readinessGates");
         long passed = 0;
         for (JsonNode gate : gates) {
-            JsonNode first = first(pod, Cells.text(gate, "conditionType"));
+            JsonNode first = findCondition(pod, Cells.text(gate, "conditionType"));
             passed += first != null && Cells.text(first, "status").equals("True") ? 1 : 0;
         }
         return gates.isEmpty() ? Cells.NONE : passed + "/" + gates.size();
     }
 
-    private static @Nullable JsonNode first(ObjectNode pod, String condition) {
+    private static @Nullable JsonNode findCondition(ObjectNode pod, String condition) {
         for (JsonNode each : Cells.at(pod, "status", "conditions")) {
             if (Cells.text(each, "type").equals(condition)) {
                 return each;
@@ -103,9 +106,9 @@ final class PodColumns {
         static State of(ObjectNode pod) {
             State state = new State(pod);
             state.reason();
-            boolean initializing = state.initContainers();
+            boolean initializing = state.scanInitContainers();
             if (!initializing || Cells.isTrue(pod, "Initialized")) {
-                state.mainContainers();
+                state.scanContainers();
             }
             state.finish();
             return state;
@@ -128,7 +131,7 @@ final class PodColumns {
         }
 
         /** Processes the init containers, and returns whether one has not finished. */
-        private boolean initContainers() {
+        private boolean scanInitContainers() {
             JsonNode specs = Cells.at(pod, "spec", "initContainers");
             containers = Cells.at(pod, "spec", "containers").size();
             for (JsonNode spec : specs) {
@@ -145,7 +148,7 @@ final class PodColumns {
                 boolean done = terminated.isObject() && Cells.integer(terminated, "exitCode") == 0;
                 boolean runs = sidecar && Cells.flag(container, "started");
                 if (!done && !runs) {
-                    status = "Init:" + initWord(container, index + "/" + specs.size());
+                    status = "Init:" + initStatus(container, index + "/" + specs.size());
                     return true;
                 }
                 ready += !done && Cells.flag(container, "ready") ? 1 : 0;
@@ -165,16 +168,16 @@ final class PodColumns {
             }
         }
 
-        private static String initWord(JsonNode container, String progress) {
+        private static String initStatus(JsonNode container, String progress) {
             JsonNode terminated = Cells.at(container, "state", "terminated");
             if (terminated.isObject()) {
-                return endWord(terminated);
+                return terminationReason(terminated);
             }
             String waiting = Cells.text(container, "state", "waiting", "reason");
             return waiting.isEmpty() || waiting.equals("PodInitializing") ? progress : waiting;
         }
 
-        private static String endWord(JsonNode terminated) {
+        private static String terminationReason(JsonNode terminated) {
             String code = Cells.integer(terminated, "signal") != 0
                     ? "Signal:" + Cells.integer(terminated, "signal")
                     : "ExitCode:" + Cells.integer(terminated, "exitCode");
@@ -185,7 +188,7 @@ final class PodColumns {
          * Processes the containers in reverse order, so that the first one determines the status. Completed init
          * containers no longer count.
          */
-        private void mainContainers() {
+        private void scanContainers() {
             restarts = sidecarRestarts;
             lastRestart = lastSidecarRestart;
             boolean running = false;
@@ -197,7 +200,7 @@ final class PodColumns {
                 if (!Cells.text(state, "waiting", "reason").isEmpty()) {
                     status = Cells.text(state, "waiting", "reason");
                 } else if (state.path("terminated").isObject()) {
-                    status = endWord(state.path("terminated"));
+                    status = terminationReason(state.path("terminated"));
                 } else if (Cells.flag(container, "ready")
                         && state.path("running").isObject()) {
                     running = true;
@@ -222,8 +225,8 @@ final class PodColumns {
         }
 
         private static String latest(String one, String other) {
-            Instant first = Ages.instant(one);
-            Instant second = Ages.instant(other);
+            Instant first = Ages.parseInstant(one);
+            Instant second = Ages.parseInstant(other);
             return second != null && (first == null || first.isBefore(second)) ? other : one;
         }
     }

@@ -12,7 +12,7 @@ import java.util.Set;
  * @param volumes the valid volumes by name
  * @param claims the names of the pod's resource claims
  */
-record PodContext(Field spec, boolean isPod, Map<String, Field> volumes, Set<String> claims, FieldValidator rules) {
+record PodContext(Field spec, boolean isPod, Map<String, Field> volumes, Set<String> claims, FieldValidator validator) {
 
     /** Returns whether the pod uses the host's user namespace, which is the default. */
     boolean hostUsers() {

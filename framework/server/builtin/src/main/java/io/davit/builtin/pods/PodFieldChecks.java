@@ -41,14 +41,14 @@ final class PodFieldChecks {
     /** Requires one of the supported values if the field is set. */
     static void validateOneOfIfSet(Field text, FieldValidator fieldValidator, String... supported) {
         if (text.isPresent()) {
-            fieldValidator.oneOf(text, supported);
+            fieldValidator.validateOneOf(text, supported);
         }
     }
 
     /** Requires one of the supported values. An empty string is reported as missing. */
-    static void neededOneOf(Field text, FieldValidator fieldValidator, String... supported) {
+    static void requireOneOf(Field text, FieldValidator fieldValidator, String... supported) {
         if (fieldValidator.requireNonEmpty(text)) {
-            fieldValidator.oneOf(text, supported);
+            fieldValidator.validateOneOf(text, supported);
         }
     }
 
@@ -94,17 +94,17 @@ final class PodFieldChecks {
         Labels.key(name).forEach(problem -> fieldValidator.errors().invalid(field.path(), name, problem));
     }
 
-    static boolean isBlankPadded(String text) {
+    static boolean hasSurroundingWhitespace(String text) {
         return !text.equals(text.strip());
     }
 
-    static boolean is(@Nullable JsonNode value, boolean expected) {
+    static boolean equalsBoolean(@Nullable JsonNode value, boolean expected) {
         return value != null && value.isBoolean() && value.booleanValue() == expected;
     }
 
     static final List<String> PULL_POLICIES = List.of("Always", "IfNotPresent", "Never");
 
     static void validatePullPolicy(Field policy, FieldValidator fieldValidator) {
-        neededOneOf(policy, fieldValidator, PULL_POLICIES.toArray(String[]::new));
+        requireOneOf(policy, fieldValidator, PULL_POLICIES.toArray(String[]::new));
     }
 }

@@ -19,17 +19,17 @@ public final class PodKinds {
                         .namespaced()
                         .shortNames("po")
                         .categories("all")
-                        .part("attach", "v1", "PodAttachOptions", "create", "get")
-                        .part("binding", "v1", "Binding", "create")
-                        .part("ephemeralcontainers")
-                        .part("eviction", "policy/v1", "Eviction", "create")
-                        .part("exec", "v1", "PodExecOptions", "create", "get")
-                        .part("log", "v1", "Pod", "get")
-                        .part("portforward", "v1", "PodPortForwardOptions", "create", "get")
-                        .part("proxy", "v1", "PodProxyOptions", "create", "delete", "get", "patch", "update")
-                        .part("resize")
-                        .part("status")
-                        .selectable(
+                        .subresource("attach", "v1", "PodAttachOptions", "create", "get")
+                        .subresource("binding", "v1", "Binding", "create")
+                        .subresource("ephemeralcontainers")
+                        .subresource("eviction", "policy/v1", "Eviction", "create")
+                        .subresource("exec", "v1", "PodExecOptions", "create", "get")
+                        .subresource("log", "v1", "Pod", "get")
+                        .subresource("portforward", "v1", "PodPortForwardOptions", "create", "get")
+                        .subresource("proxy", "v1", "PodProxyOptions", "create", "delete", "get", "patch", "update")
+                        .subresource("resize")
+                        .subresource("status")
+                        .selectableFields(
                                 "spec.nodeName",
                                 "spec.host:spec.nodeName",
                                 "spec.restartPolicy",
@@ -43,11 +43,11 @@ public final class PodKinds {
                         .columns(PodColumns::pods)
                         .returnsDeletedObject()
                         .metadataChecks(2, 1, 2)
-                        .rules(new PodStrategy(Clock.systemUTC())),
+                        .withStrategy(new PodStrategy(Clock.systemUTC())),
                 BuiltInKind.of("v1", "PodTemplate", "podtemplates")
                         .namespaced()
                         .columns(PodTemplateColumns::podTemplates)
                         .returnsDeletedObject()
-                        .rules(new PodTemplateStrategy()));
+                        .withStrategy(new PodTemplateStrategy()));
     }
 }

@@ -14,29 +14,29 @@ final class PodOnlyDefaults {
     private PodOnlyDefaults() {}
 
     static void apply(ObjectNode pod) {
-        ObjectNode spec = Defaulting.object(pod, "spec");
-        Defaulting.flag(spec, "enableServiceLinks", true);
+        ObjectNode spec = Defaulting.ensureObject(pod, "spec");
+        Defaulting.defaultBoolean(spec, "enableServiceLinks", true);
         if (spec.path("terminationGracePeriodSeconds").asLong(0) < 0) {
             spec.put("terminationGracePeriodSeconds", 1);
         }
         for (String list : List.of("containers", "initContainers")) {
             for (ObjectNode container : Defaulting.objects(spec, list)) {
-                requestsFromLimits(container);
+                defaultRequestsFromLimits(container);
                 if (spec.path("hostNetwork").asBoolean(false)) {
-                    hostPorts(container);
+                    defaultHostPorts(container);
                 }
             }
         }
         PodSpecDefaults.apply(spec);
-        podRequests(spec);
+        defaultPodRequests(spec);
         ObjectNode status = Defaulting.objectOrNull(pod, "status");
         if (status != null) {
-            addresses(status);
+            syncPodIps(status);
         }
     }
 
     /** Keeps {@code podIP} equal to the first entry of {@code podIPs}. If they differ, {@code podIP} wins. */
-    private static void addresses(ObjectNode status) {
+    private static void syncPodIps(ObjectNode status) {
         String first = status.path("podIPs").path(0).path("ip").asString("");
         String address = status.path("podIP").asString("");
         if (!address.isEmpty() && !address.equals(first)) {
@@ -47,13 +47,13 @@ final class PodOnlyDefaults {
     }
 
     /** Defaults each missing request to the corresponding limit. */
-    private static void requestsFromLimits(ObjectNode container) {
+    private static void defaultRequestsFromLimits(ObjectNode container) {
         ObjectNode resources = Defaulting.objectOrNull(container, "resources");
         ObjectNode limits = Defaulting.objectOrNull(resources, "limits");
         if (resources == null || limits == null || limits.isEmpty()) {
             return;
         }
-        ObjectNode requests = Defaulting.object(resources, "requests");
+        ObjectNode requests = Defaulting.ensureObject(resources, "requests");
         limits.properties().forEach(limit -> {
             if (!requests.has(limit.getKey())) {
                 requests.set(limit.getKey(), limit.getValue());
@@ -61,11 +61,11 @@ final class PodOnlyDefaults {
         });
     }
 
-    private static void hostPorts(ObjectNode container) {
+    private static void defaultHostPorts(ObjectNode container) {
         for (ObjectNode port : Defaulting.objects(container, "ports")) {
             int number = port.path("containerPort").asInt(0);
             if (number != 0) {
-                Defaulting.positive(port, "hostPort", number);
+                Defaulting.defaultIfZero(port, "hostPort", number);
             }
         }
     }
@@ -74,26 +74,26 @@ final class PodOnlyDefaults {
      * If pod-level limits are set, defaults the pod-level requests to the containers' aggregate requests, or else to
      * the limits.
      */
-    private static void podRequests(ObjectNode spec) {
+    private static void defaultPodRequests(ObjectNode spec) {
         ObjectNode resources = Defaulting.objectOrNull(spec, "resources");
         ObjectNode limits = Defaulting.objectOrNull(resources, "limits");
         if (resources == null || limits == null || limits.isEmpty()) {
             return;
         }
-        ObjectNode requests = Defaulting.object(resources, "requests");
+        ObjectNode requests = Defaulting.ensureObject(resources, "requests");
         PodResources.aggregateRequests(Field.of(spec)).forEach((name, sum) -> {
-            if (!requests.has(name) && isForPods(name)) {
+            if (!requests.has(name) && isPodLevelResource(name)) {
                 requests.put(name, sum.toString());
             }
         });
         limits.properties().forEach(limit -> {
-            if (!requests.has(limit.getKey()) && isForPods(limit.getKey())) {
+            if (!requests.has(limit.getKey()) && isPodLevelResource(limit.getKey())) {
                 requests.set(limit.getKey(), limit.getValue());
             }
         });
     }
 
-    private static boolean isForPods(String resource) {
+    private static boolean isPodLevelResource(String resource) {
         return resource.equals("cpu") || resource.equals("memory") || resource.startsWith("hugepages-");
     }
 }

@@ -18,19 +18,19 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class PodResizeRules {
 
-    private static final List<String> LISTS = List.of("requests", "limits");
+    private static final List<String> REQUESTS_AND_LIMITS = List.of("requests", "limits");
 
     private PodResizeRules() {}
 
     /** Returns whether this pod cannot be resized at all, and if so reports the reason. */
-    static boolean impossible(Field old, FieldValidator fieldValidator) {
+    static boolean rejectIfNotResizable(Field old, FieldValidator fieldValidator) {
         String reason = "";
         if (old.get("metadata")
                 .get("annotations")
                 .key(PodAnnotationRules.MIRROR)
                 .isPresent()) {
             reason = "static pods cannot be resized";
-        } else if (old.get("spec").get("os").get("name").is("windows")) {
+        } else if (old.get("spec").get("os").get("name").hasValue("windows")) {
             reason = "windows pods cannot be resized";
         }
         if (!reason.isEmpty()) {
@@ -52,8 +52,8 @@ final class PodResizeRules {
         if (!nodeSupportsResize(oldPod)) {
             fieldValidator.forbidden(spec, "Pod running on node without support for resize");
         }
-        boolean sameContainers = sameNames(spec, old, "containers", fieldValidator);
-        if (!sameNames(spec, old, "initContainers", fieldValidator) || !sameContainers) {
+        boolean sameContainers = validateSameContainers(spec, old, "containers", fieldValidator);
+        if (!validateSameContainers(spec, old, "initContainers", fieldValidator) || !sameContainers) {
             return;
         }
         validateInitContainers(spec, old, fieldValidator);
@@ -67,7 +67,7 @@ final class PodResizeRules {
         }
     }
 
-    private static boolean sameNames(Field spec, Field old, String list, FieldValidator fieldValidator) {
+    private static boolean validateSameContainers(Field spec, Field old, String list, FieldValidator fieldValidator) {
         List<Field> containers = spec.get(list).items();
         List<Field> stored = old.get(list).items();
         if (containers.size() != stored.size()) {
@@ -107,15 +107,15 @@ final class PodResizeRules {
     private static void validateResize(Field container, Field old, FieldValidator fieldValidator) {
         Field now = container.get("resources");
         Field before = old.get("resources");
-        if (removed(now.get("requests"), before.get("requests"))) {
+        if (hasRemovedEntries(now.get("requests"), before.get("requests"))) {
             fieldValidator.forbidden(now.get("requests"), "resource requests cannot be removed");
         }
-        if (removed(now.get("limits"), before.get("limits"))) {
+        if (hasRemovedEntries(now.get("limits"), before.get("limits"))) {
             fieldValidator.forbidden(now.get("limits"), "resource limits cannot be removed");
         }
     }
 
-    private static boolean removed(Field now, Field before) {
+    private static boolean hasRemovedEntries(Field now, Field before) {
         return before.entries().stream().anyMatch(entry -> now.get(entry.key()).isAbsent());
     }
 
@@ -129,7 +129,7 @@ final class PodResizeRules {
                     if (!containers.get(i).semanticallyEquals(before)) {
                         fieldValidator.forbidden(spec, "resources for non-sidecar init containers are immutable");
                     }
-                } else if (!SemanticEquality.equal(undone(containers.get(i), before), before.value())) {
+                } else if (!SemanticEquality.equal(withOldResources(containers.get(i), before), before.value())) {
                     String of = init ? " for sidecar containers" : "";
                     fieldValidator.forbidden(spec, "only cpu and memory resources" + of + " are mutable");
                 }
@@ -148,16 +148,16 @@ final class PodResizeRules {
     }
 
     /** Returns the container with its CPU and memory reset to the old values. */
-    private static ObjectNode undone(Field container, Field old) {
+    private static ObjectNode withOldResources(Field container, Field old) {
         ObjectNode copy = copy(container);
-        ObjectNode resources = Defaulting.object(copy, "resources");
-        for (String list : LISTS) {
+        ObjectNode resources = Defaulting.ensureObject(copy, "resources");
+        for (String list : REQUESTS_AND_LIMITS) {
             JsonNode before = old.get("resources").get(list).value();
             if (!before.isObject()) {
                 resources.remove(list);
                 continue;
             }
-            ObjectNode now = Defaulting.object(resources, list);
+            ObjectNode now = Defaulting.ensureObject(resources, list);
             for (String name : List.of("cpu", "memory")) {
                 JsonNode value = before.get(name);
                 if (value == null) {

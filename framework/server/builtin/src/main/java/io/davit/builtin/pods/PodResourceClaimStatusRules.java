@@ -18,15 +18,15 @@ final class PodResourceClaimStatusRules {
         Set<String> seen = new HashSet<>();
         for (Field status : statuses.items()) {
             Field name = status.get("name");
-            if (claims.items().stream().noneMatch(claim -> claim.get("name").is(name.text()))) {
-                fieldValidator.invalidText(name, "must match the name of an entry in `spec.resourceClaims`");
+            if (claims.items().stream().noneMatch(claim -> claim.get("name").hasValue(name.text()))) {
+                fieldValidator.invalidString(name, "must match the name of an entry in `spec.resourceClaims`");
             }
             if (!seen.add(name.text())) {
                 fieldValidator.errors().duplicate(name.path(), name.text());
             }
             Field created = status.get("resourceClaimName");
             if (created.isPresent()) {
-                fieldValidator.text(created.withPath(name.path()), Names::dns1123Subdomain);
+                fieldValidator.validateString(created.withPath(name.path()), Names::dns1123Subdomain);
             }
         }
     }
@@ -53,7 +53,7 @@ final class PodResourceClaimStatusRules {
             Field request = mapping.get("requestName");
             Field requester = containers.get(container.text());
             if (requester == null) {
-                fieldValidator.invalidText(
+                fieldValidator.invalidString(
                         container,
                         "must match the name of an entry in spec.initContainers.name or spec.containers.name");
             } else if (requester
@@ -61,17 +61,18 @@ final class PodResourceClaimStatusRules {
                     .get("requests")
                     .key(resource.text())
                     .isAbsent()) {
-                fieldValidator.invalidText(
+                fieldValidator.invalidString(
                         resource,
                         "must match the extended resource name of an entry in spec.initContainers.resources.requests or"
                                 + " spec.containers.resources.requests");
             }
-            fieldValidator.text(request.withPath(status.get("requestName").path()), Names::dns1123Label);
+            fieldValidator.validateString(
+                    request.withPath(status.get("requestName").path()), Names::dns1123Label);
             if (!seen.add(List.of(container.text(), resource.text(), request.text()))) {
                 List.of(container, resource, request)
                         .forEach(each -> fieldValidator.errors().duplicate(each.path(), each.text()));
             }
         }
-        fieldValidator.neededText(status.get("resourceClaimName"), Names::dns1123Subdomain);
+        fieldValidator.requireString(status.get("resourceClaimName"), Names::dns1123Subdomain);
     }
 }

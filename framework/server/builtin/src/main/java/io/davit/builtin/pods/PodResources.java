@@ -21,12 +21,12 @@ final class PodResources {
     /** Aggregates either {@code requests} or {@code limits}, like {@link #aggregateRequests}. */
     static Map<String, Quantity> aggregate(Field spec, String side) {
         Map<String, Quantity> running = new TreeMap<>();
-        spec.get("containers").items().forEach(container -> add(running, amounts(container, side)));
+        spec.get("containers").items().forEach(container -> add(running, quantities(container, side)));
         Map<String, Quantity> sidecars = new TreeMap<>();
         Map<String, Quantity> starting = new TreeMap<>();
         for (Field container : spec.get("initContainers").items()) {
-            Map<String, Quantity> containerAmounts = amounts(container, side);
-            if (container.get("restartPolicy").is("Always")) {
+            Map<String, Quantity> containerAmounts = quantities(container, side);
+            if (container.get("restartPolicy").hasValue("Always")) {
                 add(running, containerAmounts);
                 add(sidecars, containerAmounts);
                 max(starting, sidecars);
@@ -40,7 +40,7 @@ final class PodResources {
         return running;
     }
 
-    private static Map<String, Quantity> amounts(Field container, String side) {
+    private static Map<String, Quantity> quantities(Field container, String side) {
         Map<String, Quantity> all = new TreeMap<>();
         container
                 .get("resources")

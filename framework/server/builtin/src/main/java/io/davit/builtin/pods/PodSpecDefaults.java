@@ -17,17 +17,17 @@ public final class PodSpecDefaults {
     private PodSpecDefaults() {}
 
     public static void apply(ObjectNode spec) {
-        Defaulting.text(spec, "dnsPolicy", "ClusterFirst");
-        Defaulting.text(spec, "restartPolicy", "Always");
-        Defaulting.object(spec, "securityContext");
-        Defaulting.number(spec, "terminationGracePeriodSeconds", 30);
-        Defaulting.text(spec, "schedulerName", "default-scheduler");
+        Defaulting.defaultString(spec, "dnsPolicy", "ClusterFirst");
+        Defaulting.defaultString(spec, "restartPolicy", "Always");
+        Defaulting.ensureObject(spec, "securityContext");
+        Defaulting.defaultNumber(spec, "terminationGracePeriodSeconds", 30);
+        Defaulting.defaultString(spec, "schedulerName", "default-scheduler");
         defaultServiceAccount(spec);
         for (String list : List.of("containers", "initContainers", "ephemeralContainers")) {
             Defaulting.objects(spec, list).forEach(PodSpecDefaults::defaultContainer);
         }
         Defaulting.objects(spec, "volumes").forEach(VolumeDefaults::apply);
-        round(spec, "overhead");
+        roundQuantities(spec, "overhead");
         defaultResources(Defaulting.objectOrNull(spec, "resources"));
     }
 
@@ -46,14 +46,14 @@ public final class PodSpecDefaults {
     }
 
     private static void defaultContainer(ObjectNode container) {
-        Defaulting.text(
+        Defaulting.defaultString(
                 container,
                 "imagePullPolicy",
                 PullPolicyDefault.pullPolicy(container.path("image").asString("")));
-        Defaulting.text(container, "terminationMessagePath", "/dev/termination-log");
-        Defaulting.text(container, "terminationMessagePolicy", "File");
-        Defaulting.objects(container, "ports").forEach(port -> Defaulting.text(port, "protocol", "TCP"));
-        Defaulting.objects(container, "env").forEach(PodSpecDefaults::defaultVariable);
+        Defaulting.defaultString(container, "terminationMessagePath", "/dev/termination-log");
+        Defaulting.defaultString(container, "terminationMessagePolicy", "File");
+        Defaulting.objects(container, "ports").forEach(port -> Defaulting.defaultString(port, "protocol", "TCP"));
+        Defaulting.objects(container, "env").forEach(PodSpecDefaults::defaultEnvVar);
         defaultResources(Defaulting.objectOrNull(container, "resources"));
         PROBES.forEach(probe -> defaultProbe(Defaulting.objectOrNull(container, probe)));
         for (String hook : List.of("postStart", "preStop")) {
@@ -62,29 +62,29 @@ public final class PodSpecDefaults {
         }
         ObjectNode context = Defaulting.objectOrNull(container, "securityContext");
         if (context != null && context.path("procMount").isString()) {
-            Defaulting.pointer(context, "procMount", "Default");
+            Defaulting.defaultStringPointer(context, "procMount", "Default");
         }
     }
 
-    private static void defaultVariable(ObjectNode variable) {
+    private static void defaultEnvVar(ObjectNode variable) {
         ObjectNode from = Defaulting.objectOrNull(variable, "valueFrom");
         defaultFieldRef(Defaulting.objectOrNull(from, "fieldRef"));
         defaultDivisor(Defaulting.objectOrNull(from, "resourceFieldRef"));
         ObjectNode file = Defaulting.objectOrNull(from, "fileKeyRef");
         if (file != null) {
-            Defaulting.flag(file, "optional", false);
+            Defaulting.defaultBoolean(file, "optional", false);
         }
     }
 
     static void defaultFieldRef(@Nullable ObjectNode selector) {
         if (selector != null) {
-            Defaulting.text(selector, "apiVersion", "v1");
+            Defaulting.defaultString(selector, "apiVersion", "v1");
         }
     }
 
     static void defaultDivisor(@Nullable ObjectNode selector) {
         if (selector != null) {
-            Defaulting.text(selector, "divisor", "0");
+            Defaulting.defaultString(selector, "divisor", "0");
         }
     }
 
@@ -92,10 +92,10 @@ public final class PodSpecDefaults {
         if (probe == null) {
             return;
         }
-        Defaulting.positive(probe, "timeoutSeconds", 1);
-        Defaulting.positive(probe, "periodSeconds", 10);
-        Defaulting.positive(probe, "successThreshold", 1);
-        Defaulting.positive(probe, "failureThreshold", 3);
+        Defaulting.defaultIfZero(probe, "timeoutSeconds", 1);
+        Defaulting.defaultIfZero(probe, "periodSeconds", 10);
+        Defaulting.defaultIfZero(probe, "successThreshold", 1);
+        Defaulting.defaultIfZero(probe, "failureThreshold", 3);
         defaultHttp(Defaulting.objectOrNull(probe, "httpGet"));
         ObjectNode grpc = Defaulting.objectOrNull(probe, "grpc");
         if (grpc != null && !grpc.path("service").isString()) {
@@ -105,20 +105,20 @@ public final class PodSpecDefaults {
 
     private static void defaultHttp(@Nullable ObjectNode action) {
         if (action != null) {
-            Defaulting.text(action, "path", "/");
-            Defaulting.text(action, "scheme", "HTTP");
+            Defaulting.defaultString(action, "path", "/");
+            Defaulting.defaultString(action, "scheme", "HTTP");
         }
     }
 
     private static void defaultResources(@Nullable ObjectNode resources) {
         if (resources != null) {
-            round(resources, "limits");
-            round(resources, "requests");
+            roundQuantities(resources, "limits");
+            roundQuantities(resources, "requests");
         }
     }
 
     /** Rounds quantities up to milli-units. */
-    private static void round(ObjectNode owner, String field) {
+    private static void roundQuantities(ObjectNode owner, String field) {
         ObjectNode list = Defaulting.objectOrNull(owner, field);
         if (list == null) {
             return;

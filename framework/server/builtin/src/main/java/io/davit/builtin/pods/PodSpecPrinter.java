@@ -10,32 +10,32 @@ import tools.jackson.databind.node.ObjectNode;
 /** Formats pod specs for error messages as kube-apiserver does. */
 public final class PodSpecPrinter {
 
-    private static final List<String> MOVED =
+    private static final List<String> SECURITY_CONTEXT_FIELDS =
             List.of("hostNetwork", "hostPID", "hostIPC", "shareProcessNamespace", "hostUsers");
 
     private PodSpecPrinter() {}
 
-    public static JsonNode spec(JsonNode spec) {
+    public static JsonNode formatSpec(JsonNode spec) {
         return GoStructFormat.of("PodSpec", toInternalLayout(spec));
     }
 
-    public static JsonNode template(JsonNode template) {
+    public static JsonNode formatTemplate(JsonNode template) {
         ObjectNode copy = template instanceof ObjectNode object ? object.deepCopy() : Json.object();
         copy.set("spec", toInternalLayout(copy.path("spec")));
         return GoStructFormat.of("PodTemplateSpec", copy);
     }
 
     /** Returns a line-by-line diff of two specs. */
-    static String difference(JsonNode before, JsonNode after) {
-        return GoStructFormat.difference("PodSpec", toInternalLayout(before), toInternalLayout(after));
+    static String diff(JsonNode before, JsonNode after) {
+        return GoStructFormat.diff("PodSpec", toInternalLayout(before), toInternalLayout(after));
     }
 
     private static ObjectNode toInternalLayout(JsonNode spec) {
         ObjectNode copy = spec instanceof ObjectNode object ? object.deepCopy() : Json.object();
-        for (String field : MOVED) {
+        for (String field : SECURITY_CONTEXT_FIELDS) {
             JsonNode value = copy.get(field);
             if (value != null && !value.isNull()) {
-                Defaulting.object(copy, "securityContext").set(field, value);
+                Defaulting.ensureObject(copy, "securityContext").set(field, value);
             }
         }
         return copy;

@@ -39,10 +39,10 @@ final class PodSpecRules {
         ContainerRules.validateEphemeralContainers(pod);
         ResourceRules.checkPod(spec, claims, fieldValidator);
         ContainerPortRules.validateMatchHostPorts(spec, isPod, fieldValidator);
-        PodFieldChecks.neededOneOf(spec.get("restartPolicy"), fieldValidator, "Always", "OnFailure", "Never");
-        PodFieldChecks.neededOneOf(
+        PodFieldChecks.requireOneOf(spec.get("restartPolicy"), fieldValidator, "Always", "OnFailure", "Never");
+        PodFieldChecks.requireOneOf(
                 spec.get("dnsPolicy"), fieldValidator, "ClusterFirstWithHostNet", "ClusterFirst", "Default", "None");
-        fieldValidator.labels(spec.get("nodeSelector"));
+        fieldValidator.validateLabels(spec.get("nodeSelector"));
         SecurityRules.validatePod(spec, fieldValidator);
         SchedulingRules.validateAffinity(spec.get("affinity"), fieldValidator);
         DnsRules.validateDns(spec, fieldValidator);
@@ -66,7 +66,7 @@ final class PodSpecRules {
         validateLabelIfSet(spec.get("subdomain"), fieldValidator);
         Field override = spec.get("hostnameOverride");
         if (override.isPresent()) {
-            fieldValidator.text(override, Names::dns1123Subdomain);
+            fieldValidator.validateString(override, Names::dns1123Subdomain);
             if (override.text().length() > Names.LABEL_MAX + 1) {
                 fieldValidator.errors().tooLong(override.path(), Names.LABEL_MAX + 1);
             }
@@ -84,11 +84,11 @@ final class PodSpecRules {
         DnsRules.validateHostAliases(spec.get("hostAliases"), fieldValidator);
         validateNameIfSet(spec.get("priorityClassName"), fieldValidator);
         if (spec.get("runtimeClassName").isPresent()) {
-            fieldValidator.text(spec.get("runtimeClassName"), Names::dns1123Subdomain);
+            fieldValidator.validateString(spec.get("runtimeClassName"), Names::dns1123Subdomain);
         }
         Field preemption = spec.get("preemptionPolicy");
         if (preemption.isPresent()) {
-            PodFieldChecks.neededOneOf(preemption, fieldValidator, "PreemptLowerPriority", "Never");
+            PodFieldChecks.requireOneOf(preemption, fieldValidator, "PreemptLowerPriority", "Never");
         }
         ResourceRules.checkOverhead(spec.get("overhead"), fieldValidator);
         WindowsRules.validateOperatingSystem(spec, fieldValidator);
@@ -96,13 +96,13 @@ final class PodSpecRules {
 
     private static void validateNameIfSet(Field name, FieldValidator fieldValidator) {
         if (!name.text().isEmpty()) {
-            fieldValidator.text(name, Names::dns1123Subdomain);
+            fieldValidator.validateString(name, Names::dns1123Subdomain);
         }
     }
 
     private static void validateLabelIfSet(Field label, FieldValidator fieldValidator) {
         if (!label.text().isEmpty()) {
-            fieldValidator.text(label, Names::dns1123Label);
+            fieldValidator.validateString(label, Names::dns1123Label);
         }
     }
 
@@ -112,7 +112,7 @@ final class PodSpecRules {
             Field name = claim.get("name");
             if (fieldValidator.requireNonEmpty(name)) {
                 if (seen.add(name.text())) {
-                    fieldValidator.text(name, Names::dns1123Label);
+                    fieldValidator.validateString(name, Names::dns1123Label);
                 } else {
                     fieldValidator.errors().duplicate(name.path(), name.text());
                 }
@@ -136,10 +136,10 @@ final class PodSpecRules {
                                 "must specify one of: `resourceClaimName`, `resourceClaimTemplateName`");
             }
             if (claimName.isPresent()) {
-                fieldValidator.text(claimName, Names::dns1123Subdomain);
+                fieldValidator.validateString(claimName, Names::dns1123Subdomain);
             }
             if (template.isPresent()) {
-                fieldValidator.text(template, Names::dns1123Subdomain);
+                fieldValidator.validateString(template, Names::dns1123Subdomain);
             }
         }
     }

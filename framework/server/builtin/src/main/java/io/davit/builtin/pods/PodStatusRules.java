@@ -14,7 +14,7 @@ import java.util.Set;
 final class PodStatusRules {
 
     private static final Set<String> SYSTEM_CONDITIONS = Set.of("PodScheduled", "Ready", "Initialized");
-    private static final String ONE_EACH = "may specify no more than one IP for each IP family";
+    private static final String ONE_IP_PER_FAMILY_MESSAGE = "may specify no more than one IP for each IP family";
 
     private PodStatusRules() {}
 
@@ -29,9 +29,9 @@ final class PodStatusRules {
         validateNominatedNode(status.get("nominatedNodeName"), oldStatus, old.get("spec"), fieldValidator);
         validateGeneration(status.get("observedGeneration"), fieldValidator);
         if (!status.get("qosClass").text().equals(oldStatus.get("qosClass").text())) {
-            fieldValidator.invalidText(status.get("qosClass"), "field is immutable");
+            fieldValidator.invalidString(status.get("qosClass"), "field is immutable");
         }
-        ContainerStatusRules.restarts(status, oldStatus, old.get("spec"), fieldValidator);
+        ContainerStatusRules.validateRestarts(status, oldStatus, old.get("spec"), fieldValidator);
         PodResourceClaimStatusRules.validateClaims(
                 status.get("resourceClaimStatuses"), spec.get("resourceClaims"), fieldValidator);
         PodResourceClaimStatusRules.validateExtendedResourceClaim(
@@ -48,7 +48,7 @@ final class PodStatusRules {
                 || node.text().equals(oldStatus.get("nominatedNodeName").text())) {
             return;
         }
-        fieldValidator.text(node, Names::dns1123Subdomain);
+        fieldValidator.validateString(node, Names::dns1123Subdomain);
         if (!oldSpec.get("nodeName").text().isEmpty()) {
             fieldValidator.forbidden(node, "may not be set on pods that are already bound to a node");
         }
@@ -72,7 +72,7 @@ final class PodStatusRules {
         for (Field address : addresses.items()) {
             String text = address.get("ip").text();
             if (!previous.contains(text)) {
-                IpValidation.address(text)
+                IpValidation.validateAddress(text)
                         .forEach(problem -> fieldValidator.errors().invalid(address.path(), text, problem));
             }
         }
@@ -86,7 +86,7 @@ final class PodStatusRules {
         }
         Field first = addresses.items().get(0).get("ip");
         if (!first.text().equals(status.get("hostIP").text())) {
-            fieldValidator.invalidText(first, "must be equal to `hostIP`");
+            fieldValidator.invalidString(first, "must be equal to `hostIP`");
         }
         validateAddresses(addresses, "HostIP", oldStatus.get("hostIPs"), fieldValidator);
     }
@@ -99,7 +99,12 @@ final class PodStatusRules {
                 .map(address -> address.get("ip").text())
                 .toList();
         if (!IpValidation.isDualStack(texts) || texts.size() > 2) {
-            fieldValidator.errors().invalid(addresses.path(), GoStructFormat.listOf(type, addresses.value()), ONE_EACH);
+            fieldValidator
+                    .errors()
+                    .invalid(
+                            addresses.path(),
+                            GoStructFormat.listOf(type, addresses.value()),
+                            ONE_IP_PER_FAMILY_MESSAGE);
         }
     }
 

@@ -18,7 +18,7 @@ record PodStatusSubresource() implements PodSubresourceStrategy.PodSubresource {
                 "ownerReferences", Meta.of(pod).node(), Meta.of(old).node());
         Defaulting.copyField(
                 "deletionTimestamp", Meta.of(pod).node(), Meta.of(old).node());
-        ObjectNode status = Defaulting.object(pod, "status");
+        ObjectNode status = Defaulting.ensureObject(pod, "status");
         AlphaFields.dropFromStatus(pod, old);
         if (status.path("qosClass").asString("").isEmpty()) {
             Defaulting.copyField("qosClass", status, Defaulting.objectOrNull(old, "status"));

@@ -30,7 +30,7 @@ final class PodStrategy extends KindStrategy implements DeletionRules, EarlyWarn
     }
 
     @Override
-    public void defaults(ObjectNode pod) {
+    public void setDefaults(ObjectNode pod) {
         PodOnlyDefaults.apply(pod);
     }
 
@@ -111,10 +111,10 @@ final class PodStrategy extends KindStrategy implements DeletionRules, EarlyWarn
         }
         spec.get("containers")
                 .items()
-                .forEach(container -> ContainerRules.validateImageWithoutBlanks(container, fieldValidator));
+                .forEach(container -> ContainerRules.validateImageWhitespace(container, fieldValidator));
         spec.get("initContainers")
                 .items()
-                .forEach(container -> ContainerRules.validateImageWithoutBlanks(container, fieldValidator));
+                .forEach(container -> ContainerRules.validateImageWhitespace(container, fieldValidator));
     }
 
     static void validateAnnotationUpdate(Field pod, Field old, FieldValidator fieldValidator) {
@@ -130,7 +130,7 @@ final class PodStrategy extends KindStrategy implements DeletionRules, EarlyWarn
 
     /** Warns only on create, because most pod updates come from kubelets and not from users. */
     @Override
-    public void warnings(ObjectNode pod, @Nullable ObjectNode old, Consumer<String> warn) {
+    public void addWarnings(ObjectNode pod, @Nullable ObjectNode old, Consumer<String> warn) {
         if (old == null) {
             List<String> problems = Names.dns1123Label(Meta.of(pod).name());
             if (!problems.isEmpty()) {
@@ -138,7 +138,7 @@ final class PodStrategy extends KindStrategy implements DeletionRules, EarlyWarn
                         "metadata.name: this is used in the Pod's hostname, which can result in surprising behavior; a DNS"
                                 + " label is recommended: [" + String.join(" ", problems) + "]");
             }
-            PodWarnings.pod(Field.of(pod), warn);
+            PodWarnings.checkPod(Field.of(pod), warn);
         }
     }
 

@@ -25,7 +25,7 @@ public final class PodTemplateRules {
     /** Validates the template's labels and annotations. As in Kubernetes, error paths omit {@code metadata}. */
     public static void validateMetadata(Field template, FieldValidator fieldValidator) {
         Field metadata = template.get("metadata");
-        fieldValidator.labels(
+        fieldValidator.validateLabels(
                 metadata.get("labels").withPath(template.get("labels").path()));
         Field annotations =
                 metadata.get("annotations").withPath(template.get("annotations").path());
@@ -39,8 +39,8 @@ public final class PodTemplateRules {
      */
     public static void validateRestartsAlways(Field template, String kind, FieldValidator fieldValidator) {
         Field policy = template.get("spec").get("restartPolicy");
-        if (!policy.is("Always")) {
-            fieldValidator.oneOf(policy, "Always");
+        if (!policy.hasValue("Always")) {
+            fieldValidator.validateOneOf(policy, "Always");
         }
         Field deadline = template.get("spec").get("activeDeadlineSeconds");
         if (deadline.isPresent()) {

@@ -18,8 +18,8 @@ final class PodTemplateStrategy extends KindStrategy {
     }
 
     @Override
-    public void defaults(ObjectNode object) {
-        PodSpecDefaults.apply(Defaulting.object(Defaulting.object(object, "template"), "spec"));
+    public void setDefaults(ObjectNode object) {
+        PodSpecDefaults.apply(Defaulting.ensureObject(Defaulting.ensureObject(object, "template"), "spec"));
     }
 
     @Override
@@ -43,7 +43,7 @@ final class PodTemplateStrategy extends KindStrategy {
     }
 
     @Override
-    public void warnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
+    public void addWarnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
         if (old == null || contentChanged(object, old)) {
             PodWarnings.checkTemplate(Field.of(object).get("template"), warn);
         }

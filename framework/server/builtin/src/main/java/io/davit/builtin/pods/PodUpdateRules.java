@@ -23,18 +23,19 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class PodUpdateRules {
 
-    private static final String UPDATABLE =
+    private static final String UPDATABLE_FIELDS =
             "`spec.containers[*].image`,`spec.initContainers[*].image`,`spec.activeDeadlineSeconds`,`spec.tolerations` (only"
                     + " additions to existing tolerations),`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was"
                     + " previously negative)";
-    private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
+    private static final String REQUIRED_DURING_SCHEDULING = "requiredDuringSchedulingIgnoredDuringExecution";
 
     private PodUpdateRules() {}
 
     static void check(Field spec, Field old, FieldValidator fieldValidator) {
-        if (!sameContainers(spec.get("containers"), old.get("containers"), fieldValidator)
-                || !sameContainers(spec.get("initContainers"), old.get("initContainers"), fieldValidator)
-                || !deadline(spec.get("activeDeadlineSeconds"), old.get("activeDeadlineSeconds"), fieldValidator)) {
+        if (!validateContainerUpdates(spec.get("containers"), old.get("containers"), fieldValidator)
+                || !validateContainerUpdates(spec.get("initContainers"), old.get("initContainers"), fieldValidator)
+                || !validateActiveDeadline(
+                        spec.get("activeDeadlineSeconds"), old.get("activeDeadlineSeconds"), fieldValidator)) {
             return;
         }
         validateTolerations(spec.get("tolerations"), old.get("tolerations"), fieldValidator);
@@ -50,24 +51,24 @@ final class PodUpdateRules {
         if (!SemanticEquality.equal(allowed, before)) {
             fieldValidator.forbidden(
                     spec,
-                    "pod updates may not change fields other than " + UPDATABLE + "\n"
-                            + PodSpecPrinter.difference(before, allowed));
+                    "pod updates may not change fields other than " + UPDATABLE_FIELDS + "\n"
+                            + PodSpecPrinter.diff(before, allowed));
         }
     }
 
-    private static boolean sameContainers(Field containers, Field old, FieldValidator fieldValidator) {
+    private static boolean validateContainerUpdates(Field containers, Field old, FieldValidator fieldValidator) {
         if (containers.size() != old.size()) {
             fieldValidator.forbidden(containers, "pod updates may not add or remove containers");
             return false;
         }
         for (Field container : containers.items()) {
             fieldValidator.requireNonEmpty(container.get("image"));
-            ContainerRules.validateImageWithoutBlanks(container, fieldValidator);
+            ContainerRules.validateImageWhitespace(container, fieldValidator);
         }
         return true;
     }
 
-    private static boolean deadline(Field deadline, Field old, FieldValidator fieldValidator) {
+    private static boolean validateActiveDeadline(Field deadline, Field old, FieldValidator fieldValidator) {
         if (deadline.isAbsent()) {
             if (old.isPresent()) {
                 fieldValidator
@@ -173,7 +174,7 @@ final class PodUpdateRules {
         if (!before.has("affinity") && onlyNode) {
             allowed.remove("affinity");
         } else if (oldNode != null) {
-            Defaulting.object(allowed, "affinity").set("nodeAffinity", oldNode);
+            Defaulting.ensureObject(allowed, "affinity").set("nodeAffinity", oldNode);
         } else if (affinity != null) {
             affinity.remove("nodeAffinity");
         }
@@ -184,8 +185,9 @@ final class PodUpdateRules {
     }
 
     private static void validateNodeAffinity(Field affinity, Field old, FieldValidator fieldValidator) {
-        List<Field> before = old.get(REQUIRED).get("nodeSelectorTerms").items();
-        Field terms = affinity.get(REQUIRED).get("nodeSelectorTerms");
+        List<Field> before =
+                old.get(REQUIRED_DURING_SCHEDULING).get("nodeSelectorTerms").items();
+        Field terms = affinity.get(REQUIRED_DURING_SCHEDULING).get("nodeSelectorTerms");
         List<Field> now = terms.items();
         if (before.isEmpty()) {
             return;
@@ -249,7 +251,7 @@ final class PodUpdateRules {
                 fieldValidator.forbidden(
                         all,
                         "existing ephemeral containers " + Json.quote(name) + " may not be changed\n"
-                                + GoStructFormat.difference("EphemeralContainer", before.value(), container.value()));
+                                + GoStructFormat.diff("EphemeralContainer", before.value(), container.value()));
             }
         }
     }

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 /** Warnings about pods that are valid but probably not intended. */
 public final class PodWarnings {
 
-    private static final Map<String, String> OLD_LABELS = Map.of(
+    private static final Map<String, String> DEPRECATED_LABELS = Map.of(
             "beta.kubernetes.io/arch", "deprecated since v1.14; use \"kubernetes.io/arch\" instead",
             "beta.kubernetes.io/os", "deprecated since v1.14; use \"kubernetes.io/os\" instead",
             "failure-domain.beta.kubernetes.io/region",
@@ -23,16 +23,17 @@ public final class PodWarnings {
                     "deprecated since v1.17; use \"topology.kubernetes.io/zone\" instead",
             "beta.kubernetes.io/instance-type",
                     "deprecated since v1.17; use \"node.kubernetes.io/instance-type\" instead");
-    private static final String NO_POD = ": a null labelSelector results in matching no pod";
-    private static final String SECCOMP = ": non-functional in v1.27+; use the \"seccompProfile\" field instead";
-    private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
-    private static final String PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
+    private static final String NULL_SELECTOR_WARNING = ": a null labelSelector results in matching no pod";
+    private static final String SECCOMP_WARNING =
+            ": non-functional in v1.27+; use the \"seccompProfile\" field instead";
+    private static final String REQUIRED_DURING_SCHEDULING = "requiredDuringSchedulingIgnoredDuringExecution";
+    private static final String PREFERRED_DURING_SCHEDULING = "preferredDuringSchedulingIgnoredDuringExecution";
 
     /**
      * The maximum number of duplicates that a port is compared with. The pairs grow quadratically, and a response
      * cannot carry more warnings anyway.
      */
-    private static final int MAX_OTHERS = 64;
+    private static final int MAX_PORT_COMPARISONS = 64;
 
     private final Field spec;
     private final Field annotations;
@@ -46,24 +47,24 @@ public final class PodWarnings {
         this.warn = warn;
     }
 
-    static void pod(Field pod, Consumer<String> warn) {
-        new PodWarnings(pod, true, warn).all();
+    static void checkPod(Field pod, Consumer<String> warn) {
+        new PodWarnings(pod, true, warn).checkAll();
     }
 
     /** Adds the warnings for a pod template, with paths relative to the enclosing object. */
     public static void checkTemplate(Field template, Consumer<String> warn) {
-        new PodWarnings(template, false, warn).all();
+        new PodWarnings(template, false, warn).checkAll();
     }
 
-    private void all() {
+    private void checkAll() {
         checkNodes();
         checkTopologySpread();
-        checkOldAnnotations();
+        checkDeprecatedAnnotations();
         VolumeWarnings.check(spec.get("volumes"), warn);
         checkDuplicates();
-        fractions(spec.get("overhead"));
+        checkFractions(spec.get("overhead"));
         if (spec.get("securityContext").get("seccompProfile").isAbsent()) {
-            checkAnnotation(PodAnnotationRules.SECCOMP_POD, SECCOMP);
+            checkAnnotation(PodAnnotationRules.SECCOMP_POD, SECCOMP_WARNING);
         }
         Containers.all(spec).forEach(this::checkContainer);
         checkPorts();
@@ -71,30 +72,33 @@ public final class PodWarnings {
             warn.accept(spec.get("terminationGracePeriodSeconds").path()
                     + ": must be >= 0; negative values are invalid and will be treated as 1");
         }
-        affinities();
+        checkAffinities();
         checkAddresses();
     }
 
     private void checkNodes() {
         for (Field.Entry label : spec.get("nodeSelector").entries()) {
-            String old = OLD_LABELS.get(label.key());
+            String old = DEPRECATED_LABELS.get(label.key());
             if (old != null) {
                 warn.accept(label.value().path() + ": " + old);
             }
         }
         Field affinity = spec.get("affinity").get("nodeAffinity");
-        affinity.get(REQUIRED).get("nodeSelectorTerms").items().forEach(this::nodeTerm);
-        affinity.get(PREFERRED).items().forEach(term -> nodeTerm(term.get("preference")));
+        affinity.get(REQUIRED_DURING_SCHEDULING)
+                .get("nodeSelectorTerms")
+                .items()
+                .forEach(this::checkNodeTerm);
+        affinity.get(PREFERRED_DURING_SCHEDULING).items().forEach(term -> checkNodeTerm(term.get("preference")));
     }
 
-    private void nodeTerm(Field term) {
+    private void checkNodeTerm(Field term) {
         for (Field expression : term.get("matchExpressions").items()) {
-            checkOldLabel(expression.get("key"));
+            checkDeprecatedLabel(expression.get("key"));
         }
     }
 
-    private void checkOldLabel(Field key) {
-        String old = OLD_LABELS.get(key.text());
+    private void checkDeprecatedLabel(Field key) {
+        String old = DEPRECATED_LABELS.get(key.text());
         if (old != null) {
             warn.accept(key.path() + ": " + key.text() + " is " + old);
         }
@@ -102,14 +106,14 @@ public final class PodWarnings {
 
     private void checkTopologySpread() {
         for (Field constraint : spec.get("topologySpreadConstraints").items()) {
-            checkOldLabel(constraint.get("topologyKey"));
+            checkDeprecatedLabel(constraint.get("topologyKey"));
             if (constraint.get("labelSelector").isAbsent()) {
-                warn.accept(constraint.get("labelSelector").path() + NO_POD);
+                warn.accept(constraint.get("labelSelector").path() + NULL_SELECTOR_WARNING);
             }
         }
     }
 
-    private void checkOldAnnotations() {
+    private void checkDeprecatedAnnotations() {
         checkAnnotation(
                 "scheduler.alpha.kubernetes.io/critical-pod",
                 ": non-functional in v1.16+; use the \"priorityClassName\" field instead");
@@ -150,22 +154,22 @@ public final class PodWarnings {
     private void checkContainer(Field container) {
         String name = container.get("name").text();
         if (container.get("securityContext").get("seccompProfile").isAbsent()) {
-            checkAnnotation(PodAnnotationRules.SECCOMP_CONTAINER + name, SECCOMP);
+            checkAnnotation(PodAnnotationRules.SECCOMP_CONTAINER + name, SECCOMP_WARNING);
         }
         boolean confined = spec.get("securityContext").get("appArmorProfile").isPresent()
                 || container.get("securityContext").get("appArmorProfile").isPresent();
         if (!isPod && !confined) {
-            checkAnnotation(PodAnnotationRules.APP_ARMOR + name, AppArmor.OLD);
+            checkAnnotation(PodAnnotationRules.APP_ARMOR + name, AppArmor.DEPRECATION_WARNING);
         }
         Field resources = container.get("resources");
         for (String unit : List.of("memory", "ephemeral-storage")) {
             checkFraction(resources.get("limits").key(unit));
             checkFraction(resources.get("requests").key(unit));
         }
-        checkHiddenVariables(container.get("env"));
+        checkShadowedEnvVars(container.get("env"));
     }
 
-    private void fractions(Field list) {
+    private void checkFractions(Field list) {
         checkFraction(list.key("memory"));
         checkFraction(list.key("ephemeral-storage"));
     }
@@ -178,7 +182,7 @@ public final class PodWarnings {
     }
 
     /** Warns about a redefined environment variable, unless the new value refers to the previous one. */
-    private void checkHiddenVariables(Field env) {
+    private void checkShadowedEnvVars(Field env) {
         Set<String> seen = new HashSet<>();
         for (Field variable : env.items()) {
             String name = variable.get("name").text();
@@ -221,7 +225,7 @@ public final class PodWarnings {
                     + port.get("containerPort").number() + " Protocol:"
                     + port.get("protocol").text() + " HostIP:" + address + "}");
         }
-        for (Field other : others.subList(0, Math.min(others.size(), MAX_OTHERS))) {
+        for (Field other : others.subList(0, Math.min(others.size(), MAX_PORT_COMPARISONS))) {
             String otherAddress = other.get("hostIP").text();
             long otherNumber = other.get("hostPort").number();
             if (address.equals(otherAddress) && number == otherNumber) {
@@ -246,17 +250,19 @@ public final class PodWarnings {
         }
     }
 
-    private void affinities() {
+    private void checkAffinities() {
         for (String kind : List.of("podAffinity", "podAntiAffinity")) {
             Field affinity = spec.get("affinity").get(kind);
-            affinity.get(REQUIRED).items().forEach(this::checkAffinityTerm);
-            affinity.get(PREFERRED).items().forEach(term -> checkAffinityTerm(term.get("podAffinityTerm")));
+            affinity.get(REQUIRED_DURING_SCHEDULING).items().forEach(this::checkAffinityTerm);
+            affinity.get(PREFERRED_DURING_SCHEDULING)
+                    .items()
+                    .forEach(term -> checkAffinityTerm(term.get("podAffinityTerm")));
         }
     }
 
     private void checkAffinityTerm(Field term) {
         if (term.get("labelSelector").isAbsent()) {
-            warn.accept(term.get("labelSelector").path() + NO_POD);
+            warn.accept(term.get("labelSelector").path() + NULL_SELECTOR_WARNING);
         }
     }
 

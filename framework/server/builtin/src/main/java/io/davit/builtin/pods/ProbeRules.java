@@ -12,7 +12,7 @@ final class ProbeRules {
     private ProbeRules() {}
 
     static void validateProbes(Field container, PodContext pod) {
-        FieldValidator fieldValidator = pod.rules();
+        FieldValidator fieldValidator = pod.validator();
         Field liveness = container.get("livenessProbe");
         Field readiness = container.get("readinessProbe");
         Field startup = container.get("startupProbe");
@@ -44,7 +44,7 @@ final class ProbeRules {
         validateHandler(probe, List.of("exec", "httpGet", "tcpSocket", "grpc"), null, fieldValidator);
         for (String field : List.of(
                 "initialDelaySeconds", "timeoutSeconds", "periodSeconds", "successThreshold", "failureThreshold")) {
-            fieldValidator.notNegative(probe.get(field));
+            fieldValidator.validateNonNegative(probe.get(field));
         }
         Field grace = probe.get("terminationGracePeriodSeconds");
         if (grace.isPresent() && grace.number() <= 0) {
@@ -52,14 +52,14 @@ final class ProbeRules {
         }
     }
 
-    static void lifecycle(Field lifecycle, PodContext pod) {
+    static void validateLifecycle(Field lifecycle, PodContext pod) {
         if (lifecycle.isAbsent()) {
             return;
         }
         for (String hook : List.of("postStart", "preStop")) {
             if (lifecycle.get(hook).isPresent()) {
                 validateHandler(
-                        lifecycle.get(hook), List.of("exec", "httpGet", "tcpSocket", "sleep"), pod, pod.rules());
+                        lifecycle.get(hook), List.of("exec", "httpGet", "tcpSocket", "sleep"), pod, pod.validator());
             }
         }
     }
@@ -95,17 +95,17 @@ final class ProbeRules {
             }
             case "httpGet" -> {
                 fieldValidator.requireNonEmpty(action.get("path"));
-                fieldValidator.portNumberOrName(action.get("port"));
-                fieldValidator.oneOf(action.get("scheme"), "HTTP", "HTTPS");
+                fieldValidator.validatePortNumberOrName(action.get("port"));
+                fieldValidator.validateOneOf(action.get("scheme"), "HTTP", "HTTPS");
                 for (Field header : action.get("httpHeaders").items()) {
-                    fieldValidator.text(
+                    fieldValidator.validateString(
                             header.get("name")
                                     .withPath(action.get("httpHeaders").path()),
                             Names::httpHeaderName);
                 }
             }
             case "sleep" -> validateSleep(action, pod == null ? 0 : pod.gracePeriod(), fieldValidator);
-            default -> fieldValidator.portNumberOrName(action.get("port"));
+            default -> fieldValidator.validatePortNumberOrName(action.get("port"));
         }
     }
 

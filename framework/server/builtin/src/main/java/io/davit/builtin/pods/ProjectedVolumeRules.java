@@ -16,7 +16,7 @@ final class ProjectedVolumeRules {
 
     private static final long MIN_SECONDS = 600;
     private static final long MAX_SECONDS = 1L << 32;
-    private static final List<String> KINDS = List.of(
+    private static final List<String> SOURCE_TYPES = List.of(
             "secret", "configMap", "downwardAPI", "serviceAccountToken", "clusterTrustBundle", "podCertificate");
 
     private ProjectedVolumeRules() {}
@@ -27,7 +27,7 @@ final class ProjectedVolumeRules {
         for (Field source : projected.get("sources").items()) {
             validateNamedSource(source.get("secret"), projected, paths, fieldValidator);
             validateNamedSource(source.get("configMap"), projected, paths, fieldValidator);
-            validateDownward(source.get("downwardAPI"), projected, paths, fieldValidator);
+            validateDownwardApi(source.get("downwardAPI"), projected, paths, fieldValidator);
             validateToken(source.get("serviceAccountToken"), projected, fieldValidator);
             if (source.get("clusterTrustBundle").isPresent()) {
                 validateTrustBundle(
@@ -37,8 +37,9 @@ final class ProjectedVolumeRules {
                 validatePath(source.get("clusterTrustBundle").get("path").text(), "", projected, paths, fieldValidator);
             }
             validatePodCertificate(source.get("podCertificate"), projected, paths, fieldValidator);
-            long kinds =
-                    KINDS.stream().filter(kind -> source.get(kind).isPresent()).count();
+            long kinds = SOURCE_TYPES.stream()
+                    .filter(kind -> source.get(kind).isPresent())
+                    .count();
             if (kinds > 1) {
                 fieldValidator.forbidden(source, "may not specify more than 1 volume type per source");
             }
@@ -57,7 +58,7 @@ final class ProjectedVolumeRules {
         }
     }
 
-    private static void validateDownward(
+    private static void validateDownwardApi(
             Field source, Field projected, Set<String> paths, FieldValidator fieldValidator) {
         for (Field file : source.get("items").items()) {
             validateDownwardFile(file.withPath(source.path()), fieldValidator);
@@ -145,7 +146,7 @@ final class ProjectedVolumeRules {
                 fieldValidator.required(signer, "must be a valid signer name");
             }
             SignerNames.check(signer, fieldValidator);
-            fieldValidator.labelSelector(selector);
+            fieldValidator.validateLabelSelector(selector);
         } else {
             fieldValidator.required(bundle, "either name or signerName must be specified");
         }
@@ -159,7 +160,7 @@ final class ProjectedVolumeRules {
             return;
         }
         SignerNames.check(certificate.get("signerName"), fieldValidator);
-        fieldValidator.oneOf(
+        fieldValidator.validateOneOf(
                 certificate.get("keyType"), "ECDSAP256", "ECDSAP384", "ECDSAP521", "ED25519", "RSA3072", "RSA4096");
         Field seconds = certificate.get("maxExpirationSeconds");
         if (seconds.isPresent() && (seconds.number() < 3600 || seconds.number() > 7_862_400)) {

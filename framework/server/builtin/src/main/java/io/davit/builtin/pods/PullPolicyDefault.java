@@ -7,12 +7,13 @@ import java.util.regex.Pattern;
 /** Derives the default {@code imagePullPolicy} from an image's tag. */
 final class PullPolicyDefault {
 
-    private static final String PART = "[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*";
-    private static final String LABEL = "(?:[a-zA-Z0-9]|[a-zA-Z0-9][a-zA-Z0-9-]*[a-zA-Z0-9])";
-    private static final Pattern HOST =
-            Pattern.compile("(?:" + LABEL + "(?:\\." + LABEL + ")*|\\[[0-9a-fA-F:]+])(?::[0-9]+)?");
-    private static final Pattern REST = Pattern.compile("(" + PART + "(?:/" + PART + ")*)(?::(\\w[\\w.-]{0,127}))?"
-            + "(@[A-Za-z][A-Za-z0-9]*(?:[-_+.][A-Za-z][A-Za-z0-9]*)*:[0-9a-fA-F]{32,})?");
+    private static final String PATH_COMPONENT = "[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*";
+    private static final String DOMAIN_COMPONENT = "(?:[a-zA-Z0-9]|[a-zA-Z0-9][a-zA-Z0-9-]*[a-zA-Z0-9])";
+    private static final Pattern HOST = Pattern.compile(
+            "(?:" + DOMAIN_COMPONENT + "(?:\\." + DOMAIN_COMPONENT + ")*|\\[[0-9a-fA-F:]+])(?::[0-9]+)?");
+    private static final Pattern PATH_TAG_AND_DIGEST =
+            Pattern.compile("(" + PATH_COMPONENT + "(?:/" + PATH_COMPONENT + ")*)(?::(\\w[\\w.-]{0,127}))?"
+                    + "(@[A-Za-z][A-Za-z0-9]*(?:[-_+.][A-Za-z][A-Za-z0-9]*)*:[0-9a-fA-F]{32,})?");
     private static final Pattern IDENTIFIER = Pattern.compile("[a-f0-9]{64}");
 
     /** Longer strings are treated as invalid references, which bounds the cost of matching. */
@@ -41,7 +42,7 @@ final class PullPolicyDefault {
                         || first.indexOf(':') >= 0
                         || first.equals("localhost")
                         || !first.toLowerCase(Locale.ROOT).equals(first));
-        Matcher rest = REST.matcher(hasHost ? image.substring(slash + 1) : image);
+        Matcher rest = PATH_TAG_AND_DIGEST.matcher(hasHost ? image.substring(slash + 1) : image);
         boolean valid = rest.matches()
                 && (!hasHost || HOST.matcher(first).matches())
                 && !IDENTIFIER.matcher(image).matches()

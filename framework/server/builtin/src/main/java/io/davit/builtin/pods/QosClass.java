@@ -15,7 +15,7 @@ import java.util.TreeMap;
  */
 public final class QosClass {
 
-    private static final Set<String> COUNTED = Set.of("cpu", "memory");
+    private static final Set<String> QOS_RESOURCES = Set.of("cpu", "memory");
 
     private QosClass() {}
 
@@ -38,7 +38,7 @@ public final class QosClass {
         boolean guaranteed = true;
         for (Field resources : all) {
             add(requests, resources.get("requests"));
-            guaranteed &= add(limits, resources.get("limits")) == COUNTED.size();
+            guaranteed &= add(limits, resources.get("limits")) == QOS_RESOURCES.size();
         }
         if (requests.isEmpty() && limits.isEmpty()) {
             return "BestEffort";
@@ -51,7 +51,7 @@ public final class QosClass {
         int found = 0;
         for (Field.Entry entry : list.entries()) {
             Quantity quantity = entry.value().quantity();
-            if (COUNTED.contains(entry.key()) && quantity.signum() > 0) {
+            if (QOS_RESOURCES.contains(entry.key()) && quantity.signum() > 0) {
                 sums.merge(entry.key(), quantity, Quantity::plus);
                 found++;
             }

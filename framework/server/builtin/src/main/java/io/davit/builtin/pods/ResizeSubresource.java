@@ -9,18 +9,19 @@ import tools.jackson.databind.node.ObjectNode;
 /** The {@code resize} subresource of a pod, which changes container resources and resize policies. */
 record ResizeSubresource() implements PodSubresourceStrategy.PodSubresource {
 
-    private static final List<String> LISTS = List.of("containers", "initContainers");
+    private static final List<String> CONTAINER_FIELDS = List.of("containers", "initContainers");
 
     @Override
     public void prepare(ObjectNode pod, ObjectNode old) {
         ObjectNode requested = pod.deepCopy();
         PodSubresourceStrategy.restore(pod, old);
-        for (String list : LISTS) {
+        for (String list : CONTAINER_FIELDS) {
             List<ObjectNode> retained = Defaulting.objects(pod.path("spec"), list);
             List<ObjectNode> resized = Defaulting.objects(requested.path("spec"), list);
             if (!names(retained).equals(names(resized))) {
                 // Validation rejects it.
-                Defaulting.copyField(list, Defaulting.object(pod, "spec"), Defaulting.objectOrNull(requested, "spec"));
+                Defaulting.copyField(
+                        list, Defaulting.ensureObject(pod, "spec"), Defaulting.objectOrNull(requested, "spec"));
                 continue;
             }
             for (int i = 0; i < retained.size(); i++) {
@@ -38,7 +39,7 @@ record ResizeSubresource() implements PodSubresourceStrategy.PodSubresource {
 
     @Override
     public void check(Field pod, Field old, FieldValidator fieldValidator) {
-        if (PodResizeRules.impossible(old, fieldValidator)) {
+        if (PodResizeRules.rejectIfNotResizable(old, fieldValidator)) {
             return;
         }
         PodStrategy.validateMetadataAndSpec(pod, pod.get("metadata").get("name").text(), fieldValidator);

@@ -33,7 +33,7 @@ final class ResourceRules {
         if (resources.isAbsent()) {
             return;
         }
-        if (spec.get("os").get("name").is("windows")) {
+        if (spec.get("os").get("name").hasValue("windows")) {
             fieldValidator.forbidden(resources, "may not be set for a windows pod");
             return;
         }
@@ -42,10 +42,10 @@ final class ResourceRules {
         }
         check(resources, claims, true, fieldValidator);
         PodResources.aggregate(spec, "requests")
-                .forEach((name, sum) -> covers(resources, "requests", name, sum, fieldValidator));
+                .forEach((name, sum) -> validateAtLeastAggregate(resources, "requests", name, sum, fieldValidator));
         PodResources.aggregate(spec, "limits").forEach((name, sum) -> {
             if (ResourceNames.isHugePages(name)) {
-                covers(resources, "limits", name, sum, fieldValidator);
+                validateAtLeastAggregate(resources, "limits", name, sum, fieldValidator);
             }
         });
         List<Field> containers = spec.get("containers").items();
@@ -67,7 +67,8 @@ final class ResourceRules {
         }
     }
 
-    private static void covers(Field resources, String side, String name, Quantity sum, FieldValidator fieldValidator) {
+    private static void validateAtLeastAggregate(
+            Field resources, String side, String name, Quantity sum, FieldValidator fieldValidator) {
         Field amountField = resources.get(side).key(name);
         if (amountField.isPresent() && sum.compareTo(amountField.quantity()) > 0) {
             fieldValidator
@@ -84,8 +85,8 @@ final class ResourceRules {
         for (Field.Entry entry : overhead.entries()) {
             Field value = entry.value()
                     .withPath(overhead.get("limits").key(entry.key()).path());
-            ResourceNames.checkOfContainer(value.path(), entry.key(), fieldValidator);
-            ResourceNames.checkAmount(entry.key(), value, fieldValidator);
+            ResourceNames.checkContainerResource(value.path(), entry.key(), fieldValidator);
+            ResourceNames.checkQuantity(entry.key(), value, fieldValidator);
         }
     }
 
@@ -95,15 +96,15 @@ final class ResourceRules {
         boolean hugePages = false;
         boolean cpuOrMemory = false;
         for (Field.Entry limit : limits.entries()) {
-            name(limit.value(), limit.key(), ofPod, fieldValidator);
-            ResourceNames.checkAmount(limit.key(), limit.value(), fieldValidator);
+            validateName(limit.value(), limit.key(), ofPod, fieldValidator);
+            ResourceNames.checkQuantity(limit.key(), limit.value(), fieldValidator);
             validateHugePages(limit.value(), limit.key(), fieldValidator);
             hugePages |= ResourceNames.isHugePages(limit.key());
             cpuOrMemory |= isCpuOrMemory(limit.key());
         }
         for (Field.Entry request : requests.entries()) {
-            name(request.value(), request.key(), ofPod, fieldValidator);
-            ResourceNames.checkAmount(request.key(), request.value(), fieldValidator);
+            validateName(request.value(), request.key(), ofPod, fieldValidator);
+            ResourceNames.checkQuantity(request.key(), request.value(), fieldValidator);
             validateAgainstLimit(request, requests, limits, fieldValidator);
             validateHugePages(request.value(), request.key(), fieldValidator);
             hugePages |= ResourceNames.isHugePages(request.key());
@@ -144,9 +145,9 @@ final class ResourceRules {
         }
     }
 
-    private static void name(Field field, String name, boolean ofPod, FieldValidator fieldValidator) {
+    private static void validateName(Field field, String name, boolean ofPod, FieldValidator fieldValidator) {
         if (!ofPod) {
-            ResourceNames.checkOfContainer(field.path(), name, fieldValidator);
+            ResourceNames.checkContainerResource(field.path(), name, fieldValidator);
         } else if (ResourceNames.check(field.path(), name, fieldValidator)
                 && !isCpuOrMemory(name)
                 && !ResourceNames.isHugePages(name)) {
@@ -194,7 +195,7 @@ final class ResourceRules {
             } else {
                 String key = request.isEmpty() ? name : name + "/" + request;
                 if (!request.isEmpty()) {
-                    fieldValidator.text(claim.get("request"), Names::dns1123Label);
+                    fieldValidator.validateString(claim.get("request"), Names::dns1123Label);
                 }
                 if (seen.contains(key)) {
                     fieldValidator.errors().duplicate(claim.path(), key);

@@ -71,27 +71,27 @@ public final class SchedulingRules {
                     fieldValidator.required(values, "must be specified single value when `operator` is 'Lt' or 'Gt'");
                 }
             }
-            default -> fieldValidator.invalidText(operator, "not a valid selector operator");
+            default -> fieldValidator.invalidString(operator, "not a valid selector operator");
         }
-        fieldValidator.text(requirement.get("key"), Labels::key);
+        fieldValidator.validateString(requirement.get("key"), Labels::key);
         if (required) {
-            values.items().forEach(value -> fieldValidator.text(value, Labels::value));
+            values.items().forEach(value -> fieldValidator.validateString(value, Labels::value));
         }
     }
 
     private static void validateNodeField(Field requirement, FieldValidator fieldValidator) {
         Field values = requirement.get("values");
         Field operator = requirement.get("operator");
-        if (!operator.is("In") && !operator.is("NotIn")) {
-            fieldValidator.invalidText(operator, "not a valid selector operator");
+        if (!operator.hasValue("In") && !operator.hasValue("NotIn")) {
+            fieldValidator.invalidString(operator, "not a valid selector operator");
         } else if (values.size() != 1) {
             fieldValidator.required(
                     values, "must be only one value when `operator` is 'In' or 'NotIn' for node field selector");
         }
-        if (!requirement.get("key").is("metadata.name")) {
-            fieldValidator.invalidText(requirement.get("key"), "not a valid field selector key");
+        if (!requirement.get("key").hasValue("metadata.name")) {
+            fieldValidator.invalidString(requirement.get("key"), "not a valid field selector key");
         } else {
-            values.items().forEach(value -> fieldValidator.text(value, Names::dns1123Subdomain));
+            values.items().forEach(value -> fieldValidator.validateString(value, Names::dns1123Subdomain));
         }
     }
 
@@ -114,17 +114,18 @@ public final class SchedulingRules {
     }
 
     private static void validatePodAffinityTerm(Field term, FieldValidator fieldValidator) {
-        fieldValidator.labelSelector(term.get("labelSelector"));
-        fieldValidator.labelSelector(term.get("namespaceSelector"));
+        fieldValidator.validateLabelSelector(term.get("labelSelector"));
+        fieldValidator.validateLabelSelector(term.get("namespaceSelector"));
         for (Field namespace : term.get("namespaces").items()) {
-            fieldValidator.text(namespace.withPath(term.get("namespace").path()), Names::dns1123Label);
+            fieldValidator.validateString(
+                    namespace.withPath(term.get("namespace").path()), Names::dns1123Label);
         }
         validateLabelKeys(term, fieldValidator);
         Field key = term.get("topologyKey");
         if (key.text().isEmpty()) {
             fieldValidator.required(key, "can not be empty");
         }
-        fieldValidator.text(key, Labels::key);
+        fieldValidator.validateString(key, Labels::key);
     }
 
     private static void validateLabelKeys(Field term, FieldValidator fieldValidator) {
@@ -135,21 +136,21 @@ public final class SchedulingRules {
             if (keys.size() > 0 && selector.isAbsent()) {
                 fieldValidator.forbidden(keys, "must not be specified when labelSelector is not set");
             } else {
-                keys.items().forEach(key -> fieldValidator.text(key, Labels::key));
+                keys.items().forEach(key -> fieldValidator.validateString(key, Labels::key));
             }
         }
         Set<String> seen = new HashSet<>();
         selector.get("matchLabels").entries().forEach(label -> seen.add(label.key()));
         for (Field expression : selector.get("matchExpressions").items()) {
             String key = expression.get("key").text();
-            int index = match.texts().lastIndexOf(key);
+            int index = match.strings().lastIndexOf(key);
             if (index >= 0 && seen.contains(key)) {
                 fieldValidator.errors().invalid(term.path().index(index), key, DUPLICATE_KEY_MESSAGE);
             }
             seen.add(key);
         }
         for (Field key : match.items()) {
-            if (mismatch.texts().contains(key.text())) {
+            if (mismatch.strings().contains(key.text())) {
                 fieldValidator.invalid(key, "exists in both matchLabelKeys and mismatchLabelKeys");
             }
         }
@@ -167,14 +168,14 @@ public final class SchedulingRules {
         Field effect = toleration.get("effect");
         String value = toleration.get("value").text();
         if (!key.text().isEmpty()) {
-            fieldValidator.text(key, Labels::key);
-        } else if (!operator.is("Exists")) {
-            fieldValidator.invalidText(
+            fieldValidator.validateString(key, Labels::key);
+        } else if (!operator.hasValue("Exists")) {
+            fieldValidator.invalidString(
                     operator,
                     "operator must be Exists when `key` is empty, which means \"match all values and all keys\"");
         }
-        if (toleration.get("tolerationSeconds").isPresent() && !effect.is("NoExecute")) {
-            fieldValidator.invalidText(effect, "effect must be 'NoExecute' when `tolerationSeconds` is set");
+        if (toleration.get("tolerationSeconds").isPresent() && !effect.hasValue("NoExecute")) {
+            fieldValidator.invalidString(effect, "effect must be 'NoExecute' when `tolerationSeconds` is set");
         }
         switch (operator.text()) {
             case "", "Equal" -> {
@@ -196,10 +197,10 @@ public final class SchedulingRules {
                 fieldValidator
                         .errors()
                         .notSupported(operator.path(), operator.text(), List.of("Equal", "Exists", "Lt", "Gt"));
-            default -> fieldValidator.oneOf(operator, "Equal", "Exists");
+            default -> fieldValidator.validateOneOf(operator, "Equal", "Exists");
         }
         if (!effect.text().isEmpty()) {
-            fieldValidator.oneOf(effect, "NoSchedule", "PreferNoSchedule", "NoExecute");
+            fieldValidator.validateOneOf(effect, "NoSchedule", "PreferNoSchedule", "NoExecute");
         }
     }
 
@@ -216,7 +217,7 @@ public final class SchedulingRules {
             fieldValidator.required(constraint.get("topologyKey"), "can not be empty");
         }
         Field action = constraint.get("whenUnsatisfiable");
-        fieldValidator.oneOf(action, "DoNotSchedule", "ScheduleAnyway");
+        fieldValidator.validateOneOf(action, "DoNotSchedule", "ScheduleAnyway");
         String pair = "{" + constraint.get("topologyKey").text() + ", " + action.text() + "}";
         for (Field other : following) {
             String otherPair = "{" + other.get("topologyKey").text() + ", "
@@ -235,7 +236,7 @@ public final class SchedulingRules {
         Field domains = constraint.get("minDomains");
         if (domains.isPresent()) {
             validatePositive(domains, fieldValidator);
-            if (!action.is("DoNotSchedule")) {
+            if (!action.hasValue("DoNotSchedule")) {
                 fieldValidator.invalid(
                         domains, "can only use minDomains if whenUnsatisfiable=DoNotSchedule, not " + action.text());
             }
@@ -243,7 +244,7 @@ public final class SchedulingRules {
         PodFieldChecks.validateOneOfIfSet(constraint.get("nodeAffinityPolicy"), fieldValidator, "Honor", "Ignore");
         PodFieldChecks.validateOneOfIfSet(constraint.get("nodeTaintsPolicy"), fieldValidator, "Honor", "Ignore");
         validateSpreadingKeys(constraint, fieldValidator);
-        fieldValidator.labelSelector(constraint.get("labelSelector"));
+        fieldValidator.validateLabelSelector(constraint.get("labelSelector"));
     }
 
     private static void validateSpreadingKeys(Field constraint, FieldValidator fieldValidator) {
@@ -266,7 +267,7 @@ public final class SchedulingRules {
             }
         }
         for (Field key : keys.items()) {
-            fieldValidator.text(key, Labels::key);
+            fieldValidator.validateString(key, Labels::key);
             if (duplicates.contains(key.text())) {
                 fieldValidator.invalid(key, DUPLICATE_KEY_MESSAGE);
             }
@@ -291,6 +292,6 @@ public final class SchedulingRules {
     }
 
     static void validateReadinessGates(Field gates, FieldValidator fieldValidator) {
-        gates.items().forEach(gate -> fieldValidator.text(gate.get("conditionType"), Labels::key));
+        gates.items().forEach(gate -> fieldValidator.validateString(gate.get("conditionType"), Labels::key));
     }
 }

@@ -14,10 +14,11 @@ import java.util.regex.Pattern;
  */
 final class SecurityRules {
 
-    private static final int SYSCTL_MAX = 253;
-    private static final String SYSCTL = "^([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\\./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?$";
-    private static final Pattern SYSCTL_NAME = Pattern.compile(SYSCTL);
-    static final int APP_ARMOR_MAX = 4095;
+    private static final int MAX_SYSCTL_LENGTH = 253;
+    private static final String SYSCTL_REGEX =
+            "^([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\\./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?$";
+    private static final Pattern SYSCTL_NAME = Pattern.compile(SYSCTL_REGEX);
+    static final int MAX_APP_ARMOR_PROFILE_LENGTH = 4095;
 
     private SecurityRules() {}
 
@@ -25,13 +26,13 @@ final class SecurityRules {
         if (context.isAbsent()) {
             return;
         }
-        FieldValidator fieldValidator = pod.rules();
+        FieldValidator fieldValidator = pod.validator();
         PodFieldChecks.validateId(context.get("runAsUser"), fieldValidator);
         PodFieldChecks.validateId(context.get("runAsGroup"), fieldValidator);
         Field procMount = context.get("procMount");
         if (procMount.isPresent()) {
-            fieldValidator.oneOf(procMount, "Default", "Unmasked");
-            if (pod.hostUsers() && procMount.is("Unmasked")) {
+            fieldValidator.validateOneOf(procMount, "Default", "Unmasked");
+            if (pod.hostUsers() && procMount.hasValue("Unmasked")) {
                 fieldValidator.invalid(procMount, "`hostUsers` must be false to use `Unmasked`");
             }
         }
@@ -42,7 +43,8 @@ final class SecurityRules {
     }
 
     private static void validateEscalation(Field context, FieldValidator fieldValidator) {
-        if (!PodFieldChecks.is(context.get("allowPrivilegeEscalation").value(), false)) {
+        if (!PodFieldChecks.equalsBoolean(
+                context.get("allowPrivilegeEscalation").value(), false)) {
             return;
         }
         if (context.get("privileged").isTrue()) {
@@ -53,7 +55,7 @@ final class SecurityRules {
                             GoStructFormat.of("SecurityContext", context.value()),
                             "cannot set `allowPrivilegeEscalation` to false and `privileged` to true");
         }
-        for (String capability : context.get("capabilities").get("add").texts()) {
+        for (String capability : context.get("capabilities").get("add").strings()) {
             if (capability.equals("CAP_SYS_ADMIN")) {
                 fieldValidator
                         .errors()
@@ -95,20 +97,20 @@ final class SecurityRules {
             Field name = sysctl.get("name");
             if (name.text().isEmpty()) {
                 fieldValidator.required(name);
-            } else if (name.text().length() > SYSCTL_MAX
+            } else if (name.text().length() > MAX_SYSCTL_LENGTH
                     || !SYSCTL_NAME.matcher(name.text()).matches()) {
                 fieldValidator.invalid(
-                        name, "must have at most " + SYSCTL_MAX + " characters and match regex " + SYSCTL);
+                        name, "must have at most " + MAX_SYSCTL_LENGTH + " characters and match regex " + SYSCTL_REGEX);
             } else if (names.contains(name.text())) {
                 fieldValidator.errors().duplicate(name.path(), name.text());
             }
-            validateSysctlOfHost(spec, name, fieldValidator);
+            validateHostNamespaceSysctl(spec, name, fieldValidator);
             names.add(name.text());
         }
     }
 
     /** Rejects a sysctl in a kernel namespace that the pod shares with the host, because it would change the host. */
-    private static void validateSysctlOfHost(Field spec, Field name, FieldValidator fieldValidator) {
+    private static void validateHostNamespaceSysctl(Field spec, Field name, FieldValidator fieldValidator) {
         String dotted = normalizeSysctl(name.text());
         boolean ofNetwork = dotted.startsWith("net.");
         boolean ofIpc = dotted.startsWith("kernel.shm")
@@ -139,9 +141,9 @@ final class SecurityRules {
         if (type.text().isEmpty()) {
             fieldValidator.required(type, "type is required when seccompProfile is set");
         } else {
-            fieldValidator.oneOf(type, "Localhost", "RuntimeDefault", "Unconfined");
+            fieldValidator.validateOneOf(type, "Localhost", "RuntimeDefault", "Unconfined");
         }
-        if (type.is("Localhost")) {
+        if (type.hasValue("Localhost")) {
             if (local.isAbsent()) {
                 fieldValidator.required(local, "must be set when seccomp type is Localhost");
             } else {
@@ -171,7 +173,7 @@ final class SecurityRules {
                 }
             }
             case "" -> fieldValidator.required(type, "type is required when appArmorProfile is set");
-            default -> fieldValidator.oneOf(type, "Localhost", "RuntimeDefault", "Unconfined");
+            default -> fieldValidator.validateOneOf(type, "Localhost", "RuntimeDefault", "Unconfined");
         }
     }
 
@@ -180,17 +182,17 @@ final class SecurityRules {
             fieldValidator.required(local, "must be set when AppArmor type is Localhost");
             return;
         }
-        if (PodFieldChecks.isBlankPadded(local.text())) {
+        if (PodFieldChecks.hasSurroundingWhitespace(local.text())) {
             fieldValidator.invalid(local, "must not be padded with whitespace");
         } else if (local.text().isEmpty()) {
             fieldValidator.required(local, "must be set when AppArmor type is Localhost");
         }
-        fieldValidator.tooLong(local, APP_ARMOR_MAX);
+        fieldValidator.validateMaxLength(local, MAX_APP_ARMOR_PROFILE_LENGTH);
     }
 
     /** Rejects host namespaces in a pod with {@code hostUsers: false}. */
     static void validateHostUsers(Field spec, FieldValidator fieldValidator) {
-        if (!PodFieldChecks.is(spec.get("hostUsers").value(), false)) {
+        if (!PodFieldChecks.equalsBoolean(spec.get("hostUsers").value(), false)) {
             return;
         }
         String detail = "when `hostUsers` is false";

@@ -10,8 +10,8 @@ import java.util.function.Function;
 /** Validates certificate signer names: a domain of at least two labels, a slash, and a path. */
 public final class SignerNames {
 
-    private static final int DOMAIN_MAX = 253;
-    private static final int PATH_MAX = 571;
+    private static final int MAX_DOMAIN_LENGTH = 253;
+    private static final int MAX_PATH_LENGTH = 571;
 
     private SignerNames() {}
 
@@ -27,8 +27,8 @@ public final class SignerNames {
                     signer, "must be a fully qualified domain and path of the form 'example.com/signer-name'");
             return;
         }
-        if (parts[0].length() > DOMAIN_MAX) {
-            fieldValidator.errors().tooLong(signer.path(), DOMAIN_MAX);
+        if (parts[0].length() > MAX_DOMAIN_LENGTH) {
+            fieldValidator.errors().tooLong(signer.path(), MAX_DOMAIN_LENGTH);
         }
         checkLabels(signer, parts[0], Names::dns1123Label, fieldValidator);
         if (parts[0].indexOf('.') < 0) {
@@ -38,8 +38,8 @@ public final class SignerNames {
                             signer.path(), parts[0], "should be a domain with at least two segments separated by dots");
         }
         checkLabels(signer, parts[1], Names::dns1123Subdomain, fieldValidator);
-        if (name.length() > PATH_MAX) {
-            fieldValidator.errors().tooLong(signer.path(), PATH_MAX);
+        if (name.length() > MAX_PATH_LENGTH) {
+            fieldValidator.errors().tooLong(signer.path(), MAX_PATH_LENGTH);
         }
     }
 

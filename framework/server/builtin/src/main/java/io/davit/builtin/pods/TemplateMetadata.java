@@ -8,7 +8,7 @@ import java.util.Locale;
 /** Validates the labels and annotations of a template. */
 public final class TemplateMetadata {
 
-    private static final int ANNOTATIONS_MAX = 256 * 1024;
+    private static final int MAX_ANNOTATIONS_BYTES = 256 * 1024;
 
     private TemplateMetadata() {}
 
@@ -21,8 +21,8 @@ public final class TemplateMetadata {
             }
             size += annotation.key().length() + annotation.value().text().length();
         }
-        if (size > ANNOTATIONS_MAX) {
-            fieldValidator.errors().tooLong(annotations.path(), ANNOTATIONS_MAX);
+        if (size > MAX_ANNOTATIONS_BYTES) {
+            fieldValidator.errors().tooLong(annotations.path(), MAX_ANNOTATIONS_BYTES);
         }
     }
 }

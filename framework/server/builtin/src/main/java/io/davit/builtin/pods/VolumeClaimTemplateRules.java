@@ -14,7 +14,7 @@ public final class VolumeClaimTemplateRules {
 
     /** Validates the template's metadata, which may have only labels and annotations. */
     static void validateMetadata(Field metadata, FieldValidator fieldValidator) {
-        fieldValidator.labels(metadata.get("labels"));
+        fieldValidator.validateLabels(metadata.get("labels"));
         TemplateMetadata.validateAnnotations(metadata.get("annotations"), fieldValidator);
         for (String field : List.of(
                 "name",
@@ -40,12 +40,12 @@ public final class VolumeClaimTemplateRules {
         if (modes.size() == 0) {
             fieldValidator.required(modes, "at least 1 access mode is required");
         }
-        fieldValidator.labelSelector(spec.get("selector"));
+        fieldValidator.validateLabelSelector(spec.get("selector"));
         for (Field mode : modes.items()) {
-            fieldValidator.oneOf(
+            fieldValidator.validateOneOf(
                     mode.withPath(modes.path()), "ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod");
         }
-        if (modes.size() > 1 && modes.texts().contains("ReadWriteOncePod")) {
+        if (modes.size() > 1 && modes.strings().contains("ReadWriteOncePod")) {
             fieldValidator.forbidden(modes, "may not use ReadWriteOncePod with other access modes");
         }
         Field storage = spec.get("resources").get("requests").get("storage");
@@ -53,18 +53,18 @@ public final class VolumeClaimTemplateRules {
         if (storage.isAbsent()) {
             fieldValidator.required(field);
         } else {
-            fieldValidator.positiveQuantity(field);
+            fieldValidator.validatePositiveQuantity(field);
         }
         Field storageClass = spec.get("storageClassName");
         if (!storageClass.text().isEmpty()) {
-            fieldValidator.text(storageClass, Names::dns1123Subdomain);
+            fieldValidator.validateString(storageClass, Names::dns1123Subdomain);
         }
         PodFieldChecks.validateOneOfIfSet(spec.get("volumeMode"), fieldValidator, "Block", "Filesystem");
         validateDataSource(spec.get("dataSource"), fieldValidator);
         validateDataSource(spec.get("dataSourceRef"), fieldValidator);
         Field attributes = spec.get("volumeAttributesClassName");
         if (!attributes.text().isEmpty()) {
-            fieldValidator.text(attributes, Names::dns1123Subdomain);
+            fieldValidator.validateString(attributes, Names::dns1123Subdomain);
         }
     }
 
@@ -74,7 +74,7 @@ public final class VolumeClaimTemplateRules {
         }
         fieldValidator.requireNonEmpty(source.get("name"));
         fieldValidator.requireNonEmpty(source.get("kind"));
-        if (source.get("apiGroup").text().isEmpty() && !source.get("kind").is("PersistentVolumeClaim")) {
+        if (source.get("apiGroup").text().isEmpty() && !source.get("kind").hasValue("PersistentVolumeClaim")) {
             fieldValidator.invalid(source, "must be 'PersistentVolumeClaim' when referencing the default apiGroup");
         }
     }

@@ -18,66 +18,75 @@ final class VolumeDefaults {
                 .anyMatch(field ->
                         !field.getKey().equals("name") && !field.getValue().isNull());
         if (!hasSource) {
-            Defaulting.object(volume, "emptyDir");
+            Defaulting.ensureObject(volume, "emptyDir");
         }
         for (String type : List.of("secret", "configMap", "downwardAPI", "projected")) {
-            with(volume, type, source -> Defaulting.number(source, "defaultMode", DEFAULT_MODE));
+            ifPresent(volume, type, source -> Defaulting.defaultNumber(source, "defaultMode", DEFAULT_MODE));
         }
-        with(volume, "downwardAPI", VolumeDefaults::files);
-        with(
+        ifPresent(volume, "downwardAPI", VolumeDefaults::defaultFiles);
+        ifPresent(
                 volume,
                 "projected",
-                source -> Defaulting.objects(source, "sources").forEach(VolumeDefaults::projection));
-        with(volume, "hostPath", source -> {
+                source -> Defaulting.objects(source, "sources").forEach(VolumeDefaults::defaultProjection));
+        ifPresent(volume, "hostPath", source -> {
             if (!source.path("type").isString()) {
                 source.put("type", "");
             }
         });
-        with(volume, "iscsi", source -> Defaulting.text(source, "iscsiInterface", "default"));
-        with(volume, "rbd", source -> {
-            Defaulting.text(source, "pool", "rbd");
-            Defaulting.text(source, "user", "admin");
-            Defaulting.text(source, "keyring", "/etc/ceph/keyring");
+        ifPresent(volume, "iscsi", source -> Defaulting.defaultString(source, "iscsiInterface", "default"));
+        ifPresent(volume, "rbd", source -> {
+            Defaulting.defaultString(source, "pool", "rbd");
+            Defaulting.defaultString(source, "user", "admin");
+            Defaulting.defaultString(source, "keyring", "/etc/ceph/keyring");
         });
-        with(volume, "azureDisk", source -> {
-            Defaulting.pointer(source, "cachingMode", "ReadWrite");
-            Defaulting.pointer(source, "kind", "Shared");
-            Defaulting.pointer(source, "fsType", "ext4");
-            Defaulting.flag(source, "readOnly", false);
+        ifPresent(volume, "azureDisk", source -> {
+            Defaulting.defaultStringPointer(source, "cachingMode", "ReadWrite");
+            Defaulting.defaultStringPointer(source, "kind", "Shared");
+            Defaulting.defaultStringPointer(source, "fsType", "ext4");
+            Defaulting.defaultBoolean(source, "readOnly", false);
         });
-        with(volume, "scaleIO", source -> {
-            Defaulting.text(source, "storageMode", "ThinProvisioned");
-            Defaulting.text(source, "fsType", "xfs");
+        ifPresent(volume, "scaleIO", source -> {
+            Defaulting.defaultString(source, "storageMode", "ThinProvisioned");
+            Defaulting.defaultString(source, "fsType", "xfs");
         });
-        with(
+        ifPresent(
                 volume,
                 "image",
-                source -> Defaulting.text(
+                source -> Defaulting.defaultString(
                         source,
                         "pullPolicy",
                         PullPolicyDefault.pullPolicy(source.path("reference").asString(""))));
-        with(volume, "ephemeral", source -> with(source, "volumeClaimTemplate", template -> claim(template)));
+        ifPresent(
+                volume,
+                "ephemeral",
+                source -> ifPresent(source, "volumeClaimTemplate", template -> defaultClaimTemplate(template)));
     }
 
     /** Defaults the {@code volumeMode} of a PVC template to {@code Filesystem}. */
-    static void claim(ObjectNode template) {
-        Defaulting.pointer(Defaulting.object(template, "spec"), "volumeMode", "Filesystem");
+    static void defaultClaimTemplate(ObjectNode template) {
+        Defaulting.defaultStringPointer(Defaulting.ensureObject(template, "spec"), "volumeMode", "Filesystem");
     }
 
-    private static void projection(ObjectNode source) {
-        with(source, "serviceAccountToken", token -> Defaulting.number(token, "expirationSeconds", TOKEN_SECONDS));
-        with(source, "downwardAPI", VolumeDefaults::files);
-        with(source, "podCertificate", certificate -> Defaulting.number(certificate, "maxExpirationSeconds", 86400));
+    private static void defaultProjection(ObjectNode source) {
+        ifPresent(
+                source,
+                "serviceAccountToken",
+                token -> Defaulting.defaultNumber(token, "expirationSeconds", TOKEN_SECONDS));
+        ifPresent(source, "downwardAPI", VolumeDefaults::defaultFiles);
+        ifPresent(
+                source,
+                "podCertificate",
+                certificate -> Defaulting.defaultNumber(certificate, "maxExpirationSeconds", 86400));
     }
 
-    private static void files(ObjectNode source) {
+    private static void defaultFiles(ObjectNode source) {
         for (ObjectNode file : Defaulting.objects(source, "items")) {
             PodSpecDefaults.defaultFieldRef(Defaulting.objectOrNull(file, "fieldRef"));
             PodSpecDefaults.defaultDivisor(Defaulting.objectOrNull(file, "resourceFieldRef"));
         }
     }
 
-    private static void with(ObjectNode owner, String field, Consumer<ObjectNode> then) {
+    private static void ifPresent(ObjectNode owner, String field, Consumer<ObjectNode> then) {
         ObjectNode existing = Defaulting.objectOrNull(owner, field);
         if (existing != null) {
             then.accept(existing);

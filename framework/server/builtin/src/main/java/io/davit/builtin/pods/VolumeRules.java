@@ -17,8 +17,8 @@ import java.util.Set;
  */
 final class VolumeRules {
 
-    private static final String ONE_TYPE = "may not specify more than 1 volume type";
-    private static final int ISCSI_NAME_MAX = 64;
+    private static final String MULTIPLE_TYPES_MESSAGE = "may not specify more than 1 volume type";
+    private static final int MAX_ISCSI_NAME_LENGTH = 64;
 
     /** The volume types, in the order in which Kubernetes validates them. */
     private static final List<String> TYPES = List.of(
@@ -54,7 +54,8 @@ final class VolumeRules {
             "image");
 
     /** The spellings that Kubernetes uses in the error for a second volume source. */
-    private static final Map<String, String> CALLED = Map.of("cephfs", "cephFS", "downwardAPI", "downwarAPI");
+    private static final Map<String, String> ERROR_FIELD_NAMES =
+            Map.of("cephfs", "cephFS", "downwardAPI", "downwarAPI");
 
     private VolumeRules() {}
 
@@ -76,7 +77,7 @@ final class VolumeRules {
             FieldValidator volumeValidator = FieldValidator.into(volumeErrors);
             Field name = volume.get("name");
             validateSource(volume, isPod, podName, volumeValidator);
-            volumeValidator.neededText(name, Names::dns1123Label);
+            volumeValidator.requireString(name, Names::dns1123Label);
             if (names.contains(name.text())) {
                 volumeErrors.duplicate(name.path(), name.text());
             }
@@ -102,7 +103,11 @@ final class VolumeRules {
             }
             sources++;
             if (sources > 1) {
-                fieldValidator.errors().forbidden(volume.path().child(CALLED.getOrDefault(type, type)), ONE_TYPE);
+                fieldValidator
+                        .errors()
+                        .forbidden(
+                                volume.path().child(ERROR_FIELD_NAMES.getOrDefault(type, type)),
+                                MULTIPLE_TYPES_MESSAGE);
             } else {
                 check(type, source, isPod, fieldValidator);
                 if (type.equals("ephemeral")) {
@@ -133,7 +138,7 @@ final class VolumeRules {
         int length = volume.get("name").text().length()
                 + 1
                 + source.get("targetPortal").text().length();
-        if (source.get("initiatorName").isPresent() && length > ISCSI_NAME_MAX) {
+        if (source.get("initiatorName").isPresent() && length > MAX_ISCSI_NAME_LENGTH) {
             fieldValidator.invalid(
                     volume.get("name"),
                     "Total length of <volume name>:<iscsi.targetPortal> must be under 64 characters if"

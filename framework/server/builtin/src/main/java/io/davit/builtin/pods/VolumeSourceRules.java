@@ -56,21 +56,21 @@ public final class VolumeSourceRules {
             case "nfs" -> {
                 requireFields(source, "server", "path");
                 if (!source.get("path").text().startsWith("/")) {
-                    fieldValidator.invalidText(source.get("path"), "must be an absolute path");
+                    fieldValidator.invalidString(source.get("path"), "must be an absolute path");
                 }
             }
             case "iscsi" -> validateIscsi(source);
             case "glusterfs" -> validateGlusterfs(source);
             case "flocker" -> validateFlocker(source);
             case "rbd" -> {
-                needList(source.get("monitors"));
+                requireNonEmptyList(source.get("monitors"));
                 fieldValidator.requireNonEmpty(source.get("image"));
             }
             case "cinder" -> {
                 fieldValidator.requireNonEmpty(source.get("volumeID"));
                 validateSecret(source);
             }
-            case "cephfs" -> needList(source.get("monitors"));
+            case "cephfs" -> requireNonEmptyList(source.get("monitors"));
             case "quobyte" -> validateQuobyte(source);
             case "fc" -> validateFibreChannel(source);
             case "flexVolume" -> validateFlex(source);
@@ -91,7 +91,7 @@ public final class VolumeSourceRules {
         }
     }
 
-    private void needList(Field list) {
+    private void requireNonEmptyList(Field list) {
         if (list.size() == 0) {
             fieldValidator.required(list);
         }
@@ -146,7 +146,7 @@ public final class VolumeSourceRules {
             if (namespace.text().isEmpty()) {
                 fieldValidator.invalid(namespace, "if the endpointnamespace is set, it must be a valid namespace name");
             } else {
-                fieldValidator.text(namespace, Names::dns1123Label);
+                fieldValidator.validateString(namespace, Names::dns1123Label);
             }
         }
     }
@@ -280,10 +280,10 @@ public final class VolumeSourceRules {
         Field kind = source.get("kind");
         PodFieldChecks.validateOneOfIfSet(kind, fieldValidator, "Dedicated", "Managed", "Shared");
         Field uri = source.get("diskURI");
-        if (kind.is("Managed") && !uri.text().startsWith("/subscriptions/")) {
+        if (kind.hasValue("Managed") && !uri.text().startsWith("/subscriptions/")) {
             fieldValidator.errors().notSupported(uri.path(), uri.text(), List.of(MANAGED_DISK));
         }
-        if (kind.isPresent() && !kind.is("Managed") && !uri.text().startsWith("https://")) {
+        if (kind.isPresent() && !kind.hasValue("Managed") && !uri.text().startsWith("https://")) {
             fieldValidator.errors().notSupported(uri.path(), uri.text(), List.of(BLOB_DISK));
         }
     }
@@ -291,11 +291,11 @@ public final class VolumeSourceRules {
     private void validateStorageOs(Field source) {
         Field name = source.get("volumeName");
         if (fieldValidator.requireNonEmpty(name)) {
-            fieldValidator.text(name, Names::dns1123Label);
+            fieldValidator.validateString(name, Names::dns1123Label);
         }
         Field namespace = source.get("volumeNamespace");
         if (!namespace.text().isEmpty()) {
-            fieldValidator.text(namespace, Names::dns1123Label);
+            fieldValidator.validateString(namespace, Names::dns1123Label);
         }
         validateSecret(source);
     }

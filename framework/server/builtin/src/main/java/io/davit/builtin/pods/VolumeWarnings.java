@@ -15,7 +15,7 @@ final class VolumeWarnings {
     /** The deprecated volume types in Kubernetes' order, mapped to their names in the warning. */
     private static final Map<String, String> DEPRECATED_TYPES = deprecatedTypes();
 
-    private static final Pattern LAST_SLASHES = Pattern.compile("/+$");
+    private static final Pattern TRAILING_SLASHES = Pattern.compile("/+$");
 
     private record ProjectedPath(String path, String source) {
 
@@ -40,7 +40,7 @@ final class VolumeWarnings {
                 }
             });
         }
-        volumes.items().forEach(volume -> overlaps(volume, warn));
+        volumes.items().forEach(volume -> checkOverlaps(volume, warn));
     }
 
     private static Map<String, String> deprecatedTypes() {
@@ -57,25 +57,25 @@ final class VolumeWarnings {
         return all;
     }
 
-    private static void overlaps(Field volume, Consumer<String> warn) {
+    private static void checkOverlaps(Field volume, Consumer<String> warn) {
         String name = Json.quote(volume.get("name").text());
         Field configMap = volume.get("configMap");
         Field secret = volume.get("secret");
         if (configMap.isPresent()) {
-            overlaps(
+            checkOverlaps(
                     files(configMap, ""),
                     name,
                     "ConfigMap " + Json.quote(configMap.get("name").text()),
                     warn);
         }
         if (secret.isPresent()) {
-            overlaps(
+            checkOverlaps(
                     files(secret, ""),
                     name,
                     "Secret " + Json.quote(secret.get("secretName").text()),
                     warn);
         }
-        overlaps(files(volume.get("downwardAPI"), ""), name, "DownwardAPI", warn);
+        checkOverlaps(files(volume.get("downwardAPI"), ""), name, "DownwardAPI", warn);
         List<ProjectedPath> projected = new ArrayList<>();
         for (Field source : volume.get("projected").get("sources").items()) {
             if (source.size() == 0) {
@@ -83,7 +83,7 @@ final class VolumeWarnings {
             }
             projected.addAll(projectedPaths(source));
         }
-        overlaps(projected, name, "Projected", warn);
+        checkOverlaps(projected, name, "Projected", warn);
     }
 
     private static List<ProjectedPath> projectedPaths(Field source) {
@@ -119,10 +119,11 @@ final class VolumeWarnings {
     }
 
     private static ProjectedPath projectedPath(Field item, String source) {
-        return new ProjectedPath(LAST_SLASHES.matcher(item.get("path").text()).replaceAll(""), source);
+        return new ProjectedPath(
+                TRAILING_SLASHES.matcher(item.get("path").text()).replaceAll(""), source);
     }
 
-    private static void overlaps(List<ProjectedPath> paths, String volume, String called, Consumer<String> warn) {
+    private static void checkOverlaps(List<ProjectedPath> paths, String volume, String called, Consumer<String> warn) {
         for (int i = 0; i < paths.size(); i++) {
             for (ProjectedPath before : paths.subList(0, i)) {
                 if (paths.get(i).overlaps(before)) {

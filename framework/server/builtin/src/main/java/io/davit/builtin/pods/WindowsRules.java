@@ -14,21 +14,21 @@ import java.util.regex.Pattern;
 final class WindowsRules {
 
     private static final int CREDENTIAL_SPEC_KIB = 64;
-    private static final int DOMAIN_MAX = 256;
-    private static final int USER_MAX = 104;
-    private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
+    private static final int MAX_DOMAIN_LENGTH = 256;
+    private static final int MAX_USER_LENGTH = 104;
+    private static final Pattern CONTROL_CHARACTERS = Pattern.compile("\\p{Cntrl}");
     private static final Pattern NET_BIOS = Pattern.compile("[^\\\\/:*?\"<>|.][^\\\\/:*?\"<>|]{0,14}");
     private static final String DNS_LABEL = "[a-zA-Z0-9](?:[a-zA-Z0-9-]{0,61}[a-zA-Z0-9])?";
     private static final Pattern DNS = Pattern.compile(DNS_LABEL + "(?:\\." + DNS_LABEL + ")*");
     private static final Pattern DOTS_OR_BLANKS = Pattern.compile("[. ]+");
-    private static final Pattern BAD_IN_USER = Pattern.compile("[\"/\\\\:;|=,+*?<>@\\[\\]]");
+    private static final Pattern INVALID_USER_CHARACTERS = Pattern.compile("[\"/\\\\:;|=,+*?<>@\\[\\]]");
 
     private WindowsRules() {}
 
     static void validateOptions(Field options, FieldValidator fieldValidator) {
         Field specName = options.get("gmsaCredentialSpecName");
         if (specName.isPresent()) {
-            fieldValidator.text(specName, Names::dns1123Subdomain);
+            fieldValidator.validateString(specName, Names::dns1123Subdomain);
         }
         Field spec = options.get("gmsaCredentialSpec");
         if (spec.isPresent() && spec.text().isEmpty()) {
@@ -47,7 +47,7 @@ final class WindowsRules {
         String[] parts = text.split("\\\\", -1);
         if (text.isEmpty()) {
             fieldValidator.invalid(name, "runAsUserName cannot be an empty string");
-        } else if (CONTROL.matcher(text).find()) {
+        } else if (CONTROL_CHARACTERS.matcher(text).find()) {
             fieldValidator.invalid(name, "runAsUserName cannot contain control characters");
         } else if (parts.length > 2) {
             fieldValidator.invalid(name, "runAsUserName cannot contain more than one backslash");
@@ -60,8 +60,9 @@ final class WindowsRules {
     }
 
     private static void validateDomain(Field name, String domain, FieldValidator fieldValidator) {
-        if (domain.length() >= DOMAIN_MAX) {
-            fieldValidator.invalid(name, "runAsUserName's Domain length must be under " + DOMAIN_MAX + " characters");
+        if (domain.length() >= MAX_DOMAIN_LENGTH) {
+            fieldValidator.invalid(
+                    name, "runAsUserName's Domain length must be under " + MAX_DOMAIN_LENGTH + " characters");
         }
         if (!NET_BIOS.matcher(domain).matches() && !isDns(domain)) {
             fieldValidator.invalid(name, "runAsUserName's Domain doesn't match the NetBios nor the DNS format");
@@ -69,20 +70,20 @@ final class WindowsRules {
     }
 
     private static boolean isDns(String domain) {
-        return domain.length() < DOMAIN_MAX && DNS.matcher(domain).matches();
+        return domain.length() < MAX_DOMAIN_LENGTH && DNS.matcher(domain).matches();
     }
 
     private static void validateAccount(Field name, String user, FieldValidator fieldValidator) {
         if (user.isEmpty()) {
             fieldValidator.invalid(name, "runAsUserName's User cannot be empty");
-        } else if (user.length() > USER_MAX) {
+        } else if (user.length() > MAX_USER_LENGTH) {
             fieldValidator.invalid(
-                    name, "runAsUserName's User length must not be longer than " + USER_MAX + " characters");
+                    name, "runAsUserName's User length must not be longer than " + MAX_USER_LENGTH + " characters");
         }
         if (DOTS_OR_BLANKS.matcher(user).matches()) {
             fieldValidator.invalid(name, "runAsUserName's User cannot contain only periods or spaces");
         }
-        if (BAD_IN_USER.matcher(user).find()) {
+        if (INVALID_USER_CHARACTERS.matcher(user).find()) {
             fieldValidator.invalid(
                     name, "runAsUserName's User cannot contain the following characters: \"/\\:;|=,+*?<>@[]");
         }

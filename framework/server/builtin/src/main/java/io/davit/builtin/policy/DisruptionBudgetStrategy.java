@@ -26,20 +26,20 @@ final class DisruptionBudgetStrategy extends KindStrategy {
                     GoStructFormat.of("PodDisruptionBudgetSpec", spec.value()),
                     "minAvailable and maxUnavailable cannot be both set");
         }
-        validateAmount(spec.get("minAvailable"), fieldValidator);
-        validateAmount(spec.get("maxUnavailable"), fieldValidator);
-        fieldValidator.labelSelector(spec.get("selector"));
+        validateIntOrPercent(spec.get("minAvailable"), fieldValidator);
+        validateIntOrPercent(spec.get("maxUnavailable"), fieldValidator);
+        fieldValidator.validateLabelSelector(spec.get("selector"));
         if (spec.get("unhealthyPodEvictionPolicy").isPresent()) {
-            fieldValidator.oneOf(spec.get("unhealthyPodEvictionPolicy"), "AlwaysAllow", "IfHealthyBudget");
+            fieldValidator.validateOneOf(spec.get("unhealthyPodEvictionPolicy"), "AlwaysAllow", "IfHealthyBudget");
         }
     }
 
-    private static void validateAmount(Field amount, FieldValidator fieldValidator) {
+    private static void validateIntOrPercent(Field amount, FieldValidator fieldValidator) {
         if (!amount.value().isString()) {
-            fieldValidator.notNegative(amount);
+            fieldValidator.validateNonNegative(amount);
             return;
         }
-        boolean percent = fieldValidator.text(amount, Names::percent);
+        boolean percent = fieldValidator.validateString(amount, Names::percent);
         String digits = amount.text().replace("%", "");
         if (percent && (digits.length() > 9 || Integer.parseInt(digits) > 100)) {
             fieldValidator.invalid(amount, "must not be greater than 100%");
@@ -50,9 +50,9 @@ final class DisruptionBudgetStrategy extends KindStrategy {
     protected void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {
         FieldValidator fieldValidator = FieldValidator.into(errors);
         Field status = Field.of(object).get("status");
-        fieldValidator.conditions(status.get("conditions"));
+        fieldValidator.validateConditions(status.get("conditions"));
         for (String count : List.of("disruptionsAllowed", "currentHealthy", "desiredHealthy", "expectedPods")) {
-            fieldValidator.notNegative(status.get(count));
+            fieldValidator.validateNonNegative(status.get(count));
         }
     }
 }

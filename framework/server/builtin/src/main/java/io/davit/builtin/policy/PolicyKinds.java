@@ -13,14 +13,14 @@ public final class PolicyKinds {
                 BuiltInKind.of("policy/v1", "PodDisruptionBudget", "poddisruptionbudgets")
                         .namespaced()
                         .shortNames("pdb")
-                        .part("status")
+                        .subresource("status")
                         .columns(PolicyColumns::disruptionBudgets)
-                        .needsVersion()
+                        .requiresResourceVersion()
                         .metadataChecks(1, 0, 0)
-                        .rules(new DisruptionBudgetStrategy()),
+                        .withStrategy(new DisruptionBudgetStrategy()),
                 BuiltInKind.of("scheduling.k8s.io/v1", "PriorityClass", "priorityclasses")
                         .shortNames("pc")
                         .columns(PolicyColumns::priorityClasses)
-                        .rules(new PriorityClassStrategy()));
+                        .withStrategy(new PriorityClassStrategy()));
     }
 }

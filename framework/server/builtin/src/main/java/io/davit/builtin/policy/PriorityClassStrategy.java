@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class PriorityClassStrategy extends KindStrategy {
 
     private static final long MAX_USER_PRIORITY = 1_000_000_000;
-    private static final String SYSTEM = "system-";
+    private static final String SYSTEM_PREFIX = "system-";
     private static final Map<String, Long> SYSTEM_VALUES = Map.of(
             "system-cluster-critical", 2 * MAX_USER_PRIORITY, "system-node-critical", 2 * MAX_USER_PRIORITY + 1000);
 
@@ -24,8 +24,8 @@ final class PriorityClassStrategy extends KindStrategy {
     }
 
     @Override
-    public void defaults(ObjectNode object) {
-        Defaulting.pointer(object, "preemptionPolicy", "PreemptLowerPriority");
+    public void setDefaults(ObjectNode object) {
+        Defaulting.defaultStringPointer(object, "preemptionPolicy", "PreemptLowerPriority");
     }
 
     @Override
@@ -38,8 +38,9 @@ final class PriorityClassStrategy extends KindStrategy {
         Field priority = Field.of(object);
         long value = priority.get("value").number();
         String name = Meta.of(object).name();
-        if (name.startsWith(SYSTEM)) {
-            String problem = ofSystem(name, value, priority.get("globalDefault").isTrue());
+        if (name.startsWith(SYSTEM_PREFIX)) {
+            String problem =
+                    systemClassError(name, value, priority.get("globalDefault").isTrue());
             if (!problem.isEmpty()) {
                 errors.forbidden(
                         FieldPath.of("metadata", "name"),
@@ -52,11 +53,11 @@ final class PriorityClassStrategy extends KindStrategy {
         }
         Field policy = priority.get("preemptionPolicy");
         if (policy.isPresent() && FieldValidator.into(errors).requireNonEmpty(policy)) {
-            FieldValidator.into(errors).oneOf(policy, "PreemptLowerPriority", "Never");
+            FieldValidator.into(errors).validateOneOf(policy, "PreemptLowerPriority", "Never");
         }
     }
 
-    private static String ofSystem(String name, long value, boolean globalDefault) {
+    private static String systemClassError(String name, long value, boolean globalDefault) {
         Long expected = SYSTEM_VALUES.get(name);
         if (expected == null) {
             return name + " is not a known system priority class";
@@ -74,6 +75,6 @@ final class PriorityClassStrategy extends KindStrategy {
         if (now.get("value").number() != before.get("value").number()) {
             errors.forbidden(FieldPath.of("value"), "may not be changed in an update.");
         }
-        FieldValidator.into(errors).immutable(now.get("preemptionPolicy"), before.get("preemptionPolicy"));
+        FieldValidator.into(errors).validateImmutable(now.get("preemptionPolicy"), before.get("preemptionPolicy"));
     }
 }

@@ -12,23 +12,23 @@ public final class RbacKinds {
         return List.of(
                 BuiltInKind.of("rbac.authorization.k8s.io/v1", "ClusterRoleBinding", "clusterrolebindings")
                         .columns(RoleBindingColumns::bindings)
-                        .createdByPut()
+                        .allowCreateOnUpdate()
                         .metadataChecks(2, 1, 2)
-                        .rules(new RoleBindingStrategy(false)),
+                        .withStrategy(new RoleBindingStrategy(false)),
                 BuiltInKind.of("rbac.authorization.k8s.io/v1", "ClusterRole", "clusterroles")
-                        .createdByPut()
+                        .allowCreateOnUpdate()
                         .metadataChecks(2, 1, 2)
-                        .rules(new RoleStrategy(false)),
+                        .withStrategy(new RoleStrategy(false)),
                 BuiltInKind.of("rbac.authorization.k8s.io/v1", "RoleBinding", "rolebindings")
                         .namespaced()
                         .columns(RoleBindingColumns::bindings)
-                        .createdByPut()
+                        .allowCreateOnUpdate()
                         .metadataChecks(2, 1, 2)
-                        .rules(new RoleBindingStrategy(true)),
+                        .withStrategy(new RoleBindingStrategy(true)),
                 BuiltInKind.of("rbac.authorization.k8s.io/v1", "Role", "roles")
                         .namespaced()
-                        .createdByPut()
+                        .allowCreateOnUpdate()
                         .metadataChecks(2, 1, 2)
-                        .rules(new RoleStrategy(true)));
+                        .withStrategy(new RoleStrategy(true)));
     }
 }

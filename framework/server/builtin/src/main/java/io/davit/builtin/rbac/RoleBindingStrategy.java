@@ -22,12 +22,12 @@ final class RoleBindingStrategy extends KindStrategy {
     }
 
     @Override
-    public void defaults(ObjectNode object) {
-        Defaulting.text(Defaulting.object(object, "roleRef"), "apiGroup", GROUP);
+    public void setDefaults(ObjectNode object) {
+        Defaulting.defaultString(Defaulting.ensureObject(object, "roleRef"), "apiGroup", GROUP);
         for (ObjectNode subject : Defaulting.objects(object, "subjects")) {
             String kind = Field.of(subject).get("kind").text();
             if (kind.equals("User") || kind.equals("Group")) {
-                Defaulting.text(subject, "apiGroup", GROUP);
+                Defaulting.defaultString(subject, "apiGroup", GROUP);
             }
         }
     }
@@ -36,13 +36,13 @@ final class RoleBindingStrategy extends KindStrategy {
     public void validate(ObjectNode object, FieldErrors errors) {
         FieldValidator fieldValidator = FieldValidator.into(errors);
         Field role = Field.of(object).get("roleRef");
-        fieldValidator.oneOf(role.get("apiGroup"), GROUP);
+        fieldValidator.validateOneOf(role.get("apiGroup"), GROUP);
         if (namespaced) {
-            fieldValidator.oneOf(role.get("kind"), "Role", "ClusterRole");
+            fieldValidator.validateOneOf(role.get("kind"), "Role", "ClusterRole");
         } else {
-            fieldValidator.oneOf(role.get("kind"), "ClusterRole");
+            fieldValidator.validateOneOf(role.get("kind"), "ClusterRole");
         }
-        fieldValidator.neededText(role.get("name"), Names::pathSegment);
+        fieldValidator.requireString(role.get("name"), Names::pathSegment);
         Field.of(object).get("subjects").items().forEach(subject -> validateSubject(subject, fieldValidator));
     }
 
@@ -52,17 +52,17 @@ final class RoleBindingStrategy extends KindStrategy {
         switch (subject.get("kind").text()) {
             case "ServiceAccount" -> {
                 if (!name.isZero()) {
-                    fieldValidator.text(name, Names::dns1123Subdomain);
+                    fieldValidator.validateString(name, Names::dns1123Subdomain);
                 }
                 if (!subject.get("apiGroup").isZero()) {
-                    fieldValidator.oneOf(subject.get("apiGroup"), "");
+                    fieldValidator.validateOneOf(subject.get("apiGroup"), "");
                 }
                 if (!namespaced) {
                     fieldValidator.requireNonEmpty(subject.get("namespace"));
                 }
             }
-            case "User", "Group" -> fieldValidator.oneOf(subject.get("apiGroup"), GROUP);
-            default -> fieldValidator.oneOf(subject.get("kind"), "ServiceAccount", "User", "Group");
+            case "User", "Group" -> fieldValidator.validateOneOf(subject.get("apiGroup"), GROUP);
+            default -> fieldValidator.validateOneOf(subject.get("kind"), "ServiceAccount", "User", "Group");
         }
     }
 

@@ -35,7 +35,7 @@ final class RoleStrategy extends KindStrategy {
     }
 
     private static void validateSelector(Field selector, FieldValidator fieldValidator) {
-        fieldValidator.labelSelector(selector);
+        fieldValidator.validateLabelSelector(selector);
         try {
             LabelSelector.of(selector.value());
         } catch (ApiException notValid) {

@@ -13,6 +13,6 @@ public final class RevisionKinds {
                 .namespaced()
                 .columns(RevisionColumns::controllerRevisions)
                 .metadataChecks(2, 1, 2)
-                .rules(new ControllerRevisionStrategy()));
+                .withStrategy(new ControllerRevisionStrategy()));
     }
 }

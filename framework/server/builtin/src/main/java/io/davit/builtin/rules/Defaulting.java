@@ -13,42 +13,42 @@ public final class Defaulting {
 
     private Defaulting() {}
 
-    public static void text(ObjectNode at, String field, String value) {
-        if (empty(at.get(field))) {
+    public static void defaultString(ObjectNode at, String field, String value) {
+        if (isEmpty(at.get(field))) {
             at.put(field, value);
         }
     }
 
-    /** Like {@link #text}, for a Go pointer field, in which an empty string counts as set. */
-    public static void pointer(ObjectNode at, String field, String value) {
-        if (absent(at.get(field))) {
+    /** Like {@link #defaultString}, for a Go pointer field, in which an empty string counts as set. */
+    public static void defaultStringPointer(ObjectNode at, String field, String value) {
+        if (isAbsent(at.get(field))) {
             at.put(field, value);
         }
     }
 
-    public static void number(ObjectNode at, String field, int value) {
-        if (absent(at.get(field))) {
+    public static void defaultNumber(ObjectNode at, String field, int value) {
+        if (isAbsent(at.get(field))) {
             at.put(field, value);
         }
     }
 
-    /** Like {@link #number}, but 0 also counts as absent. */
-    public static void positive(ObjectNode at, String field, int value) {
+    /** Like {@link #defaultNumber}, but 0 also counts as absent. */
+    public static void defaultIfZero(ObjectNode at, String field, int value) {
         JsonNode now = at.get(field);
-        if (absent(now) || (now.isNumber() && now.longValue() == 0)) {
+        if (isAbsent(now) || (now.isNumber() && now.longValue() == 0)) {
             at.put(field, value);
         }
     }
 
-    public static void flag(ObjectNode at, String field, boolean value) {
-        if (absent(at.get(field))) {
+    public static void defaultBoolean(ObjectNode at, String field, boolean value) {
+        if (isAbsent(at.get(field))) {
             at.put(field, value);
         }
     }
 
-    public static void texts(ObjectNode at, String field, String... values) {
+    public static void defaultStrings(ObjectNode at, String field, String... values) {
         JsonNode now = at.get(field);
-        if (absent(now) || now.isEmpty()) {
+        if (isAbsent(now) || now.isEmpty()) {
             ArrayNode list = Json.array();
             List.of(values).forEach(list::add);
             at.set(field, list);
@@ -56,7 +56,7 @@ public final class Defaulting {
     }
 
     /** Returns the object in a field, creating it if it is absent. */
-    public static ObjectNode object(ObjectNode at, String field) {
+    public static ObjectNode ensureObject(ObjectNode at, String field) {
         if (at.get(field) instanceof ObjectNode object) {
             return object;
         }
@@ -93,11 +93,11 @@ public final class Defaulting {
         }
     }
 
-    private static boolean absent(@Nullable JsonNode node) {
+    private static boolean isAbsent(@Nullable JsonNode node) {
         return node == null || node.isNull();
     }
 
-    private static boolean empty(@Nullable JsonNode node) {
+    private static boolean isEmpty(@Nullable JsonNode node) {
         return node == null
                 || node.isNull()
                 || (node.isString() && node.stringValue().isEmpty());

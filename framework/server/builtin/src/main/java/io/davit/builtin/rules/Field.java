@@ -91,7 +91,7 @@ public final class Field {
         return value.isString() ? value.stringValue() : value.isValueNode() ? value.asString("") : "";
     }
 
-    public boolean is(String expected) {
+    public boolean hasValue(String expected) {
         return value.isString() && value.stringValue().equals(expected);
     }
 
@@ -120,7 +120,7 @@ public final class Field {
     }
 
     /** Returns the elements of a list of strings. */
-    public List<String> texts() {
+    public List<String> strings() {
         return items().stream().map(Field::text).toList();
     }
 

@@ -44,7 +44,7 @@ public final class FieldValidator {
     }
 
     /** Like {@link #invalid}, but shows an absent value as an empty string. */
-    public void invalidText(Field field, String detail) {
+    public void invalidString(Field field, String detail) {
         errors.invalid(field.path(), field.text(), detail);
     }
 
@@ -58,19 +58,19 @@ public final class FieldValidator {
     }
 
     /** Reports each error that {@code rule} finds in the string, and returns whether it is valid. */
-    public boolean text(Field field, Function<String, List<String>> rule) {
+    public boolean validateString(Field field, Function<String, List<String>> rule) {
         List<String> problems = rule.apply(field.text());
-        problems.forEach(each -> invalidText(field, each));
+        problems.forEach(each -> invalidString(field, each));
         return problems.isEmpty();
     }
 
     /** Requires the string to be set and to satisfy {@code rule}. */
-    public boolean neededText(Field field, Function<String, List<String>> rule) {
-        return requireNonEmpty(field) && text(field, rule);
+    public boolean requireString(Field field, Function<String, List<String>> rule) {
+        return requireNonEmpty(field) && validateString(field, rule);
     }
 
     /** Requires one of the supported values, which the error lists in the given order. */
-    public boolean oneOf(Field field, String... supported) {
+    public boolean validateOneOf(Field field, String... supported) {
         boolean isSupported = List.of(supported).contains(field.text());
         if (!isSupported) {
             errors.notSupported(field.path(), field.text(), List.of(supported));
@@ -78,23 +78,23 @@ public final class FieldValidator {
         return isSupported;
     }
 
-    public void notNegative(Field number) {
-        notNegative(number.path(), number.number());
+    public void validateNonNegative(Field number) {
+        validateNonNegative(number.path(), number.number());
     }
 
-    public void notNegative(FieldPath path, long number) {
+    public void validateNonNegative(FieldPath path, long number) {
         if (number < 0) {
             errors.invalid(path, number, "must be greater than or equal to 0");
         }
     }
 
-    public void notNegativeQuantity(Field quantity) {
+    public void validateNonNegativeQuantity(Field quantity) {
         if (quantity.quantity().signum() < 0) {
             errors.invalid(quantity.path(), quantity.quantity().toString(), "must be greater than or equal to 0");
         }
     }
 
-    public void positiveQuantity(Field field) {
+    public void validatePositiveQuantity(Field field) {
         Quantity quantity = field.quantity();
         if (quantity.signum() <= 0) {
             errors.invalid(field.path(), quantity.toString(), "must be greater than zero");
@@ -102,20 +102,20 @@ public final class FieldValidator {
     }
 
     /** Validates a port number. */
-    public void port(Field field) {
+    public void validatePort(Field field) {
         Names.portNumber(field.number()).forEach(problem -> errors.invalid(field.path(), field.number(), problem));
     }
 
     /** Validates a port number or name. */
-    public void portNumberOrName(Field field) {
+    public void validatePortNumberOrName(Field field) {
         if (field.value().isString()) {
-            text(field, Names::portName);
+            validateString(field, Names::portName);
         } else {
-            port(field);
+            validatePort(field);
         }
     }
 
-    public boolean immutable(Field now, Field before) {
+    public boolean validateImmutable(Field now, Field before) {
         boolean same = now.semanticallyEquals(before);
         if (!same) {
             errors.invalid(now.path(), now.errorValue(), "field is immutable");
@@ -123,8 +123,8 @@ public final class FieldValidator {
         return same;
     }
 
-    /** Like {@link #immutable}, but shows an absent value as an empty string. */
-    public boolean immutableText(Field now, Field before) {
+    /** Like {@link #validateImmutable}, but shows an absent value as an empty string. */
+    public boolean validateImmutableString(Field now, Field before) {
         boolean same = now.text().equals(before.text());
         if (!same) {
             errors.invalid(now.path(), now.text(), "field is immutable");
@@ -133,7 +133,7 @@ public final class FieldValidator {
     }
 
     /** Validates the keys and values of a label map. All errors are reported at the map's path. */
-    public void labels(Field labels) {
+    public void validateLabels(Field labels) {
         for (Field.Entry label : labels.entries()) {
             Labels.key(label.key()).forEach(problem -> errors.invalid(labels.path(), label.key(), problem));
             String value = label.value().text();
@@ -142,14 +142,14 @@ public final class FieldValidator {
     }
 
     /** Validates a label selector's {@code matchLabels} and {@code matchExpressions}. */
-    public void labelSelector(Field selector) {
-        labels(selector.get("matchLabels"));
+    public void validateLabelSelector(Field selector) {
+        validateLabels(selector.get("matchLabels"));
         for (Field expression : selector.get("matchExpressions").items()) {
-            requirement(expression);
+            validateRequirement(expression);
         }
     }
 
-    private void requirement(Field expression) {
+    private void validateRequirement(Field expression) {
         Field values = expression.get("values");
         Field operator = expression.get("operator");
         switch (operator.text()) {
@@ -163,21 +163,21 @@ public final class FieldValidator {
                     forbidden(values, "may not be specified when `operator` is 'Exists' or 'DoesNotExist'");
                 }
             }
-            default -> invalidText(operator, "not a valid selector operator");
+            default -> invalidString(operator, "not a valid selector operator");
         }
-        text(expression.get("key"), Labels::key);
+        validateString(expression.get("key"), Labels::key);
         for (Field value : values.items()) {
-            text(value, Labels::value);
+            validateString(value, Labels::value);
         }
     }
 
     /** Validates a qualified name such as {@code example.com/name}. */
-    public void qualifiedName(Field field) {
-        text(field, Labels::key);
+    public void validateQualifiedName(Field field) {
+        validateString(field, Labels::key);
     }
 
     /** Reports duplicate strings. */
-    public void noDuplicates(List<Field> items) {
+    public void validateNoDuplicates(List<Field> items) {
         Set<String> seen = new HashSet<>();
         for (Field item : items) {
             if (!seen.add(item.text())) {
@@ -187,42 +187,42 @@ public final class FieldValidator {
     }
 
     /** Validates a list of {@code metav1.Condition}s. */
-    public void conditions(Field conditions) {
+    public void validateConditions(Field conditions) {
         Set<String> types = new HashSet<>();
         for (Field condition : conditions.items()) {
             Field type = condition.get("type");
             if (!types.add(type.text())) {
                 errors.duplicate(type.path(), type.text());
             }
-            condition(condition);
+            validateCondition(condition);
         }
     }
 
-    private void condition(Field condition) {
-        qualifiedName(condition.get("type"));
+    private void validateCondition(Field condition) {
+        validateQualifiedName(condition.get("type"));
         String status = condition.get("status").text();
         if (!List.of("False", "True", "Unknown").contains(status)) {
             errors.notSupported(condition.get("status").path(), status, List.of("False", "True", "Unknown"));
         }
-        notNegative(condition.get("observedGeneration"));
+        validateNonNegative(condition.get("observedGeneration"));
         if (condition.get("lastTransitionTime").text().isEmpty()) {
             required(condition.get("lastTransitionTime"));
         }
         Field reason = condition.get("reason");
         if (requireNonEmpty(reason)) {
-            text(reason, FieldValidator::conditionReason);
-            tooLong(reason, 1024);
+            validateString(reason, FieldValidator::validateConditionReason);
+            validateMaxLength(reason, 1024);
         }
-        tooLong(condition.get("message"), 32 * 1024);
+        validateMaxLength(condition.get("message"), 32 * 1024);
     }
 
-    public void tooLong(Field text, int max) {
+    public void validateMaxLength(Field text, int max) {
         if (text.text().length() > max) {
             errors.tooLong(text.path(), max);
         }
     }
 
-    private static List<String> conditionReason(String reason) {
+    private static List<String> validateConditionReason(String reason) {
         String pattern = "[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?";
         return reason.matches(pattern)
                 ? List.of()

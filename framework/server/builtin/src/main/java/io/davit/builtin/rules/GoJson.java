@@ -11,7 +11,7 @@ public final class GoJson {
 
     /** Returns the reason why the string is not a JSON object; empty if it is one. */
     public static String objectProblem(String text) {
-        String syntax = new Scanner(text).problem();
+        String syntax = new Scanner(text).findError();
         if (!syntax.isEmpty()) {
             return syntax;
         }
@@ -39,196 +39,199 @@ public final class GoJson {
     /** Finds the first JSON syntax error. */
     private static final class Scanner {
 
-        private static final String END = "unexpected end of JSON input";
+        private static final String UNEXPECTED_END = "unexpected end of JSON input";
 
         private final String text;
-        private int at;
+        private int position;
 
         Scanner(String text) {
             this.text = text;
         }
 
-        String problem() {
-            String problem = value(0);
+        String findError() {
+            String problem = scanValue(0);
             if (problem.isEmpty()) {
-                blanks();
-                problem = at < text.length() ? bad("after top-level value") : "";
+                skipWhitespace();
+                problem = position < text.length() ? invalidCharacter("after top-level value") : "";
             }
             return problem;
         }
 
-        private String value(int depth) {
-            blanks();
-            if (at >= text.length()) {
-                return END;
+        private String scanValue(int depth) {
+            skipWhitespace();
+            if (position >= text.length()) {
+                return UNEXPECTED_END;
             }
             if (depth > Json.MAX_DEPTH) {
                 return "exceeded max depth";
             }
-            char c = text.charAt(at);
+            char c = text.charAt(position);
             return switch (c) {
-                case '{' -> object(depth);
-                case '[' -> array(depth);
-                case '"' -> string();
-                case 't' -> literal("true");
-                case 'f' -> literal("false");
-                case 'n' -> literal("null");
-                default -> c == '-' || Character.isDigit(c) ? number() : bad("looking for beginning of value");
+                case '{' -> scanObject(depth);
+                case '[' -> scanArray(depth);
+                case '"' -> scanString();
+                case 't' -> scanLiteral("true");
+                case 'f' -> scanLiteral("false");
+                case 'n' -> scanLiteral("null");
+                default ->
+                    c == '-' || Character.isDigit(c)
+                            ? scanNumber()
+                            : invalidCharacter("looking for beginning of value");
             };
         }
 
-        private String object(int depth) {
-            at++;
-            blanks();
+        private String scanObject(int depth) {
+            position++;
+            skipWhitespace();
             if (consume('}')) {
                 return "";
             }
             while (true) {
-                blanks();
-                if (at >= text.length()) {
-                    return END;
+                skipWhitespace();
+                if (position >= text.length()) {
+                    return UNEXPECTED_END;
                 }
-                if (text.charAt(at) != '"') {
-                    return bad("looking for beginning of object key string");
+                if (text.charAt(position) != '"') {
+                    return invalidCharacter("looking for beginning of object key string");
                 }
-                String problem = string();
+                String problem = scanString();
                 if (!problem.isEmpty()) {
                     return problem;
                 }
-                blanks();
+                skipWhitespace();
                 if (!consume(':')) {
-                    return endOr("after object key");
+                    return syntaxError("after object key");
                 }
-                problem = value(depth + 1);
+                problem = scanValue(depth + 1);
                 if (!problem.isEmpty()) {
                     return problem;
                 }
-                blanks();
+                skipWhitespace();
                 if (consume('}')) {
                     return "";
                 }
                 if (!consume(',')) {
-                    return endOr("after object key:value pair");
+                    return syntaxError("after object key:value pair");
                 }
             }
         }
 
-        private String array(int depth) {
-            at++;
-            blanks();
+        private String scanArray(int depth) {
+            position++;
+            skipWhitespace();
             if (consume(']')) {
                 return "";
             }
             while (true) {
-                String problem = value(depth + 1);
+                String problem = scanValue(depth + 1);
                 if (!problem.isEmpty()) {
                     return problem;
                 }
-                blanks();
+                skipWhitespace();
                 if (consume(']')) {
                     return "";
                 }
                 if (!consume(',')) {
-                    return endOr("after array element");
+                    return syntaxError("after array element");
                 }
             }
         }
 
-        private String string() {
-            at++;
-            while (at < text.length()) {
-                char c = text.charAt(at);
+        private String scanString() {
+            position++;
+            while (position < text.length()) {
+                char c = text.charAt(position);
                 if (c == '"') {
-                    at++;
+                    position++;
                     return "";
                 }
                 if (c < ' ') {
-                    return bad("in string literal");
+                    return invalidCharacter("in string literal");
                 }
                 if (c == '\\') {
-                    at++;
-                    if (at < text.length() && "\"\\/bfnrtu".indexOf(text.charAt(at)) < 0) {
-                        return bad("in string escape code");
+                    position++;
+                    if (position < text.length() && "\"\\/bfnrtu".indexOf(text.charAt(position)) < 0) {
+                        return invalidCharacter("in string escape code");
                     }
                 }
-                at++;
+                position++;
             }
-            return END;
+            return UNEXPECTED_END;
         }
 
-        private String literal(String word) {
-            for (int i = 0; i < word.length(); i++, at++) {
-                if (at >= text.length()) {
-                    return END;
+        private String scanLiteral(String word) {
+            for (int i = 0; i < word.length(); i++, position++) {
+                if (position >= text.length()) {
+                    return UNEXPECTED_END;
                 }
-                if (text.charAt(at) != word.charAt(i)) {
-                    return bad("in literal " + word + " (expecting '" + word.charAt(i) + "')");
+                if (text.charAt(position) != word.charAt(i)) {
+                    return invalidCharacter("in literal " + word + " (expecting '" + word.charAt(i) + "')");
                 }
             }
             return "";
         }
 
-        private String number() {
+        private String scanNumber() {
             consume('-');
-            if (at >= text.length()) {
-                return END;
+            if (position >= text.length()) {
+                return UNEXPECTED_END;
             }
-            if (!Character.isDigit(text.charAt(at))) {
-                return bad("in numeric literal");
+            if (!Character.isDigit(text.charAt(position))) {
+                return invalidCharacter("in numeric literal");
             }
             if (!consume('0')) {
-                digits();
+                skipDigits();
             }
             if (consume('.')) {
-                if (at >= text.length()) {
-                    return END;
+                if (position >= text.length()) {
+                    return UNEXPECTED_END;
                 }
-                if (!Character.isDigit(text.charAt(at))) {
-                    return bad("after decimal point in numeric literal");
+                if (!Character.isDigit(text.charAt(position))) {
+                    return invalidCharacter("after decimal point in numeric literal");
                 }
-                digits();
+                skipDigits();
             }
             if (consume('e') || consume('E')) {
                 if (!consume('+')) {
                     consume('-');
                 }
-                if (at >= text.length()) {
-                    return END;
+                if (position >= text.length()) {
+                    return UNEXPECTED_END;
                 }
-                if (!Character.isDigit(text.charAt(at))) {
-                    return bad("in exponent of numeric literal");
+                if (!Character.isDigit(text.charAt(position))) {
+                    return invalidCharacter("in exponent of numeric literal");
                 }
-                digits();
+                skipDigits();
             }
             return "";
         }
 
-        private void digits() {
-            while (at < text.length() && Character.isDigit(text.charAt(at))) {
-                at++;
+        private void skipDigits() {
+            while (position < text.length() && Character.isDigit(text.charAt(position))) {
+                position++;
             }
         }
 
-        private void blanks() {
-            while (at < text.length() && " \t\r\n".indexOf(text.charAt(at)) >= 0) {
-                at++;
+        private void skipWhitespace() {
+            while (position < text.length() && " \t\r\n".indexOf(text.charAt(position)) >= 0) {
+                position++;
             }
         }
 
         private boolean consume(char c) {
-            boolean exists = at < text.length() && text.charAt(at) == c;
+            boolean exists = position < text.length() && text.charAt(position) == c;
             if (exists) {
-                at++;
+                position++;
             }
             return exists;
         }
 
-        private String endOr(String location) {
-            return at >= text.length() ? END : bad(location);
+        private String syntaxError(String location) {
+            return position >= text.length() ? UNEXPECTED_END : invalidCharacter(location);
         }
 
-        private String bad(String location) {
-            char c = text.charAt(at);
+        private String invalidCharacter(String location) {
+            char c = text.charAt(position);
             String quoted =
                     c == '\'' ? "'\\''" : c == '"' ? "'\"'" : c < ' ' ? "'\\x%02x'".formatted((int) c) : "'" + c + "'";
             return "invalid character " + quoted + " " + location;

@@ -13,16 +13,16 @@ import tools.jackson.databind.node.StringNode;
  * One field of a Go struct, as error messages print it.
  *
  * @param name the Go field name
- * @param json the JSON field name
+ * @param jsonName the JSON field name
  * @param type the type of a struct, a pointer or a list's elements; otherwise empty
  * @param optional whether an absent value is printed as null
  */
-record GoStructField(String name, String json, Kind kind, String type, boolean optional) {
+record GoStructField(String name, String jsonName, Kind kind, String type, boolean optional) {
 
     enum Kind {
-        TEXT,
+        STRING,
         NUMBER,
-        FLAG,
+        BOOLEAN,
         QUANTITY,
         MAP,
         RAW,
@@ -31,8 +31,8 @@ record GoStructField(String name, String json, Kind kind, String type, boolean o
         STRUCT
     }
 
-    private static final Map<String, Kind> PLAIN =
-            Map.of("s", Kind.TEXT, "i", Kind.NUMBER, "b", Kind.FLAG, "q", Kind.QUANTITY, "m", Kind.MAP, "r", Kind.RAW);
+    private static final Map<String, Kind> KINDS_BY_CODE = Map.of(
+            "s", Kind.STRING, "i", Kind.NUMBER, "b", Kind.BOOLEAN, "q", Kind.QUANTITY, "m", Kind.MAP, "r", Kind.RAW);
 
     static List<GoStructField> parseAll(String text) {
         return Stream.of(text.strip().split("\\s+")).map(GoStructField::parse).toList();
@@ -46,7 +46,7 @@ record GoStructField(String name, String json, Kind kind, String type, boolean o
         String json = equals < 0 ? lowerFirst(name) : parts[0].substring(equals + 1);
         boolean optional = kind.endsWith("?");
         String stripped = optional ? kind.substring(0, kind.length() - 1) : kind;
-        Kind plain = PLAIN.get(stripped);
+        Kind plain = KINDS_BY_CODE.get(stripped);
         if (plain != null) {
             return new GoStructField(name, json, plain, "", optional || plain == Kind.MAP);
         }
@@ -61,14 +61,14 @@ record GoStructField(String name, String json, Kind kind, String type, boolean o
         return name.equals("*");
     }
 
-    JsonNode zero() {
+    JsonNode zeroValue() {
         if (optional) {
             return NullNode.instance;
         }
         return switch (kind) {
-            case TEXT -> StringNode.valueOf("");
+            case STRING -> StringNode.valueOf("");
             case NUMBER -> IntNode.valueOf(0);
-            case FLAG -> BooleanNode.FALSE;
+            case BOOLEAN -> BooleanNode.FALSE;
             case QUANTITY -> StringNode.valueOf("0");
             case MAP, RAW, LIST, POINTER, STRUCT -> NullNode.instance;
         };

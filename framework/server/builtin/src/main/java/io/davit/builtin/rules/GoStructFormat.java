@@ -39,16 +39,16 @@ public final class GoStructFormat {
 
     /** Formats a value of the type; returns null for an absent value. */
     public static JsonNode of(String type, @Nullable JsonNode value) {
-        return value == null || value.isNull() ? NullNode.instance : struct(type, value);
+        return value == null || value.isNull() ? NullNode.instance : formatStruct(type, value);
     }
 
     /** Formats a list of values of the type; returns null for an absent list. */
     public static JsonNode listOf(String type, @Nullable JsonNode values) {
-        return list(type, values);
+        return formatList(type, values);
     }
 
     /** Returns a line-by-line diff of two formatted values; empty if they are equal. */
-    public static String difference(String type, @Nullable JsonNode before, @Nullable JsonNode after) {
+    public static String diff(String type, @Nullable JsonNode before, @Nullable JsonNode after) {
         JsonNode was = of(type, before);
         JsonNode is = of(type, after);
         return was.equals(is) ? "" : LineDiff.unified(lines(was), lines(is));
@@ -70,36 +70,36 @@ public final class GoStructFormat {
         return new DefaultPrettyPrinter(separators).withObjectIndenter(indent).withArrayIndenter(indent);
     }
 
-    private static ObjectNode struct(String type, JsonNode value) {
+    private static ObjectNode formatStruct(String type, JsonNode value) {
         ObjectNode formatted = Json.object();
         for (GoStructField field : fields(type)) {
-            show(field, value, formatted);
+            putField(field, value, formatted);
         }
         return formatted;
     }
 
-    private static void show(GoStructField field, JsonNode owner, ObjectNode into) {
+    private static void putField(GoStructField field, JsonNode owner, ObjectNode into) {
         if (field.isInlined()) {
-            JsonNode value = owner.path(field.json());
+            JsonNode value = owner.path(field.jsonName());
             value.properties().forEach(entry -> into.set(entry.getKey(), entry.getValue()));
             return;
         }
-        JsonNode value = owner.get(field.json());
-        into.set(field.name(), value(field, value == null ? NullNode.instance : value));
+        JsonNode value = owner.get(field.jsonName());
+        into.set(field.name(), formatValue(field, value == null ? NullNode.instance : value));
     }
 
-    private static JsonNode value(GoStructField field, JsonNode value) {
+    private static JsonNode formatValue(GoStructField field, JsonNode value) {
         return switch (field.kind()) {
-            case TEXT, NUMBER, FLAG, QUANTITY, MAP -> value.isNull() ? field.zero() : sorted(value);
-            case RAW -> selector(value);
-            case LIST -> field.type().isEmpty() ? value : list(field.type(), value);
+            case STRING, NUMBER, BOOLEAN, QUANTITY, MAP -> value.isNull() ? field.zeroValue() : sorted(value);
+            case RAW -> formatSelector(value);
+            case LIST -> field.type().isEmpty() ? value : formatList(field.type(), value);
             case POINTER -> of(field.type(), value);
-            case STRUCT -> struct(field.type(), value.isNull() ? Json.object() : value);
+            case STRUCT -> formatStruct(field.type(), value.isNull() ? Json.object() : value);
         };
     }
 
     /** Formats a label selector in its JSON form, without empty fields. */
-    private static JsonNode selector(JsonNode value) {
+    private static JsonNode formatSelector(JsonNode value) {
         if (!(value instanceof ObjectNode object) || !SELECTOR_FIELDS.containsAll(object.propertyNames())) {
             return value;
         }
@@ -110,12 +110,12 @@ public final class GoStructFormat {
         return formatted;
     }
 
-    private static JsonNode list(String type, @Nullable JsonNode values) {
+    private static JsonNode formatList(String type, @Nullable JsonNode values) {
         if (values == null || !values.isArray()) {
             return NullNode.instance;
         }
         ArrayNode formatted = Json.array();
-        values.forEach(each -> formatted.add(struct(type, each)));
+        values.forEach(each -> formatted.add(formatStruct(type, each)));
         return formatted;
     }
 

@@ -22,7 +22,7 @@ public final class IpValidation {
     }
 
     /** Validates an IP address, rejecting leading zeros and IPv4-mapped IPv6 addresses. */
-    public static List<String> address(String text) {
+    public static List<String> validateAddress(String text) {
         Ip address = Ip.lenient(text);
         if (address == null) {
             return List.of(Ip.INVALID);
@@ -31,11 +31,11 @@ public final class IpValidation {
             return List.of();
         }
         return List.of(
-                isMapped(text, address) ? "must not be an IPv4-mapped IPv6 address" : "must not have leading 0s");
+                isIpv4Mapped(text, address) ? "must not be an IPv4-mapped IPv6 address" : "must not have leading 0s");
     }
 
     /** Validates an IP address that must be in canonical form, such as one that is used as a name. */
-    public static List<String> canonicalAddress(String text) {
+    public static List<String> validateCanonicalAddress(String text) {
         Ip address = Ip.strict(text);
         if (address == null) {
             return List.of(Ip.INVALID);
@@ -45,13 +45,13 @@ public final class IpValidation {
     }
 
     /** Validates a CIDR, rejecting leading zeros, IPv4-mapped IPv6 addresses, and host bits. */
-    public static List<String> block(String text) {
+    public static List<String> validateCidr(String text) {
         Cidr block = Cidr.lenient(text);
         if (block == null) {
             return List.of(Cidr.INVALID);
         }
         List<String> problems = new ArrayList<>();
-        if (isMapped(text, block.address())) {
+        if (isIpv4Mapped(text, block.address())) {
             problems.add("must not have an IPv4-mapped IPv6 address");
         } else if (Cidr.strict(text) == null) {
             problems.add("must not have leading 0s in IP or prefix length");
@@ -63,7 +63,7 @@ public final class IpValidation {
     }
 
     /** Validates the address of a network interface with its prefix length, such as {@code 192.0.2.5/24}. */
-    public static List<String> interfaceAddress(String text) {
+    public static List<String> validateInterfaceAddress(String text) {
         Cidr cidr = Cidr.strict(text);
         if (cidr == null) {
             return List.of("must be a valid address in CIDR form, (e.g. 10.9.8.7/24 or 2001:db8::1/64)");
@@ -72,9 +72,9 @@ public final class IpValidation {
         return canonical.equals(text) ? List.of() : List.of("must be in canonical form (\"" + canonical + "\")");
     }
 
-    /** Like {@link #block}, and requires the canonical form. */
-    public static List<String> canonicalBlock(String text) {
-        List<String> problems = new ArrayList<>(block(text));
+    /** Like {@link #validateCidr}, and requires the canonical form. */
+    public static List<String> validateCanonicalCidr(String text) {
+        List<String> problems = new ArrayList<>(validateCidr(text));
         Cidr block = Cidr.lenient(text);
         if (problems.isEmpty() && block != null && !block.toString().equals(text)) {
             problems.add("must be in canonical form (\"" + block + "\")");
@@ -83,7 +83,7 @@ public final class IpValidation {
     }
 
     /** Rejects the addresses that endpoints must not have: unspecified, loopback and link-local. */
-    public static List<String> special(String text) {
+    public static List<String> validateNonSpecial(String text) {
         Ip address = Ip.lenient(text);
         if (address == null) {
             return List.of("must be a valid IP address");
@@ -144,12 +144,12 @@ public final class IpValidation {
     }
 
     /** Like {@link #addressWarning}, for a CIDR. */
-    public static List<String> blockWarning(String path, String text) {
+    public static List<String> cidrWarning(String path, String text) {
         Cidr block = Cidr.lenient(text);
         if (block == null || block.toString().equals(text)) {
             return List.of();
         }
-        if (!block(text).isEmpty()) {
+        if (!validateCidr(text).isEmpty()) {
             return List.of(path + ": non-standard CIDR value \"" + text
                     + "\" will be considered invalid in a future Kubernetes release: use \"" + block + "\"");
         }
@@ -157,7 +157,7 @@ public final class IpValidation {
                 path + ": IPv6 CIDR value \"" + text + "\" should be in RFC 5952 canonical format (\"" + block + "\")");
     }
 
-    private static boolean isMapped(String text, Ip address) {
+    private static boolean isIpv4Mapped(String text, Ip address) {
         return address.isV4() && text.indexOf(':') >= 0;
     }
 }

@@ -20,7 +20,7 @@ final class LineDiff {
     private static final int MAX_DEPTH = 500;
 
     /** The remaining budget of line comparisons. Once it is used up, the rest counts as changed. */
-    private long effort = 3_000_000;
+    private long remainingComparisons = 3_000_000;
 
     private record Block(int a, int b, int size) {}
 
@@ -95,7 +95,7 @@ final class LineDiff {
         List<Step> steps = new ArrayList<>();
         int atA = 0;
         int atB = 0;
-        for (Block block : blocks()) {
+        for (Block block : matchingBlocks()) {
             if (atA < block.a() || atB < block.b()) {
                 steps.add(new Step(Tag.CHANGE, atA, block.a(), atB, block.b()));
             }
@@ -109,7 +109,7 @@ final class LineDiff {
     }
 
     /** Returns the merged runs of equal lines in order, followed by an empty sentinel. */
-    private List<Block> blocks() {
+    private List<Block> matchingBlocks() {
         List<Block> blocks = new ArrayList<>();
         match(0, a.size(), 0, b.size(), 0, blocks);
         blocks.add(new Block(a.size(), b.size(), 0));
@@ -146,10 +146,10 @@ final class LineDiff {
         int bestB = fromB;
         int size = 0;
         Map<Integer, Integer> runs = new HashMap<>();
-        for (int i = fromA; i < toA && effort > 0; i++) {
+        for (int i = fromA; i < toA && remainingComparisons > 0; i++) {
             Map<Integer, Integer> next = new HashMap<>();
             List<Integer> indexes = indexesInB.getOrDefault(a.get(i), List.of());
-            effort -= indexes.size() + 1;
+            remainingComparisons -= indexes.size() + 1;
             for (int j : indexes) {
                 if (j < fromB) {
                     continue;

@@ -91,10 +91,10 @@ public final class SemanticEquality {
         names.addAll(b.propertyNames());
         return names.stream()
                 .allMatch(name -> equal(a.get(name), b.get(name))
-                        || (noEntries(a, name) && noEntries(b, name) && MapNames.isMap(name, names)));
+                        || (hasNoEntries(a, name) && hasNoEntries(b, name) && MapNames.isMap(name, names)));
     }
 
-    private static boolean noEntries(JsonNode object, String name) {
+    private static boolean hasNoEntries(JsonNode object, String name) {
         JsonNode map = object.get(name);
         return isEmpty(map) || (map != null && map.isObject() && map.isEmpty());
     }

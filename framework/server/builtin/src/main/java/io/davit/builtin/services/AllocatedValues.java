@@ -17,7 +17,7 @@ public record AllocatedValues(Set<String> addresses, Set<Integer> ports) {
         Field spec = ServiceFields.spec(service);
         Set<String> addresses = new LinkedHashSet<>();
         if (ServiceFields.needsClusterIp(service)) {
-            addresses.addAll(spec.get("clusterIPs").texts());
+            addresses.addAll(spec.get("clusterIPs").strings());
             addresses.remove(ServiceFields.NONE);
             addresses.remove("");
         }

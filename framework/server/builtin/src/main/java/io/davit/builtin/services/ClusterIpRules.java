@@ -24,13 +24,14 @@ final class ClusterIpRules {
         validateConsistency(spec, fieldValidator);
         Set<String> seen = new HashSet<>();
         for (Field family : spec.get("ipFamilies").items()) {
-            fieldValidator.oneOf(family, "IPv4", "IPv6");
+            fieldValidator.validateOneOf(family, "IPv4", "IPv6");
             if (!seen.add(family.text())) {
                 errors.duplicate(family.path(), family.text());
             }
         }
         if (spec.get("ipFamilyPolicy").isPresent()) {
-            fieldValidator.oneOf(spec.get("ipFamilyPolicy"), "PreferDualStack", "RequireDualStack", "SingleStack");
+            fieldValidator.validateOneOf(
+                    spec.get("ipFamilyPolicy"), "PreferDualStack", "RequireDualStack", "SingleStack");
         }
         validateAddresses(service, spec, fieldValidator);
     }
@@ -44,7 +45,7 @@ final class ClusterIpRules {
             }
         } else if (all.size() == 0) {
             fieldValidator.required(all);
-        } else if (!all.texts().getFirst().equals(one.text())) {
+        } else if (!all.strings().getFirst().equals(one.text())) {
             fieldValidator.invalid(all, "first value must match `clusterIP`");
         }
     }
@@ -54,14 +55,14 @@ final class ClusterIpRules {
         boolean valid = true;
         List<Field> items = all.items();
         for (int i = 0; i < items.size(); i++) {
-            if (i == 0 && items.get(i).is(ServiceFields.NONE)) {
+            if (i == 0 && items.get(i).hasValue(ServiceFields.NONE)) {
                 if (items.size() > 1) {
                     valid = false;
                     fieldValidator.invalid(all, "'None' must be the first and only value");
                 }
                 continue;
             }
-            valid &= fieldValidator.text(items.get(i), IpValidation::address);
+            valid &= fieldValidator.validateString(items.get(i), IpValidation::validateAddress);
         }
         if (items.size() > 2) {
             fieldValidator.invalid(all, "may only hold up to 2 values");
@@ -69,11 +70,11 @@ final class ClusterIpRules {
         if (!valid) {
             return;
         }
-        if (items.size() > 1 && !IpValidation.isDualStack(all.texts())) {
+        if (items.size() > 1 && !IpValidation.isDualStack(all.strings())) {
             fieldValidator.invalid(all, "may specify no more than one IP for each IP family");
         }
         if (!ServiceFields.isHeadless(service)) {
-            validateFamilies(items, spec.get("ipFamilies").texts(), fieldValidator);
+            validateFamilies(items, spec.get("ipFamilies").strings(), fieldValidator);
         }
     }
 
@@ -98,17 +99,18 @@ final class ClusterIpRules {
         }
         boolean headless = ServiceFields.isHeadless(service) && ServiceFields.isHeadless(old);
         if (!headless) {
-            change(service, old, "clusterIPs", "clusterIP", errors);
+            validateFieldUpdate(service, old, "clusterIPs", "clusterIP", errors);
         }
         if (!(headless && ServiceFields.spec(service).get("selector").size() == 0)) {
-            change(service, old, "ipFamilies", "ipFamily", errors);
+            validateFieldUpdate(service, old, "ipFamilies", "ipFamily", errors);
         }
     }
 
-    private static void change(ObjectNode service, ObjectNode old, String field, String singular, FieldErrors errors) {
+    private static void validateFieldUpdate(
+            ObjectNode service, ObjectNode old, String field, String singular, FieldErrors errors) {
         Field now = ServiceFields.spec(service).get(field);
-        List<String> values = now.texts();
-        List<String> before = ServiceFields.spec(old).get(field).texts();
+        List<String> values = now.strings();
+        List<String> before = ServiceFields.spec(old).get(field).strings();
         int compared =
                 values.size() == before.size() ? values.size() : Math.min(1, Math.min(values.size(), before.size()));
         for (int i = 0; i < compared; i++) {
@@ -123,7 +125,7 @@ final class ClusterIpRules {
             errors.invalid(now.path().index(0), now.errorValue(), "primary " + singular + " can not be unset");
         }
         Field policy = ServiceFields.spec(service).get("ipFamilyPolicy");
-        if (values.size() == 1 && !policy.is("SingleStack")) {
+        if (values.size() == 1 && !policy.hasValue("SingleStack")) {
             errors.invalid(
                     policy.path(),
                     policy.errorValue(),

@@ -27,12 +27,12 @@ public final class ServiceAllocation {
 
     private final ObjectNode service;
     private final @Nullable ObjectNode old;
-    private final ServiceAllocators ranges;
+    private final ServiceAllocators allocators;
 
-    private ServiceAllocation(ObjectNode service, @Nullable ObjectNode old, ServiceAllocators ranges) {
+    private ServiceAllocation(ObjectNode service, @Nullable ObjectNode old, ServiceAllocators allocators) {
         this.service = service;
         this.old = old;
-        this.ranges = ranges;
+        this.allocators = allocators;
     }
 
     /**
@@ -58,7 +58,7 @@ public final class ServiceAllocation {
             allocateAddresses();
         }
         if (ServiceFields.needsNodePorts(service)) {
-            nodePorts();
+            allocateNodePorts();
         } else {
             allocateRequestedNodePorts();
         }
@@ -72,7 +72,7 @@ public final class ServiceAllocation {
     }
 
     private ObjectNode specNode() {
-        return Defaulting.object(service, "spec");
+        return Defaulting.ensureObject(service, "spec");
     }
 
     /** Infers {@code ipFamilies} and {@code ipFamilyPolicy} from each other and from the cluster IPs. */
@@ -83,7 +83,7 @@ public final class ServiceAllocation {
         if (old != null && ServiceFields.needsClusterIp(old)) {
             keepFamilies(old);
         }
-        policyFits(errors);
+        validateIpFamilyPolicy(errors);
         List<String> families = inferFamilies(errors);
         reject(errors);
         boolean headless = ServiceFields.isHeadless(service);
@@ -92,7 +92,7 @@ public final class ServiceAllocation {
         } else {
             validateConfiguredFamilies(families, errors);
             reject(errors);
-            families = completed(families);
+            families = withDefaultFamilies(families);
         }
         ArrayNode list = Json.array();
         families.forEach(list::add);
@@ -101,27 +101,27 @@ public final class ServiceAllocation {
 
     private void keepFamilies(ObjectNode before) {
         Field was = ServiceFields.spec(before);
-        boolean single = spec().get("ipFamilyPolicy").is("SingleStack")
-                && !was.get("ipFamilyPolicy").is("SingleStack");
+        boolean single = spec().get("ipFamilyPolicy").hasValue("SingleStack")
+                && !was.get("ipFamilyPolicy").hasValue("SingleStack");
         if (spec().get("ipFamilyPolicy").isAbsent()) {
-            Defaulting.copyField("ipFamilyPolicy", specNode(), Defaulting.object(before, "spec"));
+            Defaulting.copyField("ipFamilyPolicy", specNode(), Defaulting.ensureObject(before, "spec"));
         }
         if (spec().get("ipFamilies").size() == 0) {
-            Defaulting.copyField("ipFamilies", specNode(), Defaulting.object(before, "spec"));
+            Defaulting.copyField("ipFamilies", specNode(), Defaulting.ensureObject(before, "spec"));
         }
         if (single) {
             for (String field : List.of("clusterIPs", "ipFamilies")) {
                 if (spec().get(field).size() == 2 && ServiceFields.isUnchanged(field, service, before)) {
-                    String first = spec().get(field).texts().getFirst();
+                    String first = spec().get(field).strings().getFirst();
                     specNode().set(field, Json.array().add(first));
                 }
             }
         }
     }
 
-    private void policyFits(FieldErrors errors) {
+    private void validateIpFamilyPolicy(FieldErrors errors) {
         Field policy = spec().get("ipFamilyPolicy");
-        if (policy.is("SingleStack")) {
+        if (policy.hasValue("SingleStack")) {
             String reason = "must be 'RequireDualStack' or 'PreferDualStack' when multiple ";
             if (spec().get("clusterIPs").size() == 2) {
                 errors.invalid(policy.path(), policy.text(), reason + "cluster IPs are specified");
@@ -133,12 +133,12 @@ public final class ServiceAllocation {
     }
 
     private List<String> inferFamilies(FieldErrors errors) {
-        List<String> families = new ArrayList<>(spec().get("ipFamilies").texts());
+        List<String> families = new ArrayList<>(spec().get("ipFamilies").strings());
         Field addresses = spec().get("clusterIPs");
         List<Field> items = addresses.items();
-        for (int i = families.size(); i < items.size() && !items.get(i).is(ServiceFields.NONE); i++) {
+        for (int i = families.size(); i < items.size() && !items.get(i).hasValue(ServiceFields.NONE); i++) {
             String family = items.get(i).text().indexOf(':') >= 0 ? "IPv6" : "IPv4";
-            if (ranges.families().contains(family)) {
+            if (allocators.families().contains(family)) {
                 families.add(family);
             } else {
                 errors.invalid(
@@ -154,44 +154,44 @@ public final class ServiceAllocation {
     private List<String> headlessFamilies(List<String> requested) {
         List<String> families = new ArrayList<>(requested);
         if (families.isEmpty()) {
-            families.add(ranges.families().getFirst());
+            families.add(allocators.families().getFirst());
         }
-        if (families.size() == 1 && !spec().get("ipFamilyPolicy").is("SingleStack")) {
-            families.add(other(families.getFirst()));
+        if (families.size() == 1 && !spec().get("ipFamilyPolicy").hasValue("SingleStack")) {
+            families.add(otherFamily(families.getFirst()));
         }
-        Defaulting.text(specNode(), "ipFamilyPolicy", "RequireDualStack");
+        Defaulting.defaultString(specNode(), "ipFamilyPolicy", "RequireDualStack");
         return families;
     }
 
     private void validateConfiguredFamilies(List<String> families, FieldErrors errors) {
         Field policy = spec().get("ipFamilyPolicy");
-        if (policy.is("RequireDualStack") && ranges.families().size() < 2) {
+        if (policy.hasValue("RequireDualStack") && allocators.families().size() < 2) {
             errors.invalid(policy.path(), policy.text(), "this cluster is not configured for dual-stack services");
         }
         for (int i = 0; i < families.size(); i++) {
-            if (!ranges.families().contains(families.get(i))) {
+            if (!allocators.families().contains(families.get(i))) {
                 errors.invalid(
                         spec().get("ipFamilies").path().index(i), families.get(i), "not configured on this cluster");
             }
         }
     }
 
-    private List<String> completed(List<String> requested) {
+    private List<String> withDefaultFamilies(List<String> requested) {
         List<String> families = new ArrayList<>(requested);
         if (families.isEmpty()) {
-            families.add(ranges.families().getFirst());
+            families.add(allocators.families().getFirst());
         }
         if (spec().get("ipFamilyPolicy").isAbsent()) {
             specNode().put("ipFamilyPolicy", families.size() == 2 ? "RequireDualStack" : "SingleStack");
         }
-        boolean dual = !spec().get("ipFamilyPolicy").is("SingleStack");
-        if (dual && families.size() == 1 && ranges.families().contains(other(families.getFirst()))) {
-            families.add(other(families.getFirst()));
+        boolean dual = !spec().get("ipFamilyPolicy").hasValue("SingleStack");
+        if (dual && families.size() == 1 && allocators.families().contains(otherFamily(families.getFirst()))) {
+            families.add(otherFamily(families.getFirst()));
         }
         return families;
     }
 
-    private static String other(String family) {
+    private static String otherFamily(String family) {
         return family.equals("IPv4") ? "IPv6" : "IPv4";
     }
 
@@ -201,15 +201,15 @@ public final class ServiceAllocation {
         }
         List<String> held = old == null || !ServiceFields.needsClusterIp(old)
                 ? List.of()
-                : ServiceFields.spec(old).get("clusterIPs").texts();
+                : ServiceFields.spec(old).get("clusterIPs").strings();
         Field requested = spec().get("clusterIPs");
-        List<String> families = spec().get("ipFamilies").texts();
+        List<String> families = spec().get("ipFamilies").strings();
         ArrayNode assigned = Json.array();
         for (int i = 0; i < families.size(); i++) {
-            String desired = i < requested.size() ? requested.texts().get(i) : "";
+            String desired = i < requested.size() ? requested.strings().get(i) : "";
             // Cluster IPs are immutable once set. Validation reports the change, so no new IP is allocated here.
             boolean change = i < held.size() && !desired.isEmpty();
-            assigned.add(change ? desired : address(desired, families.get(i), requested));
+            assigned.add(change ? desired : allocateAddress(desired, families.get(i), requested));
         }
         if (!assigned.isEmpty()) {
             specNode().set("clusterIPs", assigned);
@@ -217,11 +217,11 @@ public final class ServiceAllocation {
         }
     }
 
-    private String address(String requested, String family, Field field) {
+    private String allocateAddress(String requested, String family, Field field) {
         if (requested.isEmpty()) {
-            return ranges.allocateNextAddress(family);
+            return allocators.allocateNextAddress(family);
         }
-        String reason = ranges.allocateAddress(requested);
+        String reason = allocators.allocateAddress(requested);
         if (!reason.isEmpty()) {
             FieldErrors errors = new FieldErrors();
             errors.invalid(field.path(), field.errorValue(), "failed to allocate IP " + requested + ": " + reason);
@@ -230,7 +230,7 @@ public final class ServiceAllocation {
         return requested;
     }
 
-    private void nodePorts() {
+    private void allocateNodePorts() {
         AllocatedValues held = old == null ? null : AllocatedValues.of(old);
         Map<Integer, Integer> byPort = new HashMap<>();
         List<ObjectNode> ports = Defaulting.objects(specNode(), "ports");
@@ -245,7 +245,7 @@ public final class ServiceAllocation {
             }
             if (requested == 0) {
                 // In an update, every port gets its own node port.
-                requested = shared != null && old == null ? shared : ranges.allocateNextPort();
+                requested = shared != null && old == null ? shared : allocators.allocateNextPort();
             } else if (!byPort.containsValue(requested)
                     && (held == null || !held.ports().contains(requested))) {
                 allocatePort(requested, i);
@@ -284,7 +284,7 @@ public final class ServiceAllocation {
     }
 
     private void allocatePort(int requested, int index) {
-        String reason = ranges.allocatePort(requested);
+        String reason = allocators.allocatePort(requested);
         if (!reason.isEmpty()) {
             FieldErrors errors = new FieldErrors();
             errors.invalid(spec().get("ports").path().index(index).child("nodePort"), requested, reason);
@@ -303,9 +303,9 @@ public final class ServiceAllocation {
                 && (ServiceFields.needsHealthCheckPort(old)
                         || AllocatedValues.of(old).ports().contains(requested));
         if (requested == 0) {
-            specNode().put("healthCheckNodePort", ranges.allocateNextPort());
+            specNode().put("healthCheckNodePort", allocators.allocateNextPort());
         } else if (!retained) {
-            String reason = ranges.allocatePort(requested);
+            String reason = allocators.allocatePort(requested);
             if (!reason.isEmpty()) {
                 throw ApiException.internal(
                         "failed to allocate requested HealthCheck NodePort " + requested + ": " + reason);

@@ -7,50 +7,51 @@ import tools.jackson.databind.node.ObjectNode;
 /** Sets the defaults of Services. */
 final class ServiceDefaults {
 
-    private static final int AFFINITY_SECONDS = 10800;
+    private static final int DEFAULT_AFFINITY_SECONDS = 10800;
 
     private ServiceDefaults() {}
 
     static void apply(ObjectNode service) {
-        ObjectNode spec = Defaulting.object(service, "spec");
-        Defaulting.text(spec, "sessionAffinity", ServiceFields.NONE);
+        ObjectNode spec = Defaulting.ensureObject(service, "spec");
+        Defaulting.defaultString(spec, "sessionAffinity", ServiceFields.NONE);
         defaultAffinity(spec);
-        Defaulting.text(spec, "type", ServiceFields.CLUSTER_IP);
+        Defaulting.defaultString(spec, "type", ServiceFields.CLUSTER_IP);
         Defaulting.objects(spec, "ports").forEach(ServiceDefaults::defaultPort);
         if (ServiceFields.isExternallyAccessible(service)) {
-            Defaulting.text(spec, "externalTrafficPolicy", "Cluster");
+            Defaulting.defaultString(spec, "externalTrafficPolicy", "Cluster");
         }
         if (ServiceFields.needsClusterIp(service)) {
-            Defaulting.pointer(spec, "internalTrafficPolicy", "Cluster");
+            Defaulting.defaultStringPointer(spec, "internalTrafficPolicy", "Cluster");
         }
         if (ServiceFields.type(service).equals(ServiceFields.LOAD_BALANCER)) {
-            Defaulting.flag(spec, "allocateLoadBalancerNodePorts", true);
+            Defaulting.defaultBoolean(spec, "allocateLoadBalancerNodePorts", true);
         }
         ObjectNode balancer = Defaulting.objectOrNull(Defaulting.objectOrNull(service, "status"), "loadBalancer");
         for (ObjectNode ingress : Defaulting.objects(balancer, "ingress")) {
             if (ServiceFields.type(service).equals(ServiceFields.LOAD_BALANCER)
                     && !Field.of(ingress).get("ip").isZero()) {
-                Defaulting.pointer(ingress, "ipMode", "VIP");
+                Defaulting.defaultStringPointer(ingress, "ipMode", "VIP");
             }
         }
     }
 
     private static void defaultAffinity(ObjectNode spec) {
         Field affinity = Field.of(spec).get("sessionAffinity");
-        if (affinity.is(ServiceFields.NONE)) {
+        if (affinity.hasValue(ServiceFields.NONE)) {
             spec.remove("sessionAffinityConfig");
         }
-        if (affinity.is("ClientIP")) {
+        if (affinity.hasValue("ClientIP")) {
             Field seconds = Field.of(spec).get("sessionAffinityConfig", "clientIP", "timeoutSeconds");
             if (seconds.isAbsent()) {
-                ObjectNode config = Defaulting.object(spec, "sessionAffinityConfig");
-                Defaulting.number(Defaulting.object(config, "clientIP"), "timeoutSeconds", AFFINITY_SECONDS);
+                ObjectNode config = Defaulting.ensureObject(spec, "sessionAffinityConfig");
+                Defaulting.defaultNumber(
+                        Defaulting.ensureObject(config, "clientIP"), "timeoutSeconds", DEFAULT_AFFINITY_SECONDS);
             }
         }
     }
 
     private static void defaultPort(ObjectNode port) {
-        Defaulting.text(port, "protocol", "TCP");
+        Defaulting.defaultString(port, "protocol", "TCP");
         if (Field.of(port).get("targetPort").isZero()) {
             port.put("targetPort", Field.of(port).get("port").value().asInt(0));
         }

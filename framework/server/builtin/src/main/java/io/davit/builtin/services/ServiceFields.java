@@ -44,7 +44,7 @@ final class ServiceFields {
 
     static boolean needsHealthCheckPort(ObjectNode service) {
         return type(service).equals(LOAD_BALANCER)
-                && spec(service).get("externalTrafficPolicy").is("Local");
+                && spec(service).get("externalTrafficPolicy").hasValue("Local");
     }
 
     static boolean isExternallyAccessible(ObjectNode service) {
@@ -55,7 +55,7 @@ final class ServiceFields {
     }
 
     static boolean isHeadless(ObjectNode service) {
-        List<String> addresses = spec(service).get("clusterIPs").texts();
+        List<String> addresses = spec(service).get("clusterIPs").strings();
         return addresses.size() == 1 && addresses.getFirst().equals(NONE);
     }
 

@@ -13,12 +13,12 @@ public final class ServiceKinds {
                 .namespaced()
                 .shortNames("svc")
                 .categories("all")
-                .part("proxy", "v1", "ServiceProxyOptions", "create", "delete", "get", "patch", "update")
-                .part("status")
-                .selectable("spec.clusterIP", "spec.type")
+                .subresource("proxy", "v1", "ServiceProxyOptions", "create", "delete", "get", "patch", "update")
+                .subresource("status")
+                .selectableFields("spec.clusterIP", "spec.type")
                 .columns(ServiceColumns::services)
-                .createdByPut()
+                .allowCreateOnUpdate()
                 .returnsDeletedObject()
-                .rules(new ServiceStrategy()));
+                .withStrategy(new ServiceStrategy()));
     }
 }

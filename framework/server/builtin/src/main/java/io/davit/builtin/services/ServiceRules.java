@@ -19,10 +19,10 @@ import tools.jackson.databind.node.ObjectNode;
 /** Validates a Service. */
 final class ServiceRules {
 
-    private static final String HINTS = "service.kubernetes.io/topology-aware-hints";
-    private static final String MODE = "service.kubernetes.io/topology-mode";
+    private static final String TOPOLOGY_HINTS_ANNOTATION = "service.kubernetes.io/topology-aware-hints";
+    private static final String TOPOLOGY_MODE_ANNOTATION = "service.kubernetes.io/topology-mode";
     private static final String SOURCE_RANGES = "service.beta.kubernetes.io/load-balancer-source-ranges";
-    private static final String ONLY_BALANCED = "may only be used when `type` is 'LoadBalancer'";
+    private static final String LOAD_BALANCER_ONLY_MESSAGE = "may only be used when `type` is 'LoadBalancer'";
     private static final int KUBELET_PORT = 10250;
     private static final int MAX_AFFINITY_SECONDS = 86400;
 
@@ -40,43 +40,44 @@ final class ServiceRules {
 
     void check() {
         validateTopology();
-        byType();
+        validateByType();
         validatePorts();
-        fieldValidator.labels(spec.get("selector"));
+        fieldValidator.validateLabels(spec.get("selector"));
         validateAffinity();
         ClusterIpRules.check(service, fieldValidator.errors());
         validateExternalIps();
         if (fieldValidator.requireNonEmpty(spec.get("type"))) {
-            fieldValidator.oneOf(spec.get("type"), "ClusterIP", "ExternalName", "LoadBalancer", "NodePort");
+            fieldValidator.validateOneOf(spec.get("type"), "ClusterIP", "ExternalName", "LoadBalancer", "NodePort");
         }
         validateNodePorts();
-        validateSamePorts();
+        validateUniquePorts();
         validateSourceRanges();
         Field allocate = spec.get("allocateLoadBalancerNodePorts");
-        if (allocate.isPresent() && !isBalanced()) {
-            fieldValidator.forbidden(allocate, ONLY_BALANCED);
+        if (allocate.isPresent() && !isLoadBalancer()) {
+            fieldValidator.forbidden(allocate, LOAD_BALANCER_ONLY_MESSAGE);
         }
-        if (allocate.isAbsent() && isBalanced()) {
+        if (allocate.isAbsent() && isLoadBalancer()) {
             fieldValidator.required(allocate);
         }
-        validateBalancerClass();
+        validateLoadBalancerClass();
         validateTrafficPolicies();
     }
 
-    private boolean isBalanced() {
+    private boolean isLoadBalancer() {
         return type.equals(ServiceFields.LOAD_BALANCER);
     }
 
     private void validateTopology() {
         Field annotations = Field.of(service).get("metadata", "annotations");
-        Field mode = annotations.key(MODE);
-        Field hints = annotations.key(HINTS);
+        Field mode = annotations.key(TOPOLOGY_MODE_ANNOTATION);
+        Field hints = annotations.key(TOPOLOGY_HINTS_ANNOTATION);
         if (mode.isPresent() && hints.isPresent() && !mode.text().equals(hints.text())) {
-            fieldValidator.invalidText(mode, "must match annotations[" + HINTS + "] when both are specified");
+            fieldValidator.invalidString(
+                    mode, "must match annotations[" + TOPOLOGY_HINTS_ANNOTATION + "] when both are specified");
         }
     }
 
-    private void byType() {
+    private void validateByType() {
         Field ports = spec.get("ports");
         boolean headless = ServiceFields.isHeadless(service);
         if (ports.size() == 0 && !headless && !type.equals(ServiceFields.EXTERNAL_NAME)) {
@@ -98,7 +99,7 @@ final class ServiceRules {
                 validateNotHeadless(headless);
             }
             case ServiceFields.NODE_PORT -> validateNotHeadless(headless);
-            case ServiceFields.EXTERNAL_NAME -> validateExternal();
+            case ServiceFields.EXTERNAL_NAME -> validateExternalName();
             default -> {}
         }
     }
@@ -114,7 +115,7 @@ final class ServiceRules {
         }
     }
 
-    private void validateExternal() {
+    private void validateExternalName() {
         for (String field : List.of("clusterIPs", "ipFamilies", "ipFamilyPolicy")) {
             if (spec.get(field).size() > 0 || spec.get(field).value().isString()) {
                 fieldValidator.forbidden(spec.get(field), "may not be set for ExternalName services");
@@ -141,18 +142,18 @@ final class ServiceRules {
                     fieldValidator.required(name);
                 }
             } else {
-                fieldValidator.text(name, Names::dns1123Label);
+                fieldValidator.validateString(name, Names::dns1123Label);
                 if (!names.add(name.text())) {
                     fieldValidator.errors().duplicate(name.path(), name.text());
                 }
             }
-            fieldValidator.port(port.get("port"));
+            fieldValidator.validatePort(port.get("port"));
             if (fieldValidator.requireNonEmpty(port.get("protocol"))) {
-                fieldValidator.oneOf(port.get("protocol"), "SCTP", "TCP", "UDP");
+                fieldValidator.validateOneOf(port.get("protocol"), "SCTP", "TCP", "UDP");
             }
-            fieldValidator.portNumberOrName(port.get("targetPort"));
+            fieldValidator.validatePortNumberOrName(port.get("targetPort"));
             if (port.get("appProtocol").isPresent()) {
-                fieldValidator.qualifiedName(port.get("appProtocol"));
+                fieldValidator.validateQualifiedName(port.get("appProtocol"));
             }
         }
     }
@@ -160,13 +161,13 @@ final class ServiceRules {
     private void validateAffinity() {
         Field affinity = spec.get("sessionAffinity");
         if (fieldValidator.requireNonEmpty(affinity)) {
-            fieldValidator.oneOf(affinity, "ClientIP", "None");
+            fieldValidator.validateOneOf(affinity, "ClientIP", "None");
         }
         Field config = spec.get("sessionAffinityConfig");
-        if (affinity.is(ServiceFields.NONE) && config.isPresent()) {
+        if (affinity.hasValue(ServiceFields.NONE) && config.isPresent()) {
             fieldValidator.forbidden(config, "must not be set when session affinity is None");
         }
-        if (affinity.is("ClientIP")) {
+        if (affinity.hasValue("ClientIP")) {
             validateAffinityConfig(config);
         }
     }
@@ -188,8 +189,8 @@ final class ServiceRules {
 
     private void validateExternalIps() {
         for (Field address : spec.get("externalIPs").items()) {
-            if (fieldValidator.text(address, IpValidation::address)) {
-                fieldValidator.text(address, IpValidation::special);
+            if (fieldValidator.validateString(address, IpValidation::validateAddress)) {
+                fieldValidator.validateString(address, IpValidation::validateNonSpecial);
             }
         }
     }
@@ -211,7 +212,7 @@ final class ServiceRules {
         }
     }
 
-    private void validateSamePorts() {
+    private void validateUniquePorts() {
         Set<String> seen = new HashSet<>();
         for (Field port : spec.get("ports").items()) {
             String protocol = port.get("protocol").text();
@@ -229,36 +230,36 @@ final class ServiceRules {
         // Kubernetes capitalizes this field name in error paths.
         Field ranges = spec.get("loadBalancerSourceRanges").withPath(FieldPath.of("spec", "LoadBalancerSourceRanges"));
         if (ranges.size() > 0) {
-            if (!isBalanced()) {
-                fieldValidator.forbidden(ranges, ONLY_BALANCED);
+            if (!isLoadBalancer()) {
+                fieldValidator.forbidden(ranges, LOAD_BALANCER_ONLY_MESSAGE);
             }
-            ranges.items().forEach(range -> validateBlock(range.path(), range.text()));
+            ranges.items().forEach(range -> validateCidr(range.path(), range.text()));
         } else if (annotation.isPresent()) {
-            if (!isBalanced()) {
-                fieldValidator.forbidden(annotation, ONLY_BALANCED);
+            if (!isLoadBalancer()) {
+                fieldValidator.forbidden(annotation, LOAD_BALANCER_ONLY_MESSAGE);
             }
             if (!annotation.text().isBlank()) {
                 for (String range : annotation.text().strip().split(",", -1)) {
-                    validateBlock(annotation.path(), range);
+                    validateCidr(annotation.path(), range);
                 }
             }
         }
     }
 
-    private void validateBlock(FieldPath path, String text) {
-        IpValidation.block(text.strip())
+    private void validateCidr(FieldPath path, String text) {
+        IpValidation.validateCidr(text.strip())
                 .forEach(problem -> fieldValidator.errors().invalid(path, text.strip(), problem));
     }
 
-    void validateBalancerClass() {
+    void validateLoadBalancerClass() {
         Field loadBalancerClass = spec.get("loadBalancerClass");
         if (loadBalancerClass.isAbsent()) {
             return;
         }
-        if (isBalanced()) {
-            fieldValidator.text(loadBalancerClass, Labels::key);
+        if (isLoadBalancer()) {
+            fieldValidator.validateString(loadBalancerClass, Labels::key);
         } else {
-            fieldValidator.forbidden(loadBalancerClass, ONLY_BALANCED);
+            fieldValidator.forbidden(loadBalancerClass, LOAD_BALANCER_ONLY_MESSAGE);
         }
     }
 
@@ -269,14 +270,14 @@ final class ServiceRules {
                 fieldValidator.invalid(external, "may only be set for externally-accessible services");
             }
         } else if (fieldValidator.requireNonEmpty(external)) {
-            fieldValidator.oneOf(external, "Cluster", "Local");
+            fieldValidator.validateOneOf(external, "Cluster", "Local");
         }
         Field health = spec.get("healthCheckNodePort");
         if (ServiceFields.needsHealthCheckPort(service)) {
             if (health.isZero()) {
                 fieldValidator.required(health);
             } else {
-                fieldValidator.port(health);
+                fieldValidator.validatePort(health);
             }
         } else if (!health.isZero()) {
             fieldValidator.invalid(
@@ -284,19 +285,20 @@ final class ServiceRules {
         }
         Field internal = spec.get("internalTrafficPolicy");
         if (internal.isPresent()) {
-            fieldValidator.oneOf(internal, "Cluster", "Local");
+            fieldValidator.validateOneOf(internal, "Cluster", "Local");
         } else if (ServiceFields.needsClusterIp(service)) {
             fieldValidator.required(internal);
         }
         if (spec.get("trafficDistribution").isPresent()) {
-            fieldValidator.oneOf(spec.get("trafficDistribution"), "PreferClose", "PreferSameZone", "PreferSameNode");
+            fieldValidator.validateOneOf(
+                    spec.get("trafficDistribution"), "PreferClose", "PreferSameZone", "PreferSameNode");
         }
     }
 
     /** Validates the ingress addresses in the load balancer status. */
     void checkStatus() {
         Field ingresses = Field.of(service).get("status", "loadBalancer", "ingress");
-        if (!isBalanced() && ingresses.size() > 0) {
+        if (!isLoadBalancer() && ingresses.size() > 0) {
             fieldValidator.forbidden(ingresses, "may only be used when `spec.type` is 'LoadBalancer'");
             return;
         }
@@ -304,18 +306,18 @@ final class ServiceRules {
             Field address = ingress.get("ip");
             Field mode = ingress.get("ipMode");
             if (!address.isZero()) {
-                fieldValidator.text(address, IpValidation::address);
+                fieldValidator.validateString(address, IpValidation::validateAddress);
             }
             if (mode.isAbsent() && !address.isZero()) {
                 fieldValidator.required(mode, "must be specified when `ip` is set");
             } else if (mode.isPresent() && address.isZero()) {
                 fieldValidator.forbidden(mode, "may not be specified when `ip` is not set");
             } else if (mode.isPresent()) {
-                fieldValidator.oneOf(mode, "Proxy", "VIP");
+                fieldValidator.validateOneOf(mode, "Proxy", "VIP");
             }
             Field host = ingress.get("hostname");
             if (!host.isZero()) {
-                fieldValidator.text(host, Names::dns1123Subdomain);
+                fieldValidator.validateString(host, Names::dns1123Subdomain);
                 if (Ip.lenient(host.text()) != null) {
                     fieldValidator.invalid(host, "must be a DNS name, not an IP address");
                 }

@@ -17,15 +17,15 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class ServiceStrategy extends KindStrategy implements HiddenFields {
 
-    private static final String HINTS = "service.kubernetes.io/topology-aware-hints";
-    private static final String MODE = "service.kubernetes.io/topology-mode";
+    private static final String TOPOLOGY_HINTS_ANNOTATION = "service.kubernetes.io/topology-aware-hints";
+    private static final String TOPOLOGY_MODE_ANNOTATION = "service.kubernetes.io/topology-mode";
 
     ServiceStrategy() {
         super(Names::dns1123Label, Trait.STATUS);
     }
 
     @Override
-    public void defaults(ObjectNode object) {
+    public void setDefaults(ObjectNode object) {
         ServiceDefaults.apply(object);
     }
 
@@ -65,7 +65,7 @@ final class ServiceStrategy extends KindStrategy implements HiddenFields {
         if (balanced && !now.semanticallyEquals(ServiceFields.spec(old).get("loadBalancerClass"))) {
             errors.invalid(now.path(), now.errorValue(), "may not change once set");
         }
-        new ServiceRules(object, errors).validateBalancerClass();
+        new ServiceRules(object, errors).validateLoadBalancerClass();
         if (ServiceFields.needsHealthCheckPort(old)
                 && ServiceFields.needsHealthCheckPort(object)
                 && !ServiceFields.isUnchanged("healthCheckNodePort", object, old)) {
@@ -81,27 +81,28 @@ final class ServiceStrategy extends KindStrategy implements HiddenFields {
     }
 
     @Override
-    public void warnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
+    public void addWarnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
         Field spec = ServiceFields.spec(object);
         Field annotations = Field.of(object).get("metadata", "annotations");
-        if (annotations.get(HINTS).isPresent()) {
-            warn.accept("annotation " + HINTS + " is deprecated, please use " + MODE + " instead");
+        if (annotations.get(TOPOLOGY_HINTS_ANNOTATION).isPresent()) {
+            warn.accept("annotation " + TOPOLOGY_HINTS_ANNOTATION + " is deprecated, please use "
+                    + TOPOLOGY_MODE_ANNOTATION + " instead");
         }
         if (!ServiceFields.isHeadless(object)) {
-            addresses(spec.get("clusterIPs"), warn);
+            warnAboutAddresses(spec.get("clusterIPs"), warn);
         } else {
-            headless(spec, warn);
+            warnAboutHeadless(spec, warn);
         }
         if (spec.get("externalIPs").size() > 0) {
             warn.accept("spec.externalIPs is deprecated and may no longer be implemented in some clusters");
         }
-        addresses(spec.get("externalIPs"), warn);
+        warnAboutAddresses(spec.get("externalIPs"), warn);
         Field balancer = spec.get("loadBalancerIP");
         IpValidation.addressWarning(balancer.path().toString(), balancer.text()).forEach(warn);
         for (Field range : spec.get("loadBalancerSourceRanges").items()) {
-            IpValidation.blockWarning(range.path().toString(), range.text()).forEach(warn);
+            IpValidation.cidrWarning(range.path().toString(), range.text()).forEach(warn);
         }
-        boolean external = spec.get("type").is(ServiceFields.EXTERNAL_NAME);
+        boolean external = spec.get("type").hasValue(ServiceFields.EXTERNAL_NAME);
         if (external && spec.get("externalIPs").size() > 0) {
             warn.accept("spec.externalIPs is ignored when spec.type is \"ExternalName\"");
         }
@@ -110,19 +111,19 @@ final class ServiceStrategy extends KindStrategy implements HiddenFields {
         }
     }
 
-    private static void headless(Field spec, Consumer<String> warn) {
+    private static void warnAboutHeadless(Field spec, Consumer<String> warn) {
         if (!spec.get("loadBalancerIP").isZero()) {
             warn.accept("spec.loadBalancerIP is ignored when spec.clusterIP is \"None\"");
         }
         if (spec.get("externalIPs").size() > 0) {
             warn.accept("spec.externalIPs is ignored when spec.clusterIP is \"None\"");
         }
-        if (!spec.get("sessionAffinity").is(ServiceFields.NONE)) {
+        if (!spec.get("sessionAffinity").hasValue(ServiceFields.NONE)) {
             warn.accept("spec.SessionAffinity is ignored for headless services");
         }
     }
 
-    private static void addresses(Field list, Consumer<String> warn) {
+    private static void warnAboutAddresses(Field list, Consumer<String> warn) {
         for (Field address : list.items()) {
             IpValidation.addressWarning(address.path().toString(), address.text())
                     .forEach(warn);

@@ -20,8 +20,8 @@ final class ServiceUpdates {
 
     /** Keeps the server-allocated values that an update omits. */
     static void keepAllocatedValues(ObjectNode service, ObjectNode old) {
-        ObjectNode spec = Defaulting.object(service, "spec");
-        ObjectNode before = Defaulting.object(old, "spec");
+        ObjectNode spec = Defaulting.ensureObject(service, "spec");
+        ObjectNode before = Defaulting.ensureObject(old, "spec");
         if (ServiceFields.needsClusterIp(old) && ServiceFields.needsClusterIp(service)) {
             if (ServiceFields.spec(service).get("clusterIP").isZero()) {
                 Defaulting.copyField("clusterIP", spec, before);
@@ -87,12 +87,12 @@ final class ServiceUpdates {
             }
         } else if (!ServiceFields.isUnchanged("clusterIPs", service, old)
                 && spec.get("clusterIPs").size() == 0) {
-            Defaulting.object(service, "spec").remove("clusterIP");
+            Defaulting.ensureObject(service, "spec").remove("clusterIP");
         }
     }
 
     private static void setAddresses(ObjectNode service) {
-        ObjectNode spec = Defaulting.object(service, "spec");
+        ObjectNode spec = Defaulting.ensureObject(service, "spec");
         String address = ServiceFields.spec(service).get("clusterIP").text();
         if (address.isEmpty()) {
             spec.remove("clusterIP");
@@ -104,7 +104,7 @@ final class ServiceUpdates {
 
     /** Drops the fields that the new Service type does not use, if the client left them unchanged. */
     static void dropTypeDependentFields(ObjectNode service, ObjectNode old) {
-        ObjectNode spec = Defaulting.object(service, "spec");
+        ObjectNode spec = Defaulting.ensureObject(service, "spec");
         if (ServiceFields.needsClusterIp(old) && !ServiceFields.needsClusterIp(service)) {
             if (ServiceFields.isUnchanged("clusterIP", service, old)
                     && ServiceFields.isUnchanged("clusterIPs", service, old)) {
@@ -120,7 +120,7 @@ final class ServiceUpdates {
             dropIfSame("ipFamilyPolicy", service, old);
         }
         boolean dropsNodePorts = ServiceFields.allowsNodePorts(old) && !ServiceFields.allowsNodePorts(service);
-        if (dropsNodePorts && nodePorts(Defaulting.object(old, "spec")).containsAll(nodePorts(spec))) {
+        if (dropsNodePorts && nodePorts(Defaulting.ensureObject(old, "spec")).containsAll(nodePorts(spec))) {
             Defaulting.objects(spec, "ports").forEach(port -> port.remove("nodePort"));
         }
         if (ServiceFields.needsHealthCheckPort(old) && !ServiceFields.needsHealthCheckPort(service)) {
@@ -135,13 +135,13 @@ final class ServiceUpdates {
             dropIfSame("externalTrafficPolicy", service, old);
         }
         if (!ServiceFields.type(service).equals(ServiceFields.LOAD_BALANCER)) {
-            Defaulting.object(service, "status").set("loadBalancer", Json.object());
+            Defaulting.ensureObject(service, "status").set("loadBalancer", Json.object());
         }
     }
 
     private static void dropIfSame(String field, ObjectNode service, ObjectNode old) {
         if (ServiceFields.isUnchanged(field, service, old)) {
-            Defaulting.object(service, "spec").remove(field);
+            Defaulting.ensureObject(service, "spec").remove(field);
         }
     }
 }

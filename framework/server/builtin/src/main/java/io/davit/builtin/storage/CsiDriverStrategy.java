@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Defaults and validation for CSIDrivers. */
 final class CsiDriverStrategy extends KindStrategy {
 
-    private static final List<String> COUNTED = List.of(
+    private static final List<String> GENERATION_FIELDS = List.of(
             "tokenRequests",
             "requiresRepublish",
             "seLinuxMount",
@@ -28,7 +28,7 @@ final class CsiDriverStrategy extends KindStrategy {
             "nodeAllocatableUpdatePeriodSeconds",
             "serviceAccountTokenInSecrets");
     private static final long MIN_TOKEN_SECONDS = 10L * 60;
-    private static final long MAX_TOKEN_LENGTH = 1L << 32;
+    private static final long MAX_TOKEN_SECONDS = 1L << 32;
     private static final int MIN_PERIOD_SECONDS = 10;
 
     CsiDriverStrategy() {
@@ -36,22 +36,22 @@ final class CsiDriverStrategy extends KindStrategy {
     }
 
     @Override
-    public void defaults(ObjectNode object) {
-        ObjectNode spec = Defaulting.object(object, "spec");
-        Defaulting.flag(spec, "attachRequired", true);
-        Defaulting.flag(spec, "podInfoOnMount", false);
-        Defaulting.flag(spec, "storageCapacity", false);
-        Defaulting.pointer(spec, "fsGroupPolicy", "ReadWriteOnceWithFSType");
-        Defaulting.texts(spec, "volumeLifecycleModes", "Persistent");
-        Defaulting.flag(spec, "requiresRepublish", false);
-        Defaulting.flag(spec, "seLinuxMount", false);
+    public void setDefaults(ObjectNode object) {
+        ObjectNode spec = Defaulting.ensureObject(object, "spec");
+        Defaulting.defaultBoolean(spec, "attachRequired", true);
+        Defaulting.defaultBoolean(spec, "podInfoOnMount", false);
+        Defaulting.defaultBoolean(spec, "storageCapacity", false);
+        Defaulting.defaultStringPointer(spec, "fsGroupPolicy", "ReadWriteOnceWithFSType");
+        Defaulting.defaultStrings(spec, "volumeLifecycleModes", "Persistent");
+        Defaulting.defaultBoolean(spec, "requiresRepublish", false);
+        Defaulting.defaultBoolean(spec, "seLinuxMount", false);
     }
 
     @Override
     protected void beforeUpdate(ObjectNode object, ObjectNode old) {
         Field now = Field.of(object).get("spec");
         Field before = Field.of(old).get("spec");
-        if (COUNTED.stream().anyMatch(field -> !now.get(field).semanticallyEquals(before.get(field)))) {
+        if (GENERATION_FIELDS.stream().anyMatch(field -> !now.get(field).semanticallyEquals(before.get(field)))) {
             Meta.of(object).generation(Meta.of(old).generation() + 1);
         }
     }
@@ -65,14 +65,14 @@ final class CsiDriverStrategy extends KindStrategy {
 
     private static void validateModes(Field modes, FieldValidator fieldValidator) {
         for (Field mode : modes.items()) {
-            if (!mode.is("Persistent") && !mode.is("Ephemeral")) {
+            if (!mode.hasValue("Persistent") && !mode.hasValue("Ephemeral")) {
                 fieldValidator.errors().notSupported(modes.path(), mode.text(), List.of("Persistent", "Ephemeral"));
             }
         }
     }
 
     private static void validateSettings(Field spec, FieldValidator fieldValidator) {
-        fieldValidator.oneOf(spec.get("fsGroupPolicy"), "File", "None", "ReadWriteOnceWithFSType");
+        fieldValidator.validateOneOf(spec.get("fsGroupPolicy"), "File", "None", "ReadWriteOnceWithFSType");
         validateTokens(spec.get("tokenRequests"), fieldValidator);
         validateModes(spec.get("volumeLifecycleModes"), fieldValidator);
         Field period = spec.get("nodeAllocatableUpdatePeriodSeconds");
@@ -94,14 +94,14 @@ final class CsiDriverStrategy extends KindStrategy {
                 fieldValidator.errors().duplicate(audience.path(), audience.text());
             } else if (seconds.isPresent() && seconds.number() < MIN_TOKEN_SECONDS) {
                 fieldValidator.invalid(seconds, "may not specify a duration less than 10 minutes");
-            } else if (seconds.number() > MAX_TOKEN_LENGTH) {
+            } else if (seconds.number() > MAX_TOKEN_SECONDS) {
                 fieldValidator.invalid(seconds, "may not specify a duration larger than 2^32 seconds");
             }
         }
     }
 
     @Override
-    public void warnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
+    public void addWarnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
         Field spec = Field.of(object).get("spec");
         if (!spec.get("tokenRequests").items().isEmpty()
                 && !spec.get("serviceAccountTokenInSecrets").isPresent()) {
@@ -118,9 +118,9 @@ final class CsiDriverStrategy extends KindStrategy {
         FieldValidator fieldValidator = FieldValidator.into(errors);
         // The error paths match Kubernetes' spelling.
         validateSettings(now, fieldValidator);
-        fieldValidator.immutable(
+        fieldValidator.validateImmutable(
                 now.get("attachRequired").withPath(FieldPath.of("spec", "attachedRequired")),
                 before.get("attachRequired"));
-        fieldValidator.immutable(now.get("volumeLifecycleModes"), before.get("volumeLifecycleModes"));
+        fieldValidator.validateImmutable(now.get("volumeLifecycleModes"), before.get("volumeLifecycleModes"));
     }
 }

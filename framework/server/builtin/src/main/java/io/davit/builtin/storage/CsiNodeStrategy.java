@@ -34,7 +34,7 @@ final class CsiNodeStrategy extends KindStrategy {
             if (fieldValidator.requireNonEmpty(nodeId) && nodeId.text().length() > MAX_NODE_ID_LENGTH) {
                 fieldValidator.invalid(nodeId, "must be " + MAX_NODE_ID_LENGTH + " characters or less");
             }
-            fieldValidator.notNegative(driver.get("allocatable", "count"));
+            fieldValidator.validateNonNegative(driver.get("allocatable", "count"));
             if (!names.add(driver.get("name").text())) {
                 errors.duplicate(driver.get("name").path(), driver.get("name").text());
             }
@@ -44,7 +44,7 @@ final class CsiNodeStrategy extends KindStrategy {
 
     private static void validateTopologyKeys(Field driver, FieldValidator fieldValidator) {
         Set<String> seen = new HashSet<>();
-        for (String key : driver.get("topologyKeys").texts()) {
+        for (String key : driver.get("topologyKeys").strings()) {
             if (key.isEmpty()) {
                 fieldValidator.required(driver);
             }

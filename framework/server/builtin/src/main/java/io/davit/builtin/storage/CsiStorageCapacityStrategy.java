@@ -18,18 +18,18 @@ final class CsiStorageCapacityStrategy extends KindStrategy {
     public void validate(ObjectNode object, FieldErrors errors) {
         Field capacity = Field.of(object);
         FieldValidator fieldValidator = FieldValidator.into(errors);
-        fieldValidator.labelSelector(capacity.get("nodeTopology"));
-        fieldValidator.text(capacity.get("storageClassName"), Names::dns1123Subdomain);
-        fieldValidator.notNegativeQuantity(capacity.get("capacity"));
+        fieldValidator.validateLabelSelector(capacity.get("nodeTopology"));
+        fieldValidator.validateString(capacity.get("storageClassName"), Names::dns1123Subdomain);
+        fieldValidator.validateNonNegativeQuantity(capacity.get("capacity"));
     }
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         FieldValidator fieldValidator = FieldValidator.into(errors);
         validate(object, errors);
-        fieldValidator.immutable(
+        fieldValidator.validateImmutable(
                 Field.of(object).get("nodeTopology"), Field.of(old).get("nodeTopology"));
-        fieldValidator.immutable(
+        fieldValidator.validateImmutable(
                 Field.of(object).get("storageClassName"), Field.of(old).get("storageClassName"));
     }
 }

@@ -23,9 +23,9 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class PersistentVolumeClaimStrategy extends KindStrategy implements CompletedByUpdate {
 
-    private static final String IMMUTABLE =
+    private static final String IMMUTABLE_MESSAGE =
             "spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims\n";
-    private static final List<String> RESIZES = List.of(
+    private static final List<String> RESIZE_STATUSES = List.of(
             "ControllerResizeInProgress",
             "ControllerResizeInfeasible",
             "NodeResizeInProgress",
@@ -43,9 +43,9 @@ final class PersistentVolumeClaimStrategy extends KindStrategy implements Comple
     }
 
     @Override
-    public void defaults(ObjectNode object) {
-        Defaulting.pointer(Defaulting.object(object, "spec"), "volumeMode", "Filesystem");
-        Defaulting.text(Defaulting.object(object, "status"), "phase", "Pending");
+    public void setDefaults(ObjectNode object) {
+        Defaulting.defaultStringPointer(Defaulting.ensureObject(object, "spec"), "volumeMode", "Filesystem");
+        Defaulting.defaultString(Defaulting.ensureObject(object, "status"), "phase", "Pending");
     }
 
     @Override
@@ -55,12 +55,12 @@ final class PersistentVolumeClaimStrategy extends KindStrategy implements Comple
 
     @Override
     protected void beforeCreate(ObjectNode object) {
-        PvcDataSources.normalize(Defaulting.object(object, "spec"), null);
+        PvcDataSources.normalize(Defaulting.ensureObject(object, "spec"), null);
     }
 
     @Override
     protected void beforeUpdate(ObjectNode object, ObjectNode old) {
-        PvcDataSources.normalize(Defaulting.object(object, "spec"), Defaulting.objectOrNull(old, "spec"));
+        PvcDataSources.normalize(Defaulting.ensureObject(object, "spec"), Defaulting.objectOrNull(old, "spec"));
     }
 
     @Override
@@ -74,14 +74,14 @@ final class PersistentVolumeClaimStrategy extends KindStrategy implements Comple
         if (modes.size() == 0) {
             fieldValidator.required(modes, "at least 1 access mode is required");
         }
-        fieldValidator.labelSelector(spec.get("selector"));
+        fieldValidator.validateLabelSelector(spec.get("selector"));
         StorageRules.validateAccessModes(modes, fieldValidator);
         Field size = spec.get("resources", "requests", "storage");
         FieldPath path = spec.get("resources").path().key("storage");
         if (size.isAbsent()) {
             fieldValidator.errors().required(path, "");
         } else {
-            fieldValidator.positiveQuantity(size.withPath(path));
+            fieldValidator.validatePositiveQuantity(size.withPath(path));
         }
         StorageRules.validateClassName(spec.get("storageClassName"), fieldValidator);
         StorageRules.validateVolumeMode(spec.get("volumeMode"), fieldValidator);
@@ -94,9 +94,9 @@ final class PersistentVolumeClaimStrategy extends KindStrategy implements Comple
         validate(object, errors);
         Field now = Field.of(object).get("spec");
         Field before = Field.of(old).get("spec");
-        classAnnotation(object, old, errors);
-        ObjectNode spec = Defaulting.object(object.deepCopy(), "spec");
-        ObjectNode previous = Defaulting.object(old.deepCopy(), "spec");
+        validateClassAnnotation(object, old, errors);
+        ObjectNode spec = Defaulting.ensureObject(object.deepCopy(), "spec");
+        ObjectNode previous = Defaulting.ensureObject(old.deepCopy(), "spec");
         if (before.get("volumeName").isZero()) {
             Defaulting.copyField("volumeName", previous, spec);
         }
@@ -108,7 +108,7 @@ final class PersistentVolumeClaimStrategy extends KindStrategy implements Comple
             Defaulting.copyField("storageClassName", previous, spec);
         }
         ObjectNode requests = Defaulting.objectOrNull(Defaulting.objectOrNull(spec, "resources"), "requests");
-        boolean bound = Field.of(object).get("status", "phase").is("Bound");
+        boolean bound = Field.of(object).get("status", "phase").hasValue("Bound");
         if (bound && requests != null) {
             Defaulting.copyField(
                     "storage",
@@ -119,16 +119,17 @@ final class PersistentVolumeClaimStrategy extends KindStrategy implements Comple
             Defaulting.copyField("volumeAttributesClassName", spec, previous);
         }
         if (!Field.of(spec).semanticallyEquals(Field.of(previous))) {
-            String difference = GoStructFormat.difference("PersistentVolumeClaimSpec", previous, spec);
-            errors.forbidden(FieldPath.of("spec"), IMMUTABLE + difference);
+            String difference = GoStructFormat.diff("PersistentVolumeClaimSpec", previous, spec);
+            errors.forbidden(FieldPath.of("spec"), IMMUTABLE_MESSAGE + difference);
         }
-        size(object, old, errors);
+        validateResize(object, old, errors);
         FieldValidator.into(errors)
-                .immutable(now.get("volumeMode").withPath(FieldPath.of("volumeMode")), before.get("volumeMode"));
+                .validateImmutable(
+                        now.get("volumeMode").withPath(FieldPath.of("volumeMode")), before.get("volumeMode"));
         VolumeClasses.checkClaimChange(now, Field.of(old), errors);
     }
 
-    private static void classAnnotation(ObjectNode object, ObjectNode old, FieldErrors errors) {
+    private static void validateClassAnnotation(ObjectNode object, ObjectNode old, FieldErrors errors) {
         FieldPath path = FieldPath.of("metadata", "annotations").key(VolumeClasses.CLASS_ANNOTATION);
         Field now = Field.of(object).get("metadata", "annotations", VolumeClasses.CLASS_ANNOTATION);
         Field before = Field.of(old).get("metadata", "annotations", VolumeClasses.CLASS_ANNOTATION);
@@ -137,7 +138,7 @@ final class PersistentVolumeClaimStrategy extends KindStrategy implements Comple
         }
     }
 
-    private static void size(ObjectNode object, ObjectNode old, FieldErrors errors) {
+    private static void validateResize(ObjectNode object, ObjectNode old, FieldErrors errors) {
         Field field = Field.of(object).get("spec", "resources", "requests", "storage");
         Quantity before =
                 Field.of(old).get("spec", "resources", "requests", "storage").quantity();
@@ -156,20 +157,20 @@ final class PersistentVolumeClaimStrategy extends KindStrategy implements Comple
                 .forEach(entry -> StorageRules.validateBasicResource(entry.value(), fieldValidator));
         Field statuses = status.get("allocatedResourceStatuses");
         for (Field.Entry entry : statuses.entries()) {
-            resourceName(statuses, entry.key(), fieldValidator);
-            if (!RESIZES.contains(entry.value().text())) {
-                errors.notSupported(statuses.path(), entry.key(), RESIZES);
+            validateResourceName(statuses, entry.key(), fieldValidator);
+            if (!RESIZE_STATUSES.contains(entry.value().text())) {
+                errors.notSupported(statuses.path(), entry.key(), RESIZE_STATUSES);
             }
         }
         Field amounts = status.get("allocatedResources");
         for (Field.Entry entry : amounts.entries()) {
-            if (resourceName(amounts, entry.key(), fieldValidator)) {
+            if (validateResourceName(amounts, entry.key(), fieldValidator)) {
                 StorageRules.validateBasicResource(entry.value(), fieldValidator);
             }
         }
     }
 
-    private static boolean resourceName(Field map, String name, FieldValidator fieldValidator) {
+    private static boolean validateResourceName(Field map, String name, FieldValidator fieldValidator) {
         if (!name.contains("/") && !name.equals("storage")) {
             fieldValidator.errors().notSupported(map.path(), name, List.of("storage"));
             return false;
@@ -180,8 +181,8 @@ final class PersistentVolumeClaimStrategy extends KindStrategy implements Comple
     }
 
     @Override
-    public void warnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
-        VolumeClasses.warnOfAnnotations(object, warn);
+    public void addWarnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
+        VolumeClasses.warnAboutAnnotations(object, warn);
         for (String list : List.of("requests", "limits")) {
             Field size = Field.of(object).get("spec", "resources", list).key("storage");
             if (size.isPresent() && !size.quantity().isWhole()) {

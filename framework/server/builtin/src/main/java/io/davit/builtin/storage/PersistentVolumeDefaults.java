@@ -11,37 +11,39 @@ final class PersistentVolumeDefaults {
     private PersistentVolumeDefaults() {}
 
     static void apply(ObjectNode spec) {
-        Defaulting.text(spec, "persistentVolumeReclaimPolicy", "Retain");
-        Defaulting.pointer(spec, "volumeMode", "Filesystem");
-        source(spec);
+        Defaulting.defaultString(spec, "persistentVolumeReclaimPolicy", "Retain");
+        Defaulting.defaultStringPointer(spec, "volumeMode", "Filesystem");
+        defaultSource(spec);
     }
 
     /** Sets the defaults of the volume source. A VolumeAttachment's inline spec gets these, but no reclaim policy. */
-    static void source(ObjectNode spec) {
-        with(Defaulting.objectOrNull(spec, "hostPath"), path -> {
+    static void defaultSource(ObjectNode spec) {
+        ifPresent(Defaulting.objectOrNull(spec, "hostPath"), path -> {
             if (!path.hasNonNull("type")) {
                 path.put("type", "");
             }
         });
-        with(Defaulting.objectOrNull(spec, "iscsi"), iscsi -> Defaulting.text(iscsi, "iscsiInterface", "default"));
-        with(Defaulting.objectOrNull(spec, "rbd"), rbd -> {
-            Defaulting.text(rbd, "pool", "rbd");
-            Defaulting.text(rbd, "user", "admin");
-            Defaulting.text(rbd, "keyring", "/etc/ceph/keyring");
+        ifPresent(
+                Defaulting.objectOrNull(spec, "iscsi"),
+                iscsi -> Defaulting.defaultString(iscsi, "iscsiInterface", "default"));
+        ifPresent(Defaulting.objectOrNull(spec, "rbd"), rbd -> {
+            Defaulting.defaultString(rbd, "pool", "rbd");
+            Defaulting.defaultString(rbd, "user", "admin");
+            Defaulting.defaultString(rbd, "keyring", "/etc/ceph/keyring");
         });
-        with(Defaulting.objectOrNull(spec, "scaleIO"), scaleIo -> {
-            Defaulting.text(scaleIo, "storageMode", "ThinProvisioned");
-            Defaulting.text(scaleIo, "fsType", "xfs");
+        ifPresent(Defaulting.objectOrNull(spec, "scaleIO"), scaleIo -> {
+            Defaulting.defaultString(scaleIo, "storageMode", "ThinProvisioned");
+            Defaulting.defaultString(scaleIo, "fsType", "xfs");
         });
-        with(Defaulting.objectOrNull(spec, "azureDisk"), disk -> {
-            Defaulting.pointer(disk, "cachingMode", "ReadWrite");
-            Defaulting.pointer(disk, "fsType", "ext4");
-            Defaulting.flag(disk, "readOnly", false);
-            Defaulting.pointer(disk, "kind", "Shared");
+        ifPresent(Defaulting.objectOrNull(spec, "azureDisk"), disk -> {
+            Defaulting.defaultStringPointer(disk, "cachingMode", "ReadWrite");
+            Defaulting.defaultStringPointer(disk, "fsType", "ext4");
+            Defaulting.defaultBoolean(disk, "readOnly", false);
+            Defaulting.defaultStringPointer(disk, "kind", "Shared");
         });
     }
 
-    private static void with(@Nullable ObjectNode source, Consumer<ObjectNode> defaults) {
+    private static void ifPresent(@Nullable ObjectNode source, Consumer<ObjectNode> defaults) {
         if (source != null) {
             defaults.accept(source);
         }

@@ -9,7 +9,7 @@ import java.util.List;
 /** Validates the spec of a PersistentVolume, including one that is inline in a VolumeAttachment. */
 final class PersistentVolumeRules {
 
-    private static final String INLINE = "may not be specified in the context of inline volumes";
+    private static final String INLINE_FORBIDDEN_MESSAGE = "may not be specified in the context of inline volumes";
 
     private final Field spec;
     private final boolean inline;
@@ -41,7 +41,7 @@ final class PersistentVolumeRules {
         PersistentVolumeSources.check(spec, fieldValidator);
         boolean isRootPath = spec.get("hostPath", "path").text().matches("(/\\.?)+")
                 && spec.get("hostPath").isPresent();
-        if (isRootPath && spec.get("persistentVolumeReclaimPolicy").is("Recycle")) {
+        if (isRootPath && spec.get("persistentVolumeReclaimPolicy").hasValue("Recycle")) {
             fieldValidator.forbidden(
                     spec.get("persistentVolumeReclaimPolicy"), "may not be 'recycle' for a hostPath mount of '/'");
         }
@@ -50,7 +50,7 @@ final class PersistentVolumeRules {
 
     private void validateNotInline(String field) {
         if (!spec.get(field).isZero()) {
-            fieldValidator.forbidden(spec.get(field), INLINE);
+            fieldValidator.forbidden(spec.get(field), INLINE_FORBIDDEN_MESSAGE);
         }
     }
 
@@ -64,7 +64,7 @@ final class PersistentVolumeRules {
         }
         for (Field.Entry entry : capacity.entries()) {
             StorageRules.validateBasicResource(entry.value(), fieldValidator);
-            fieldValidator.positiveQuantity(entry.value());
+            fieldValidator.validatePositiveQuantity(entry.value());
         }
     }
 
@@ -74,8 +74,8 @@ final class PersistentVolumeRules {
             return;
         }
         if (!inline) {
-            fieldValidator.oneOf(policy, "Delete", "Recycle", "Retain");
-        } else if (!policy.is("Retain")) {
+            fieldValidator.validateOneOf(policy, "Delete", "Recycle", "Retain");
+        } else if (!policy.hasValue("Retain")) {
             fieldValidator.forbidden(policy, "may only be Retain in the context of inline volumes");
         }
     }
@@ -86,7 +86,7 @@ final class PersistentVolumeRules {
             return;
         }
         if (inline) {
-            fieldValidator.forbidden(affinity, INLINE);
+            fieldValidator.forbidden(affinity, INLINE_FORBIDDEN_MESSAGE);
         } else if (affinity.get("required").isPresent()) {
             SchedulingRules.validateNodeSelector(affinity.get("required"), fieldValidator);
         } else {
@@ -104,7 +104,7 @@ final class PersistentVolumeRules {
         Field mode = spec.get("volumeMode");
         if (!inline) {
             StorageRules.validateVolumeMode(mode, fieldValidator);
-        } else if (!mode.isZero() && !mode.is("Filesystem")) {
+        } else if (!mode.isZero() && !mode.hasValue("Filesystem")) {
             fieldValidator.forbidden(
                     mode, "may not specify volumeMode other than Filesystem in the context of inline volumes");
         }
@@ -113,7 +113,7 @@ final class PersistentVolumeRules {
             if (attributes.isZero()) {
                 fieldValidator.required(attributes, "an empty string is disallowed");
             } else {
-                fieldValidator.text(attributes, Names::dns1123Subdomain);
+                fieldValidator.validateString(attributes, Names::dns1123Subdomain);
             }
         }
     }

@@ -21,16 +21,16 @@ import tools.jackson.databind.node.ObjectNode;
 /** Defaults and validation for PersistentVolumes, whose volume source is immutable. */
 final class PersistentVolumeStrategy extends KindStrategy {
 
-    private static final String GROWING = "controllerExpandSecretRef";
+    private static final String EXPAND_SECRET_REF = "controllerExpandSecretRef";
 
-    private static final Map<String, String> FORMER_LABELS = Map.of(
+    private static final Map<String, String> DEPRECATED_LABELS = Map.of(
             "failure-domain.beta.kubernetes.io/zone", "topology.kubernetes.io/zone",
             "failure-domain.beta.kubernetes.io/region", "topology.kubernetes.io/region",
             "beta.kubernetes.io/os", "kubernetes.io/os",
             "beta.kubernetes.io/arch", "kubernetes.io/arch",
             "beta.kubernetes.io/instance-type", "node.kubernetes.io/instance-type");
 
-    private static final Map<String, String> FORMER_SOURCES = new TreeMap<>(Map.of(
+    private static final Map<String, String> DEPRECATED_SOURCES = new TreeMap<>(Map.of(
             "cephfs", "deprecated in v1.28, non-functional in v1.31+",
             "flocker", "deprecated in v1.22, non-functional in v1.25+",
             "glusterfs", "deprecated in v1.25, non-functional in v1.26+",
@@ -48,9 +48,9 @@ final class PersistentVolumeStrategy extends KindStrategy {
     }
 
     @Override
-    public void defaults(ObjectNode object) {
-        PersistentVolumeDefaults.apply(Defaulting.object(object, "spec"));
-        Defaulting.text(Defaulting.object(object, "status"), "phase", "Pending");
+    public void setDefaults(ObjectNode object) {
+        PersistentVolumeDefaults.apply(Defaulting.ensureObject(object, "spec"));
+        Defaulting.defaultString(Defaulting.ensureObject(object, "status"), "phase", "Pending");
     }
 
     @Override
@@ -59,13 +59,13 @@ final class PersistentVolumeStrategy extends KindStrategy {
     }
 
     @Override
-    protected void statusUpdated(ObjectNode object, ObjectNode old) {
+    protected void beforeStatusUpdate(ObjectNode object, ObjectNode old) {
         Field now = Field.of(object).get("status");
         Field before = Field.of(old).get("status");
         Field time = now.get("lastPhaseTransitionTime");
         boolean timeUnchanged = time.isAbsent() || time.semanticallyEquals(before.get("lastPhaseTransitionTime"));
         if (timeUnchanged && !now.get("phase").semanticallyEquals(before.get("phase"))) {
-            Defaulting.object(object, "status").put("lastPhaseTransitionTime", now());
+            Defaulting.ensureObject(object, "status").put("lastPhaseTransitionTime", now());
         }
     }
 
@@ -96,9 +96,10 @@ final class PersistentVolumeStrategy extends KindStrategy {
                 requireCsiForAttributesClass(now, errors);
             }
         }
-        source(now, before, errors);
+        validateSourceUpdate(now, before, errors);
         FieldValidator.into(errors)
-                .immutable(now.get("volumeMode").withPath(FieldPath.of("volumeMode")), before.get("volumeMode"));
+                .validateImmutable(
+                        now.get("volumeMode").withPath(FieldPath.of("volumeMode")), before.get("volumeMode"));
         Field affinity = now.get("nodeAffinity");
         boolean retained = before.get("nodeAffinity").isAbsent()
                 || affinity.semanticallyEquals(before.get("nodeAffinity"))
@@ -112,16 +113,16 @@ final class PersistentVolumeStrategy extends KindStrategy {
         VolumeClasses.checkVolumeChange(now, before, errors);
     }
 
-    private static void source(Field now, Field before, FieldErrors errors) {
+    private static void validateSourceUpdate(Field now, Field before, FieldErrors errors) {
         JsonNode spec = now.value().deepCopy();
         // The Secret for volume expansion may be added later.
         if (spec.path("csi") instanceof ObjectNode retained
-                && before.get("csi", GROWING).isAbsent()
+                && before.get("csi", EXPAND_SECRET_REF).isAbsent()
                 && before.get("csi").isPresent()) {
-            retained.remove(GROWING);
+            retained.remove(EXPAND_SECRET_REF);
         }
         if (!PersistentVolumeSources.haveSameSource(Field.of(spec), before)) {
-            String difference = GoStructFormat.difference("PersistentVolumeSource", before.value(), spec);
+            String difference = GoStructFormat.diff("PersistentVolumeSource", before.value(), spec);
             errors.forbidden(
                     FieldPath.of("spec", "persistentvolumesource"),
                     "spec.persistentvolumesource is immutable after creation\n" + difference);
@@ -130,33 +131,33 @@ final class PersistentVolumeStrategy extends KindStrategy {
 
     private static ObjectNode withStableLabels(Field affinity) {
         String text = Json.text(affinity.value());
-        for (Map.Entry<String, String> label : FORMER_LABELS.entrySet()) {
+        for (Map.Entry<String, String> label : DEPRECATED_LABELS.entrySet()) {
             text = text.replace("\"" + label.getKey() + "\"", "\"" + label.getValue() + "\"");
         }
         return Json.parse(text) instanceof ObjectNode object ? object : Json.object();
     }
 
     @Override
-    public void warnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
-        VolumeClasses.warnOfAnnotations(object, warn);
+    public void addWarnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
+        VolumeClasses.warnAboutAnnotations(object, warn);
         Field spec = Field.of(object).get("spec");
-        if (spec.get("persistentVolumeReclaimPolicy").is("Recycle")) {
+        if (spec.get("persistentVolumeReclaimPolicy").hasValue("Recycle")) {
             warn.accept(
                     "spec.persistentVolumeReclaimPolicy: The Recycle reclaim policy is deprecated. Instead, the recommended"
                             + " approach is to use dynamic provisioning.");
         }
-        FORMER_SOURCES.forEach((source, since) -> {
+        DEPRECATED_SOURCES.forEach((source, since) -> {
             if (spec.get(source).isPresent()) {
                 warn.accept(spec.get(source).path() + ": " + since);
             }
         });
-        labels(spec.get("nodeAffinity", "required", "nodeSelectorTerms"), warn);
+        warnAboutDeprecatedLabels(spec.get("nodeAffinity", "required", "nodeSelectorTerms"), warn);
     }
 
-    private static void labels(Field terms, Consumer<String> warn) {
+    private static void warnAboutDeprecatedLabels(Field terms, Consumer<String> warn) {
         for (Field term : terms.items()) {
             for (Field expression : term.get("matchExpressions").items()) {
-                String newer = FORMER_LABELS.get(expression.get("key").text());
+                String newer = DEPRECATED_LABELS.get(expression.get("key").text());
                 if (newer != null) {
                     String since = newer.startsWith("topology") || newer.startsWith("node.") ? "v1.17" : "v1.14";
                     warn.accept(expression.get("key").path() + ": "

@@ -33,9 +33,9 @@ final class PvcDataSources {
 
     private static boolean isVolumeOrSnapshot(Field source) {
         String group = source.get("apiGroup").text();
-        return (group.isEmpty() && source.get("kind").is("PersistentVolumeClaim"))
+        return (group.isEmpty() && source.get("kind").hasValue("PersistentVolumeClaim"))
                 || (group.equals("snapshot.storage.k8s.io")
-                        && source.get("kind").is("VolumeSnapshot"));
+                        && source.get("kind").hasValue("VolumeSnapshot"));
     }
 
     static void check(Field spec, FieldValidator fieldValidator) {
@@ -59,8 +59,8 @@ final class PvcDataSources {
     private static void validateGroup(Field source, FieldValidator fieldValidator) {
         Field group = source.get("apiGroup");
         if (!group.isZero()) {
-            fieldValidator.text(group, Names::dns1123Subdomain);
-        } else if (!source.get("kind").is("PersistentVolumeClaim")) {
+            fieldValidator.validateString(group, Names::dns1123Subdomain);
+        } else if (!source.get("kind").hasValue("PersistentVolumeClaim")) {
             fieldValidator
                     .errors()
                     .invalid(

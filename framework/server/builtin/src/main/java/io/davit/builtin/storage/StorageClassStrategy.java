@@ -28,9 +28,9 @@ final class StorageClassStrategy extends KindStrategy {
     }
 
     @Override
-    public void defaults(ObjectNode object) {
-        Defaulting.pointer(object, "reclaimPolicy", "Delete");
-        Defaulting.pointer(object, "volumeBindingMode", "Immediate");
+    public void setDefaults(ObjectNode object) {
+        Defaulting.defaultStringPointer(object, "reclaimPolicy", "Delete");
+        Defaulting.defaultStringPointer(object, "volumeBindingMode", "Immediate");
     }
 
     @Override
@@ -40,9 +40,9 @@ final class StorageClassStrategy extends KindStrategy {
         StorageRules.validateProvisioner(storageClass.get("provisioner"), fieldValidator);
         StorageRules.validateParameters(storageClass.get("parameters"), fieldValidator);
         if (!storageClass.get("reclaimPolicy").isZero()) {
-            fieldValidator.oneOf(storageClass.get("reclaimPolicy"), "Delete", "Retain");
+            fieldValidator.validateOneOf(storageClass.get("reclaimPolicy"), "Delete", "Retain");
         }
-        fieldValidator.oneOf(storageClass.get("volumeBindingMode"), "Immediate", "WaitForFirstConsumer");
+        fieldValidator.validateOneOf(storageClass.get("volumeBindingMode"), "Immediate", "WaitForFirstConsumer");
         validateTopologies(storageClass.get("allowedTopologies"), fieldValidator);
     }
 
@@ -59,9 +59,9 @@ final class StorageClassStrategy extends KindStrategy {
                 if (values.size() == 0) {
                     fieldValidator.required(values);
                 }
-                fieldValidator.noDuplicates(values.items());
-                fieldValidator.text(key, Labels::key);
-                if (normalized.put(key.text(), new TreeSet<>(new HashSet<>(values.texts()))) != null) {
+                fieldValidator.validateNoDuplicates(values.items());
+                fieldValidator.validateString(key, Labels::key);
+                if (normalized.put(key.text(), new TreeSet<>(new HashSet<>(values.strings()))) != null) {
                     fieldValidator.errors().duplicate(key.path(), key.text());
                 }
             }
@@ -80,10 +80,10 @@ final class StorageClassStrategy extends KindStrategy {
         Field before = Field.of(old);
         boolean none = now.get("parameters").size() + before.get("parameters").size() == 0;
         if (!none) {
-            fieldValidator.immutable(now.get("parameters"), before.get("parameters"));
+            fieldValidator.validateImmutable(now.get("parameters"), before.get("parameters"));
         }
         for (String field : List.of("provisioner", "reclaimPolicy", "volumeBindingMode")) {
-            fieldValidator.immutable(now.get(field), before.get(field));
+            fieldValidator.validateImmutable(now.get(field), before.get(field));
         }
     }
 }

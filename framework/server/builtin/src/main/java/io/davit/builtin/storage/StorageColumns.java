@@ -54,11 +54,11 @@ final class StorageColumns {
                 .text(
                         "Capacity",
                         "The capacity of the bound volume.",
-                        c -> bound(c) ? Cells.textOr("0", c, "status", "capacity", "storage") : "")
+                        c -> isBound(c) ? Cells.textOr("0", c, "status", "capacity", "storage") : "")
                 .text(
                         "Access Modes",
                         "The access modes of the bound volume.",
-                        c -> bound(c) ? accessModes(Cells.at(c, "status", "accessModes")) : "")
+                        c -> isBound(c) ? accessModes(Cells.at(c, "status", "accessModes")) : "")
                 .text("StorageClass", "The name of the requested StorageClass.", StorageColumns::className)
                 .text(
                         "VolumeAttributesClass",
@@ -73,7 +73,7 @@ final class StorageColumns {
                 .build();
     }
 
-    private static boolean bound(ObjectNode claim) {
+    private static boolean isBound(ObjectNode claim) {
         return !Cells.text(claim, "spec", "volumeName").isEmpty();
     }
 
@@ -95,7 +95,7 @@ final class StorageColumns {
     }
 
     private static String accessModes(JsonNode modes) {
-        List<String> names = Cells.texts(modes);
+        List<String> names = Cells.strings(modes);
         List<String> abbreviations = new ArrayList<>();
         Map<String, String> words = Map.of(
                 "ReadWriteOnce", "RWO", "ReadOnlyMany", "ROX", "ReadWriteMany", "RWX", "ReadWriteOncePod", "RWOP");
@@ -167,7 +167,7 @@ final class StorageColumns {
                 .build();
     }
 
-    static TablePrinter drivers() {
+    static TablePrinter csiDrivers() {
         return TablePrinterBuilder.withNameColumn()
                 .flag(
                         "AttachRequired",
@@ -204,7 +204,7 @@ final class StorageColumns {
         return modes.isEmpty() ? Cells.NONE : modes;
     }
 
-    static TablePrinter driverNodes() {
+    static TablePrinter csiNodes() {
         return TablePrinterBuilder.withNameColumn()
                 .integer(
                         "Drivers",

@@ -14,54 +14,54 @@ public final class StorageKinds {
                 BuiltInKind.of("v1", "PersistentVolumeClaim", "persistentvolumeclaims")
                         .namespaced()
                         .shortNames("pvc")
-                        .part("status")
+                        .subresource("status")
                         .columns(StorageColumns::claims)
                         .returnsDeletedObject()
                         .metadataChecks(2, 1, 2)
-                        .rules(new PersistentVolumeClaimStrategy()),
+                        .withStrategy(new PersistentVolumeClaimStrategy()),
                 BuiltInKind.of("v1", "PersistentVolume", "persistentvolumes")
                         .shortNames("pv")
-                        .part("status")
+                        .subresource("status")
                         .columns(StorageColumns::volumes)
                         .returnsDeletedObject()
                         .metadataChecks(1, 2, 2)
-                        .rules(new PersistentVolumeStrategy(Clock.systemUTC())),
+                        .withStrategy(new PersistentVolumeStrategy(Clock.systemUTC())),
                 BuiltInKind.of("storage.k8s.io/v1", "CSIDriver", "csidrivers")
-                        .columns(StorageColumns::drivers)
-                        .needsVersion()
+                        .columns(StorageColumns::csiDrivers)
+                        .requiresResourceVersion()
                         .returnsDeletedObject()
-                        .rules(new CsiDriverStrategy()),
+                        .withStrategy(new CsiDriverStrategy()),
                 BuiltInKind.of("storage.k8s.io/v1", "CSINode", "csinodes")
-                        .columns(StorageColumns::driverNodes)
-                        .needsVersion()
+                        .columns(StorageColumns::csiNodes)
+                        .requiresResourceVersion()
                         .returnsDeletedObject()
                         .metadataChecks(1, 1, 1)
-                        .rules(new CsiNodeStrategy()),
+                        .withStrategy(new CsiNodeStrategy()),
                 BuiltInKind.of("storage.k8s.io/v1", "CSIStorageCapacity", "csistoragecapacities")
                         .namespaced()
-                        .needsVersion()
+                        .requiresResourceVersion()
                         .returnsDeletedObject()
-                        .documentsStatusOfDeletion()
+                        .documentsDeleteAsStatus()
                         .metadataChecks(2, 1, 2)
-                        .rules(new CsiStorageCapacityStrategy()),
+                        .withStrategy(new CsiStorageCapacityStrategy()),
                 BuiltInKind.of("storage.k8s.io/v1", "StorageClass", "storageclasses")
                         .shortNames("sc")
                         .columns(StorageColumns::storageClasses)
                         .returnsDeletedObject()
                         .metadataChecks(2, 1, 2)
-                        .rules(new StorageClassStrategy()),
+                        .withStrategy(new StorageClassStrategy()),
                 BuiltInKind.of("storage.k8s.io/v1", "VolumeAttachment", "volumeattachments")
-                        .part("status")
+                        .subresource("status")
                         .columns(StorageColumns::attachments)
-                        .needsVersion()
+                        .requiresResourceVersion()
                         .returnsDeletedObject()
                         .metadataChecks(1, 1, 1)
-                        .rules(new VolumeAttachmentStrategy()),
+                        .withStrategy(new VolumeAttachmentStrategy()),
                 BuiltInKind.of("storage.k8s.io/v1", "VolumeAttributesClass", "volumeattributesclasses")
                         .shortNames("vac")
                         .columns(StorageColumns::attributesClasses)
                         .returnsDeletedObject()
                         .metadataChecks(2, 1, 2)
-                        .rules(new VolumeAttributesClassStrategy()));
+                        .withStrategy(new VolumeAttributesClassStrategy()));
     }
 }

@@ -15,7 +15,7 @@ final class StorageRules {
     static final int MAX_PARAMETERS = 512;
     static final int MAX_PARAMETER_BYTES = 256 * 1024;
 
-    private static final Set<String> MODES =
+    private static final Set<String> ACCESS_MODES =
             Set.of("ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod");
 
     private StorageRules() {}
@@ -23,12 +23,14 @@ final class StorageRules {
     static void validateAccessModes(Field modes, FieldValidator fieldValidator) {
         boolean once = false;
         boolean other = false;
-        for (String mode : modes.texts()) {
-            if (!MODES.contains(mode)) {
+        for (String mode : modes.strings()) {
+            if (!ACCESS_MODES.contains(mode)) {
                 fieldValidator
                         .errors()
                         .notSupported(
-                                modes.path(), mode, MODES.stream().sorted().toList());
+                                modes.path(),
+                                mode,
+                                ACCESS_MODES.stream().sorted().toList());
             } else if (mode.equals("ReadWriteOncePod")) {
                 once = true;
             } else {
@@ -42,13 +44,13 @@ final class StorageRules {
 
     static void validateVolumeMode(Field mode, FieldValidator fieldValidator) {
         if (mode.isPresent()) {
-            fieldValidator.oneOf(mode, "Block", "Filesystem");
+            fieldValidator.validateOneOf(mode, "Block", "Filesystem");
         }
     }
 
     static void validateClassName(Field name, FieldValidator fieldValidator) {
         if (!name.isZero()) {
-            fieldValidator.text(name, Names::dns1123Subdomain);
+            fieldValidator.validateString(name, Names::dns1123Subdomain);
         }
     }
 
@@ -57,7 +59,7 @@ final class StorageRules {
         if (!fieldValidator.requireNonEmpty(name)) {
             return;
         }
-        fieldValidator.tooLong(name, Names.LABEL_MAX);
+        fieldValidator.validateMaxLength(name, Names.LABEL_MAX);
         Names.dns1123Subdomain(name.text().toLowerCase(Locale.ROOT))
                 .forEach(problem -> fieldValidator.invalid(name, problem));
     }
@@ -84,7 +86,7 @@ final class StorageRules {
             if (entry.key().isEmpty()) {
                 fieldValidator.errors().invalid(map.path(), "", "field can not be empty.");
             }
-            bytes += bytes(entry.key()) + bytes(entry.value().text());
+            bytes += byteLength(entry.key()) + byteLength(entry.value().text());
         }
         if (bytes > MAX_PARAMETER_BYTES) {
             fieldValidator.errors().tooLong(map.path(), MAX_PARAMETER_BYTES);
@@ -105,7 +107,7 @@ final class StorageRules {
         }
     }
 
-    private static int bytes(String text) {
+    private static int byteLength(String text) {
         return text.getBytes(StandardCharsets.UTF_8).length;
     }
 }

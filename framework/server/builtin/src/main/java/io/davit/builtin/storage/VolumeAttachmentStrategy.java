@@ -13,7 +13,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** Validation for VolumeAttachments, whose spec is immutable. */
 final class VolumeAttachmentStrategy extends KindStrategy {
 
-    private static final String ONE = "must specify exactly one of inlineVolumeSpec and persistentVolumeName";
+    private static final String EXACTLY_ONE_SOURCE_MESSAGE =
+            "must specify exactly one of inlineVolumeSpec and persistentVolumeName";
     private static final int MAX_MESSAGE_LENGTH = 1024;
 
     VolumeAttachmentStrategy() {
@@ -31,11 +32,11 @@ final class VolumeAttachmentStrategy extends KindStrategy {
         FieldValidator fieldValidator = FieldValidator.into(errors);
         StorageRules.validateDriverName(spec.get("attacher"), fieldValidator);
         validateSource(spec.get("source"), fieldValidator);
-        fieldValidator.text(spec.get("nodeName"), Names::dns1123Subdomain);
-        status(Field.of(object).get("status"), fieldValidator);
+        fieldValidator.validateString(spec.get("nodeName"), Names::dns1123Subdomain);
+        checkStatus(Field.of(object).get("status"), fieldValidator);
         Field volume = spec.get("source", "persistentVolumeName");
         if (volume.isPresent()) {
-            fieldValidator.text(volume, Names::dns1123Subdomain);
+            fieldValidator.validateString(volume, Names::dns1123Subdomain);
         }
     }
 
@@ -43,9 +44,9 @@ final class VolumeAttachmentStrategy extends KindStrategy {
         Field name = source.get("persistentVolumeName");
         Field inline = source.get("inlineVolumeSpec");
         if (name.isPresent() && inline.isPresent()) {
-            fieldValidator.forbidden(source, ONE);
+            fieldValidator.forbidden(source, EXACTLY_ONE_SOURCE_MESSAGE);
         } else if (name.isAbsent() && inline.isAbsent()) {
-            fieldValidator.required(source, ONE);
+            fieldValidator.required(source, EXACTLY_ONE_SOURCE_MESSAGE);
         } else if (name.isPresent()) {
             if (name.isZero()) {
                 fieldValidator.required(name, "must specify non empty persistentVolumeName");
@@ -55,10 +56,10 @@ final class VolumeAttachmentStrategy extends KindStrategy {
         }
     }
 
-    private static void status(Field status, FieldValidator fieldValidator) {
+    private static void checkStatus(Field status, FieldValidator fieldValidator) {
         StorageRules.validateSizedMap(status.get("attachmentMetadata"), fieldValidator);
         for (String error : List.of("attachError", "detachError")) {
-            fieldValidator.tooLong(status.get(error, "message"), MAX_MESSAGE_LENGTH);
+            fieldValidator.validateMaxLength(status.get(error, "message"), MAX_MESSAGE_LENGTH);
         }
     }
 
@@ -68,7 +69,7 @@ final class VolumeAttachmentStrategy extends KindStrategy {
         FieldValidator fieldValidator = FieldValidator.into(errors);
         fieldValidator.requireNonEmpty(now.get("attacher"));
         validateSource(now.get("source"), fieldValidator);
-        fieldValidator.text(now.get("nodeName"), Names::dns1123Subdomain);
+        fieldValidator.validateString(now.get("nodeName"), Names::dns1123Subdomain);
         if (!now.semanticallyEquals(Field.of(old).get("spec"))) {
             errors.invalid(now.path(), GoStructFormat.of("VolumeAttachmentSpec", now.value()), "field is immutable");
         }
@@ -78,7 +79,7 @@ final class VolumeAttachmentStrategy extends KindStrategy {
     protected void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {
         Field status = Field.of(object).get("status");
         FieldValidator fieldValidator = FieldValidator.into(errors);
-        status(status, fieldValidator);
+        checkStatus(status, fieldValidator);
         for (String error : List.of("attachError", "detachError")) {
             Field code = status.get(error, "errorCode");
             if (code.number() < 0 && !code.semanticallyEquals(Field.of(old).get("status", error, "errorCode"))) {

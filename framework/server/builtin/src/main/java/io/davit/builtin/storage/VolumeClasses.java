@@ -34,7 +34,7 @@ final class VolumeClasses {
         }
     }
 
-    static void warnOfAnnotations(ObjectNode object, Consumer<String> warn) {
+    static void warnAboutAnnotations(ObjectNode object, Consumer<String> warn) {
         Field annotations = Field.of(object).get("metadata", "annotations");
         if (annotations.key(CLASS_ANNOTATION).isPresent()) {
             warn.accept(annotations.key(CLASS_ANNOTATION).path()

@@ -24,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class DaemonSetStrategy extends WorkloadStrategy implements DecodingCheck {
 
     private static final String TEMPLATE_GENERATION = "deprecated.daemonset.template.generation";
-    private static final List<String> COUNTS = List.of(
+    private static final List<String> STATUS_COUNT_FIELDS = List.of(
             "currentNumberScheduled",
             "numberMisscheduled",
             "desiredNumberScheduled",
@@ -36,31 +36,31 @@ final class DaemonSetStrategy extends WorkloadStrategy implements DecodingCheck 
             "collisionCount");
 
     DaemonSetStrategy() {
-        super(Names::dns1123Subdomain, COUNTS);
+        super(Names::dns1123Subdomain, STATUS_COUNT_FIELDS);
     }
 
     @Override
-    public void defaults(ObjectNode object) {
-        ObjectNode spec = Defaulting.object(object, "spec");
-        ObjectNode strategy = Defaulting.object(spec, "updateStrategy");
-        Defaulting.text(strategy, "type", "RollingUpdate");
+    public void setDefaults(ObjectNode object) {
+        ObjectNode spec = Defaulting.ensureObject(object, "spec");
+        ObjectNode strategy = Defaulting.ensureObject(spec, "updateStrategy");
+        Defaulting.defaultString(strategy, "type", "RollingUpdate");
         boolean rolls = strategy.path("type").asString("").equals("RollingUpdate");
         ObjectNode rolling = rolls
-                ? Defaulting.object(strategy, "rollingUpdate")
+                ? Defaulting.ensureObject(strategy, "rollingUpdate")
                 : Defaulting.objectOrNull(strategy, "rollingUpdate");
         if (rolling != null) {
-            fill(rolling, "maxUnavailable", rolls ? 1 : 0);
-            fill(rolling, "maxSurge", 0);
+            setIfAbsent(rolling, "maxUnavailable", rolls ? 1 : 0);
+            setIfAbsent(rolling, "maxSurge", 0);
         }
-        Defaulting.number(spec, "revisionHistoryLimit", 10);
-        PodSpecDefaults.apply(Defaulting.object(Defaulting.object(spec, "template"), "spec"));
+        Defaulting.defaultNumber(spec, "revisionHistoryLimit", 10);
+        PodSpecDefaults.apply(Defaulting.ensureObject(Defaulting.ensureObject(spec, "template"), "spec"));
         // Kubernetes keeps this number in its internal type, and always writes it to the annotation.
         if (!Meta.of(object).annotations().containsKey(TEMPLATE_GENERATION)) {
             Meta.of(object).annotation(TEMPLATE_GENERATION, "0");
         }
     }
 
-    private static void fill(ObjectNode rolling, String field, int value) {
+    private static void setIfAbsent(ObjectNode rolling, String field, int value) {
         if (!WorkloadRules.isSet(rolling.get(field))) {
             rolling.put(field, value);
         }
@@ -68,7 +68,7 @@ final class DaemonSetStrategy extends WorkloadStrategy implements DecodingCheck 
 
     @Override
     protected ObjectNode newStatus() {
-        return WorkloadRules.status(
+        return WorkloadRules.zeroStatus(
                 "currentNumberScheduled", "numberMisscheduled", "desiredNumberScheduled", "numberReady");
     }
 
@@ -89,12 +89,12 @@ final class DaemonSetStrategy extends WorkloadStrategy implements DecodingCheck 
     }
 
     @Override
-    protected void statusUpdated(ObjectNode object, ObjectNode old) {
+    protected void beforeStatusUpdate(ObjectNode object, ObjectNode old) {
         Meta.of(object).annotation(TEMPLATE_GENERATION, Long.toString(templateGeneration(old)));
     }
 
     @Override
-    public String unreadable(ObjectNode body) {
+    public String decodingError(ObjectNode body) {
         String text = Meta.of(body).annotations().get(TEMPLATE_GENERATION);
         return text == null ? "" : NumericAnnotation.problem(text);
     }
@@ -109,7 +109,7 @@ final class DaemonSetStrategy extends WorkloadStrategy implements DecodingCheck 
         Field spec = Field.of(object).get("spec");
         Field template = spec.get("template");
         Field selectorField = spec.get("selector");
-        fieldValidator.labelSelector(selectorField);
+        fieldValidator.validateLabelSelector(selectorField);
         LabelSelector selector = WorkloadRules.parse(selectorField);
         if (selector != null) {
             WorkloadRules.validateMatches(selector, template, fieldValidator);
@@ -119,10 +119,10 @@ final class DaemonSetStrategy extends WorkloadStrategy implements DecodingCheck 
         }
         PodTemplateRules.check(template, errors);
         PodTemplateRules.validateRestartsAlways(template, "DaemonSet", fieldValidator);
-        fieldValidator.notNegative(spec.get("minReadySeconds"));
-        fieldValidator.notNegative(FieldPath.of("spec", "templateGeneration"), templateGeneration(object));
+        fieldValidator.validateNonNegative(spec.get("minReadySeconds"));
+        fieldValidator.validateNonNegative(FieldPath.of("spec", "templateGeneration"), templateGeneration(object));
         validateStrategy(spec.get("updateStrategy"), fieldValidator);
-        fieldValidator.notNegative(spec.get("revisionHistoryLimit"));
+        fieldValidator.validateNonNegative(spec.get("revisionHistoryLimit"));
     }
 
     private static void validateStrategy(Field strategy, FieldValidator fieldValidator) {
@@ -144,10 +144,10 @@ final class DaemonSetStrategy extends WorkloadStrategy implements DecodingCheck 
     private static void validateRollingUpdate(Field rolling, FieldValidator fieldValidator) {
         Field unavailable = rolling.get("maxUnavailable");
         Field surge = rolling.get("maxSurge");
-        WorkloadRules.validateAmount(unavailable, fieldValidator);
-        WorkloadRules.validateAmount(surge, fieldValidator);
-        boolean hasUnavailable = WorkloadRules.amountOf(unavailable) != 0;
-        boolean more = WorkloadRules.amountOf(surge) != 0;
+        WorkloadRules.validateIntOrPercent(unavailable, fieldValidator);
+        WorkloadRules.validateIntOrPercent(surge, fieldValidator);
+        boolean hasUnavailable = WorkloadRules.intOrPercentValue(unavailable) != 0;
+        boolean more = WorkloadRules.intOrPercentValue(surge) != 0;
         if (hasUnavailable && more) {
             fieldValidator.invalid(surge, "may not be set when maxUnavailable is non-zero");
         } else if (!hasUnavailable && !more) {
@@ -171,7 +171,7 @@ final class DaemonSetStrategy extends WorkloadStrategy implements DecodingCheck 
     }
 
     @Override
-    boolean namesPods() {
+    boolean usesNameAsPodPrefix() {
         return false;
     }
 }

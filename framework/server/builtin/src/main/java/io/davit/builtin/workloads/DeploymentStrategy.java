@@ -21,8 +21,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class DeploymentStrategy extends WorkloadStrategy implements DecodingCheck {
 
-    private static final String ROLLBACK = "deprecated.deployment.rollback.to";
-    private static final List<String> COUNTS = List.of(
+    private static final String ROLLBACK_ANNOTATION = "deprecated.deployment.rollback.to";
+    private static final List<String> STATUS_COUNT_FIELDS = List.of(
             "observedGeneration",
             "replicas",
             "updatedReplicas",
@@ -33,35 +33,35 @@ final class DeploymentStrategy extends WorkloadStrategy implements DecodingCheck
             "collisionCount");
 
     DeploymentStrategy() {
-        super(Names::dns1123Subdomain, COUNTS);
+        super(Names::dns1123Subdomain, STATUS_COUNT_FIELDS);
     }
 
     @Override
-    public void defaults(ObjectNode object) {
-        ObjectNode spec = Defaulting.object(object, "spec");
-        Defaulting.number(spec, "replicas", 1);
-        ObjectNode strategy = Defaulting.object(spec, "strategy");
-        Defaulting.text(strategy, "type", "RollingUpdate");
+    public void setDefaults(ObjectNode object) {
+        ObjectNode spec = Defaulting.ensureObject(object, "spec");
+        Defaulting.defaultNumber(spec, "replicas", 1);
+        ObjectNode strategy = Defaulting.ensureObject(spec, "strategy");
+        Defaulting.defaultString(strategy, "type", "RollingUpdate");
         if (strategy.path("type").asString("").equals("RollingUpdate")) {
-            ObjectNode rolling = Defaulting.object(strategy, "rollingUpdate");
-            quarter(rolling, "maxUnavailable");
-            quarter(rolling, "maxSurge");
+            ObjectNode rolling = Defaulting.ensureObject(strategy, "rollingUpdate");
+            defaultTo25Percent(rolling, "maxUnavailable");
+            defaultTo25Percent(rolling, "maxSurge");
         }
-        Defaulting.number(spec, "revisionHistoryLimit", 10);
-        Defaulting.number(spec, "progressDeadlineSeconds", 600);
-        PodSpecDefaults.apply(Defaulting.object(Defaulting.object(spec, "template"), "spec"));
+        Defaulting.defaultNumber(spec, "revisionHistoryLimit", 10);
+        Defaulting.defaultNumber(spec, "progressDeadlineSeconds", 600);
+        PodSpecDefaults.apply(Defaulting.ensureObject(Defaulting.ensureObject(spec, "template"), "spec"));
     }
 
     @Override
-    public String unreadable(ObjectNode body) {
-        String revision = Meta.of(body).annotations().getOrDefault(ROLLBACK, "");
+    public String decodingError(ObjectNode body) {
+        String revision = Meta.of(body).annotations().getOrDefault(ROLLBACK_ANNOTATION, "");
         String problem = revision.isEmpty() ? "" : NumericAnnotation.problem(revision);
         return problem.isEmpty()
                 ? ""
-                : "failed to parse annotation[" + ROLLBACK + "]=" + revision + " as int64: " + problem;
+                : "failed to parse annotation[" + ROLLBACK_ANNOTATION + "]=" + revision + " as int64: " + problem;
     }
 
-    private static void quarter(ObjectNode rolling, String field) {
+    private static void defaultTo25Percent(ObjectNode rolling, String field) {
         if (!WorkloadRules.isSet(rolling.get(field))) {
             rolling.put(field, "25%");
         }
@@ -77,7 +77,7 @@ final class DeploymentStrategy extends WorkloadStrategy implements DecodingCheck
     }
 
     @Override
-    protected void statusUpdated(ObjectNode object, ObjectNode old) {
+    protected void beforeStatusUpdate(ObjectNode object, ObjectNode old) {
         Defaulting.copyField("labels", Meta.of(object).node(), Meta.of(old).node());
     }
 
@@ -85,15 +85,15 @@ final class DeploymentStrategy extends WorkloadStrategy implements DecodingCheck
     public void validate(ObjectNode object, FieldErrors errors) {
         FieldValidator fieldValidator = FieldValidator.into(errors);
         Field spec = Field.of(object).get("spec");
-        fieldValidator.notNegative(spec.get("replicas"));
-        WorkloadRules.neededSelector(spec.get("selector"), "deployment", fieldValidator);
+        fieldValidator.validateNonNegative(spec.get("replicas"));
+        WorkloadRules.requireSelector(spec.get("selector"), "deployment", fieldValidator);
         WorkloadRules.validateTemplate(spec, "ReplicaSet", fieldValidator);
         validateStrategy(spec.get("strategy"), fieldValidator);
-        fieldValidator.notNegative(spec.get("minReadySeconds"));
-        fieldValidator.notNegative(spec.get("revisionHistoryLimit"));
+        fieldValidator.validateNonNegative(spec.get("minReadySeconds"));
+        fieldValidator.validateNonNegative(spec.get("revisionHistoryLimit"));
         Field deadline = spec.get("progressDeadlineSeconds");
         if (deadline.isPresent()) {
-            fieldValidator.notNegative(deadline);
+            fieldValidator.validateNonNegative(deadline);
             if (deadline.number() <= spec.get("minReadySeconds").number()) {
                 fieldValidator.invalid(deadline, "must be greater than minReadySeconds");
             }
@@ -122,9 +122,9 @@ final class DeploymentStrategy extends WorkloadStrategy implements DecodingCheck
     private static void validateRollingUpdate(Field rolling, FieldValidator fieldValidator) {
         Field unavailable = rolling.get("maxUnavailable");
         Field surge = rolling.get("maxSurge");
-        WorkloadRules.validateAmount(unavailable, fieldValidator);
-        WorkloadRules.validateAmount(surge, fieldValidator);
-        if (WorkloadRules.amountOf(unavailable) == 0 && WorkloadRules.amountOf(surge) == 0) {
+        WorkloadRules.validateIntOrPercent(unavailable, fieldValidator);
+        WorkloadRules.validateIntOrPercent(surge, fieldValidator);
+        if (WorkloadRules.intOrPercentValue(unavailable) == 0 && WorkloadRules.intOrPercentValue(surge) == 0) {
             fieldValidator.invalid(unavailable, "may not be 0 when `maxSurge` is 0");
         }
         WorkloadRules.validateAtMost100Percent(unavailable, fieldValidator);

@@ -12,7 +12,7 @@ final class ReplicaCounts {
     private ReplicaCounts() {}
 
     static void validateNotNegative(Field status, List<String> fields, FieldValidator fieldValidator) {
-        fields.forEach(field -> fieldValidator.notNegative(status.get(field)));
+        fields.forEach(field -> fieldValidator.validateNonNegative(status.get(field)));
     }
 
     static void validateAtMostReplicas(Field status, List<String> fields, FieldValidator fieldValidator) {

@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Defaults and validation for ReplicaSets. */
 final class ReplicaSetStrategy extends WorkloadStrategy {
 
-    private static final List<String> COUNTS = List.of(
+    private static final List<String> STATUS_COUNT_FIELDS = List.of(
             "replicas",
             "fullyLabeledReplicas",
             "readyReplicas",
@@ -21,29 +21,29 @@ final class ReplicaSetStrategy extends WorkloadStrategy {
             "terminatingReplicas");
 
     ReplicaSetStrategy() {
-        super(Names::dns1123Subdomain, COUNTS);
+        super(Names::dns1123Subdomain, STATUS_COUNT_FIELDS);
     }
 
     @Override
-    public void defaults(ObjectNode object) {
-        ObjectNode spec = Defaulting.object(object, "spec");
-        Defaulting.number(spec, "replicas", 1);
-        PodSpecDefaults.apply(Defaulting.object(Defaulting.object(spec, "template"), "spec"));
+    public void setDefaults(ObjectNode object) {
+        ObjectNode spec = Defaulting.ensureObject(object, "spec");
+        Defaulting.defaultNumber(spec, "replicas", 1);
+        PodSpecDefaults.apply(Defaulting.ensureObject(Defaulting.ensureObject(spec, "template"), "spec"));
     }
 
     @Override
     protected ObjectNode newStatus() {
-        return WorkloadRules.status("replicas");
+        return WorkloadRules.zeroStatus("replicas");
     }
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         FieldValidator fieldValidator = FieldValidator.into(errors);
         Field spec = Field.of(object).get("spec");
-        fieldValidator.notNegative(spec.get("replicas"));
-        fieldValidator.notNegative(spec.get("minReadySeconds"));
+        fieldValidator.validateNonNegative(spec.get("replicas"));
+        fieldValidator.validateNonNegative(spec.get("minReadySeconds"));
         // The message says "deployment", as in Kubernetes.
-        WorkloadRules.neededSelector(spec.get("selector"), "deployment", fieldValidator);
+        WorkloadRules.requireSelector(spec.get("selector"), "deployment", fieldValidator);
         WorkloadRules.validateTemplate(spec, "ReplicaSet", fieldValidator);
     }
 

@@ -20,16 +20,16 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class ReplicationControllerStrategy extends WorkloadStrategy implements DeletionRules {
 
-    private static final List<String> COUNTS =
+    private static final List<String> STATUS_COUNT_FIELDS =
             List.of("replicas", "fullyLabeledReplicas", "readyReplicas", "availableReplicas", "observedGeneration");
 
     ReplicationControllerStrategy() {
-        super(Names::longName, COUNTS);
+        super(Names::longName, STATUS_COUNT_FIELDS);
     }
 
     @Override
-    public void defaults(ObjectNode object) {
-        ObjectNode spec = Defaulting.object(object, "spec");
+    public void setDefaults(ObjectNode object) {
+        ObjectNode spec = Defaulting.ensureObject(object, "spec");
         ObjectNode template = Defaulting.objectOrNull(spec, "template");
         if (template != null) {
             JsonNode labels = template.path("metadata").path("labels");
@@ -41,36 +41,36 @@ final class ReplicationControllerStrategy extends WorkloadStrategy implements De
                     Meta.of(object).node().set("labels", labels.deepCopy());
                 }
             }
-            PodSpecDefaults.apply(Defaulting.object(template, "spec"));
+            PodSpecDefaults.apply(Defaulting.ensureObject(template, "spec"));
         }
-        Defaulting.number(spec, "replicas", 1);
+        Defaulting.defaultNumber(spec, "replicas", 1);
     }
 
     @Override
     protected ObjectNode newStatus() {
-        return WorkloadRules.status("replicas");
+        return WorkloadRules.zeroStatus("replicas");
     }
 
     @Override
-    protected void statusUpdated(ObjectNode object, ObjectNode old) {
-        defaults(object);
+    protected void beforeStatusUpdate(ObjectNode object, ObjectNode old) {
+        setDefaults(object);
     }
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         FieldValidator fieldValidator = FieldValidator.into(errors);
         Field spec = Field.of(object).get("spec");
-        fieldValidator.notNegative(spec.get("minReadySeconds"));
+        fieldValidator.validateNonNegative(spec.get("minReadySeconds"));
         if (spec.get("selector").size() == 0) {
             fieldValidator.required(spec.get("selector"));
         }
-        fieldValidator.notNegative(spec.get("replicas"));
+        fieldValidator.validateNonNegative(spec.get("replicas"));
         Field template = spec.get("template");
         if (template.isAbsent()) {
             fieldValidator.required(template);
             return;
         }
-        LabelSelector selector = LabelSelector.ofLabels(WorkloadRules.texts(spec.get("selector")));
+        LabelSelector selector = LabelSelector.ofLabels(WorkloadRules.toStringMap(spec.get("selector")));
         if (!selector.isEverything()) {
             WorkloadRules.validateMatches(selector, template, fieldValidator);
         }

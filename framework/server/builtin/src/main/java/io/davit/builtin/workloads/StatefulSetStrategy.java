@@ -31,7 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class StatefulSetStrategy extends KindStrategy {
 
-    private static final List<String> CHANGEABLE = List.of(
+    private static final List<String> MUTABLE_FIELDS = List.of(
             "replicas",
             "ordinals",
             "template",
@@ -39,7 +39,7 @@ final class StatefulSetStrategy extends KindStrategy {
             "revisionHistoryLimit",
             "persistentVolumeClaimRetentionPolicy",
             "minReadySeconds");
-    private static final List<String> COUNTS = List.of(
+    private static final List<String> STATUS_COUNT_FIELDS = List.of(
             "replicas",
             "readyReplicas",
             "currentReplicas",
@@ -53,59 +53,59 @@ final class StatefulSetStrategy extends KindStrategy {
     }
 
     @Override
-    public void defaults(ObjectNode object) {
-        ObjectNode spec = Defaulting.object(object, "spec");
-        Defaulting.text(spec, "podManagementPolicy", "OrderedReady");
-        updateStrategy(Defaulting.object(spec, "updateStrategy"));
-        ObjectNode retention = Defaulting.object(spec, "persistentVolumeClaimRetentionPolicy");
-        Defaulting.text(retention, "whenDeleted", "Retain");
-        Defaulting.text(retention, "whenScaled", "Retain");
-        Defaulting.number(spec, "replicas", 1);
-        Defaulting.number(spec, "revisionHistoryLimit", 10);
+    public void setDefaults(ObjectNode object) {
+        ObjectNode spec = Defaulting.ensureObject(object, "spec");
+        Defaulting.defaultString(spec, "podManagementPolicy", "OrderedReady");
+        defaultUpdateStrategy(Defaulting.ensureObject(spec, "updateStrategy"));
+        ObjectNode retention = Defaulting.ensureObject(spec, "persistentVolumeClaimRetentionPolicy");
+        Defaulting.defaultString(retention, "whenDeleted", "Retain");
+        Defaulting.defaultString(retention, "whenScaled", "Retain");
+        Defaulting.defaultNumber(spec, "replicas", 1);
+        Defaulting.defaultNumber(spec, "revisionHistoryLimit", 10);
         for (ObjectNode claim : Defaulting.objects(spec, "volumeClaimTemplates")) {
             claim.put("apiVersion", "v1");
             claim.put("kind", "PersistentVolumeClaim");
-            Defaulting.pointer(Defaulting.object(claim, "spec"), "volumeMode", "Filesystem");
-            Defaulting.text(Defaulting.object(claim, "status"), "phase", "Pending");
+            Defaulting.defaultStringPointer(Defaulting.ensureObject(claim, "spec"), "volumeMode", "Filesystem");
+            Defaulting.defaultString(Defaulting.ensureObject(claim, "status"), "phase", "Pending");
         }
-        PodSpecDefaults.apply(Defaulting.object(Defaulting.object(spec, "template"), "spec"));
+        PodSpecDefaults.apply(Defaulting.ensureObject(Defaulting.ensureObject(spec, "template"), "spec"));
     }
 
-    private static void updateStrategy(ObjectNode strategy) {
+    private static void defaultUpdateStrategy(ObjectNode strategy) {
         if (strategy.path("type").asString("").isEmpty()) {
             strategy.put("type", "RollingUpdate");
-            Defaulting.object(strategy, "rollingUpdate");
+            Defaulting.ensureObject(strategy, "rollingUpdate");
         }
         ObjectNode rolling = Defaulting.objectOrNull(strategy, "rollingUpdate");
         if (rolling != null && strategy.path("type").asString("").equals("RollingUpdate")) {
-            Defaulting.number(rolling, "partition", 0);
+            Defaulting.defaultNumber(rolling, "partition", 0);
         }
     }
 
     @Override
     protected ObjectNode newStatus() {
-        return WorkloadRules.status("replicas", "availableReplicas");
+        return WorkloadRules.zeroStatus("replicas", "availableReplicas");
     }
 
     @Override
     protected void beforeCreate(ObjectNode object) {
-        dropUnavailable(object);
+        dropMaxUnavailable(object);
         AlphaFields.dropFromTemplate(object, null);
     }
 
     @Override
     protected void beforeUpdate(ObjectNode object, ObjectNode old) {
         AlphaFields.dropFromTemplate(object, old);
-        keepClaimTypes(object, old);
+        keepClaimTemplateTypeMeta(object, old);
         boolean used = WorkloadRules.isSet(
                 old.path("spec").path("updateStrategy").path("rollingUpdate").get("maxUnavailable"));
         if (!used) {
-            dropUnavailable(object);
+            dropMaxUnavailable(object);
         }
     }
 
     /** Earlier releases stored whatever type a claim template named, and the templates are immutable. */
-    private static void keepClaimTypes(ObjectNode object, ObjectNode old) {
+    private static void keepClaimTemplateTypeMeta(ObjectNode object, ObjectNode old) {
         List<ObjectNode> claims = Defaulting.objects(object.get("spec"), "volumeClaimTemplates");
         List<ObjectNode> stored = Defaulting.objects(old.get("spec"), "volumeClaimTemplates");
         for (int i = 0; i < Math.min(claims.size(), stored.size()); i++) {
@@ -115,7 +115,7 @@ final class StatefulSetStrategy extends KindStrategy {
     }
 
     /** Drops {@code maxUnavailable}, whose feature gate is disabled. */
-    private static void dropUnavailable(ObjectNode object) {
+    private static void dropMaxUnavailable(ObjectNode object) {
         ObjectNode strategy = Defaulting.objectOrNull(Defaulting.objectOrNull(object, "spec"), "updateStrategy");
         ObjectNode rolling = Defaulting.objectOrNull(strategy, "rollingUpdate");
         if (rolling != null) {
@@ -134,21 +134,21 @@ final class StatefulSetStrategy extends KindStrategy {
      */
     private static void check(ObjectNode object, boolean whole, boolean pods, FieldValidator fieldValidator) {
         Field spec = Field.of(object).get("spec");
-        validateManagement(spec, fieldValidator);
+        validatePodManagementPolicy(spec, fieldValidator);
         validateRetention(spec.get("persistentVolumeClaimRetentionPolicy"), fieldValidator);
         if (whole) {
             for (Field claim : spec.get("volumeClaimTemplates").items()) {
                 VolumeClaimTemplateRules.validateSpec(claim.get("spec"), fieldValidator);
             }
         }
-        fieldValidator.notNegative(spec.get("replicas"));
-        fieldValidator.notNegative(spec.get("minReadySeconds"));
-        fieldValidator.notNegative(spec.get("ordinals").get("start"));
+        fieldValidator.validateNonNegative(spec.get("replicas"));
+        fieldValidator.validateNonNegative(spec.get("minReadySeconds"));
+        fieldValidator.validateNonNegative(spec.get("ordinals").get("start"));
         Field service = spec.get("serviceName");
         if (whole && !service.text().isEmpty()) {
-            fieldValidator.text(service, Names::dns1123Label);
+            fieldValidator.validateString(service, Names::dns1123Label);
         }
-        WorkloadRules.neededSelector(spec.get("selector"), "statefulset", fieldValidator);
+        WorkloadRules.requireSelector(spec.get("selector"), "statefulset", fieldValidator);
         LabelSelector selector = WorkloadRules.parse(spec.get("selector"));
         if (selector == null) {
             fieldValidator.invalid(spec.get("selector"), "");
@@ -158,9 +158,11 @@ final class StatefulSetStrategy extends KindStrategy {
         PodTemplateRules.validateRestartsAlways(spec.get("template"), "StatefulSet", fieldValidator);
     }
 
-    private static void validateManagement(Field spec, FieldValidator fieldValidator) {
+    private static void validatePodManagementPolicy(Field spec, FieldValidator fieldValidator) {
         Field policy = spec.get("podManagementPolicy");
-        if (fieldValidator.requireNonEmpty(policy) && !policy.is("OrderedReady") && !policy.is("Parallel")) {
+        if (fieldValidator.requireNonEmpty(policy)
+                && !policy.hasValue("OrderedReady")
+                && !policy.hasValue("Parallel")) {
             fieldValidator.invalid(policy, "must be 'OrderedReady' or 'Parallel'");
         }
         Field strategy = spec.get("updateStrategy");
@@ -177,7 +179,7 @@ final class StatefulSetStrategy extends KindStrategy {
                                     "only allowed for updateStrategy 'RollingUpdate'");
                 }
             }
-            case "RollingUpdate" -> fieldValidator.notNegative(rolling.get("partition"));
+            case "RollingUpdate" -> fieldValidator.validateNonNegative(rolling.get("partition"));
             default ->
                 fieldValidator
                         .errors()
@@ -190,7 +192,7 @@ final class StatefulSetStrategy extends KindStrategy {
 
     private static void validateRetention(Field policy, FieldValidator fieldValidator) {
         for (String policyField : List.of("whenDeleted", "whenScaled")) {
-            fieldValidator.oneOf(policy.get(policyField), "Retain", "Delete");
+            fieldValidator.validateOneOf(policy.get(policyField), "Retain", "Delete");
         }
     }
 
@@ -222,7 +224,7 @@ final class StatefulSetStrategy extends KindStrategy {
             }
         }
         if (!volumes.isEmpty()) {
-            Defaulting.object(fullTemplate, "spec").set("volumes", volumes);
+            Defaulting.ensureObject(fullTemplate, "spec").set("volumes", volumes);
         }
         if (fullTemplate.get("spec") instanceof ObjectNode podSpec) {
             // The controller sets these for each pod.
@@ -241,8 +243,8 @@ final class StatefulSetStrategy extends KindStrategy {
         check(old, false, true, FieldValidator.into(before));
         check(object, false, before.isEmpty(), FieldValidator.into(errors));
         Field spec = Field.of(object).get("spec");
-        ObjectNode now = Defaulting.object(object, "spec").deepCopy();
-        for (String field : CHANGEABLE) {
+        ObjectNode now = Defaulting.ensureObject(object, "spec").deepCopy();
+        for (String field : MUTABLE_FIELDS) {
             Defaulting.copyField(field, now, Defaulting.objectOrNull(old, "spec"));
         }
         if (!SemanticEquality.equal(now, old.get("spec"))) {
@@ -259,7 +261,7 @@ final class StatefulSetStrategy extends KindStrategy {
     protected void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {
         FieldValidator fieldValidator = FieldValidator.into(errors);
         Field status = Field.of(object).get("status");
-        ReplicaCounts.validateNotNegative(status, COUNTS, fieldValidator);
+        ReplicaCounts.validateNotNegative(status, STATUS_COUNT_FIELDS, fieldValidator);
         ReplicaCounts.validateAtMostReplicas(
                 status,
                 List.of("readyReplicas", "currentReplicas", "updatedReplicas", "availableReplicas"),
@@ -269,7 +271,7 @@ final class StatefulSetStrategy extends KindStrategy {
     }
 
     @Override
-    public void warnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
+    public void addWarnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
         if (!WorkloadRules.generationChanged(object, old)) {
             return;
         }

@@ -11,7 +11,7 @@ final class WorkloadColumns {
     private WorkloadColumns() {}
 
     static TablePrinter deployments() {
-        return containers(TablePrinterBuilder.withNameColumn()
+        return addContainerColumns(TablePrinterBuilder.withNameColumn()
                         .text(
                                 "Ready",
                                 "The number of ready and of desired replicas.",
@@ -30,21 +30,21 @@ final class WorkloadColumns {
                 .text(
                         "Selector",
                         "The label selector for the pods.",
-                        d -> Selectors.orEmpty(Cells.at(d, "spec", "selector")))
+                        d -> Selectors.formatOrEmpty(Cells.at(d, "spec", "selector")))
                 .build();
     }
 
     static TablePrinter replicaSets() {
-        return containers(replicas())
+        return addContainerColumns(replicaColumns())
                 .text(
                         "Selector",
                         "The label selector for the pods.",
-                        r -> Selectors.orNone(Cells.at(r, "spec", "selector")))
+                        r -> Selectors.formatOrNone(Cells.at(r, "spec", "selector")))
                 .build();
     }
 
     static TablePrinter replicationControllers() {
-        return containers(replicas())
+        return addContainerColumns(replicaColumns())
                 .text(
                         "Selector",
                         "The label selector for the pods.",
@@ -52,7 +52,7 @@ final class WorkloadColumns {
                 .build();
     }
 
-    private static TablePrinterBuilder replicas() {
+    private static TablePrinterBuilder replicaColumns() {
         return TablePrinterBuilder.withNameColumn()
                 .integer("Desired", "The desired number of replicas.", r -> Cells.integer(r, "spec", "replicas"))
                 .integer("Current", "The current number of replicas.", r -> Cells.integer(r, "status", "replicas"))
@@ -61,7 +61,7 @@ final class WorkloadColumns {
     }
 
     static TablePrinter statefulSets() {
-        return containers(TablePrinterBuilder.withNameColumn()
+        return addContainerColumns(TablePrinterBuilder.withNameColumn()
                         .text(
                                 "Ready",
                                 "The number of ready and of desired replicas.",
@@ -73,7 +73,7 @@ final class WorkloadColumns {
     }
 
     static TablePrinter daemonSets() {
-        return containers(TablePrinterBuilder.withNameColumn()
+        return addContainerColumns(TablePrinterBuilder.withNameColumn()
                         .integer(
                                 "Desired",
                                 "The number of nodes that should run the pod.",
@@ -102,11 +102,11 @@ final class WorkloadColumns {
                 .text(
                         "Selector",
                         "The label selector for the pods.",
-                        d -> Selectors.orNone(Cells.at(d, "spec", "selector")))
+                        d -> Selectors.formatOrNone(Cells.at(d, "spec", "selector")))
                 .build();
     }
 
-    private static TablePrinterBuilder containers(TablePrinterBuilder builder) {
+    private static TablePrinterBuilder addContainerColumns(TablePrinterBuilder builder) {
         return builder.wide()
                 .text(
                         "Containers",

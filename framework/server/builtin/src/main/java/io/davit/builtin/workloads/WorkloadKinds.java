@@ -15,40 +15,40 @@ public final class WorkloadKinds {
                         .shortNames("rc")
                         .categories("all")
                         .scale()
-                        .part("status")
-                        .selectable("status.replicas=0")
+                        .subresource("status")
+                        .selectableFields("status.replicas=0")
                         .columns(WorkloadColumns::replicationControllers)
-                        .rules(new ReplicationControllerStrategy()),
+                        .withStrategy(new ReplicationControllerStrategy()),
                 BuiltInKind.of("apps/v1", "DaemonSet", "daemonsets")
                         .namespaced()
                         .shortNames("ds")
                         .categories("all")
-                        .part("status")
+                        .subresource("status")
                         .columns(WorkloadColumns::daemonSets)
-                        .rules(new DaemonSetStrategy()),
+                        .withStrategy(new DaemonSetStrategy()),
                 BuiltInKind.of("apps/v1", "Deployment", "deployments")
                         .namespaced()
                         .shortNames("deploy")
                         .categories("all")
                         .scale()
-                        .part("status")
+                        .subresource("status")
                         .columns(WorkloadColumns::deployments)
-                        .rules(new DeploymentStrategy()),
+                        .withStrategy(new DeploymentStrategy()),
                 BuiltInKind.of("apps/v1", "ReplicaSet", "replicasets")
                         .namespaced()
                         .shortNames("rs")
                         .categories("all")
                         .scale()
-                        .part("status")
+                        .subresource("status")
                         .columns(WorkloadColumns::replicaSets)
-                        .rules(new ReplicaSetStrategy()),
+                        .withStrategy(new ReplicaSetStrategy()),
                 BuiltInKind.of("apps/v1", "StatefulSet", "statefulsets")
                         .namespaced()
                         .shortNames("sts")
                         .categories("all")
                         .scale()
-                        .part("status")
+                        .subresource("status")
                         .columns(WorkloadColumns::statefulSets)
-                        .rules(new StatefulSetStrategy()));
+                        .withStrategy(new StatefulSetStrategy()));
     }
 }

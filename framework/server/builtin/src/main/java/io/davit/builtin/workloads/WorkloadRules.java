@@ -21,12 +21,12 @@ final class WorkloadRules {
     private WorkloadRules() {}
 
     /** Requires a valid, non-empty selector. {@code kind} appears in the message. */
-    static void neededSelector(Field selector, String kind, FieldValidator fieldValidator) {
+    static void requireSelector(Field selector, String kind, FieldValidator fieldValidator) {
         if (selector.isAbsent()) {
             fieldValidator.required(selector);
             return;
         }
-        fieldValidator.labelSelector(selector);
+        fieldValidator.validateLabelSelector(selector);
         validateNotEmpty(selector, kind, fieldValidator);
     }
 
@@ -64,23 +64,23 @@ final class WorkloadRules {
 
     static void validateMatches(LabelSelector selector, Field template, FieldValidator fieldValidator) {
         Field labels = template.get("metadata").get("labels");
-        if (!selector.matches(texts(labels))) {
+        if (!selector.matches(toStringMap(labels))) {
             fieldValidator.invalid(labels, "`selector` does not match template `labels`");
         }
     }
 
-    static TreeMap<String, String> texts(Field map) {
+    static TreeMap<String, String> toStringMap(Field map) {
         TreeMap<String, String> all = new TreeMap<>();
         map.entries().forEach(entry -> all.put(entry.key(), entry.value().text()));
         return all;
     }
 
     /** Validates a non-negative integer or percentage. */
-    static void validateAmount(Field amount, FieldValidator fieldValidator) {
+    static void validateIntOrPercent(Field amount, FieldValidator fieldValidator) {
         if (amount.value().isString()) {
-            fieldValidator.text(amount, Names::percent);
+            fieldValidator.validateString(amount, Names::percent);
         } else {
-            fieldValidator.notNegative(amount);
+            fieldValidator.validateNonNegative(amount);
         }
     }
 
@@ -91,7 +91,7 @@ final class WorkloadRules {
     }
 
     /** Returns the numeric value of an integer, a numeric string or a percentage; 0 for anything else. */
-    static long amountOf(Field amount) {
+    static long intOrPercentValue(Field amount) {
         if (!amount.value().isString()) {
             return amount.number();
         }
@@ -111,11 +111,11 @@ final class WorkloadRules {
     }
 
     static void validateImmutable(String field, Field spec, Field old, FieldValidator fieldValidator) {
-        fieldValidator.immutable(spec.get(field), old.get(field));
+        fieldValidator.validateImmutable(spec.get(field), old.get(field));
     }
 
     /** Warns if the workload's name is unsuitable as the prefix of its pods' names. */
-    static void warnOfName(ObjectNode object, Consumer<String> warn) {
+    static void warnAboutName(ObjectNode object, Consumer<String> warn) {
         List<String> problems = Names.dns1123Label(Meta.of(object).name());
         if (!problems.isEmpty()) {
             warn.accept(
@@ -124,7 +124,7 @@ final class WorkloadRules {
         }
     }
 
-    static ObjectNode status(String... zeros) {
+    static ObjectNode zeroStatus(String... zeros) {
         ObjectNode status = Json.object();
         for (String field : zeros) {
             status.put(field, 0);

@@ -18,14 +18,14 @@ import tools.jackson.databind.node.ObjectNode;
  */
 abstract class WorkloadStrategy extends KindStrategy {
 
-    private final List<String> counts;
+    private final List<String> statusCountFields;
 
     /**
-     * @param counts the status fields that must not be negative
+     * @param statusCountFields the status fields that must not be negative
      */
-    WorkloadStrategy(Function<String, List<String>> nameRule, List<String> counts) {
+    WorkloadStrategy(Function<String, List<String>> nameRule, List<String> statusCountFields) {
         super(nameRule, Trait.STATUS, Trait.GENERATION);
-        this.counts = counts;
+        this.statusCountFields = statusCountFields;
     }
 
     @Override
@@ -49,7 +49,7 @@ abstract class WorkloadStrategy extends KindStrategy {
     protected final void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {
         FieldValidator fieldValidator = FieldValidator.into(errors);
         Field status = Field.of(object).get("status");
-        ReplicaCounts.validateNotNegative(status, counts, fieldValidator);
+        ReplicaCounts.validateNotNegative(status, statusCountFields, fieldValidator);
         validateCounts(status, Field.of(old).get("status"), fieldValidator);
     }
 
@@ -57,14 +57,14 @@ abstract class WorkloadStrategy extends KindStrategy {
     abstract void validateCounts(Field status, Field old, FieldValidator fieldValidator);
 
     /** Returns whether the object's name is the prefix of its pods' names, and should therefore be a DNS label. */
-    boolean namesPods() {
+    boolean usesNameAsPodPrefix() {
         return true;
     }
 
     @Override
-    public final void warnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
-        if (old == null && namesPods()) {
-            WorkloadRules.warnOfName(object, warn);
+    public final void addWarnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
+        if (old == null && usesNameAsPodPrefix()) {
+            WorkloadRules.warnAboutName(object, warn);
         }
         if (WorkloadRules.generationChanged(object, old)) {
             PodWarnings.checkTemplate(Field.of(object).get("spec").get("template"), warn);

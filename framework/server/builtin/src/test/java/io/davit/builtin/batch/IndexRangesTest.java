@@ -16,9 +16,9 @@ class IndexRangesTest {
 
     @Test
     void findsTheFirstCommonIndex() {
-        assertThat(IndexRanges.parse("1,3-5", 10).overlap(IndexRanges.parse("4-6", 10)))
+        assertThat(IndexRanges.parse("1,3-5", 10).firstCommonIndex(IndexRanges.parse("4-6", 10)))
                 .isEqualTo(4);
-        assertThat(IndexRanges.parse("1,3-5", 10).overlap(IndexRanges.parse("2,6", 10)))
+        assertThat(IndexRanges.parse("1,3-5", 10).firstCommonIndex(IndexRanges.parse("2,6", 10)))
                 .isEqualTo(-1);
     }
 

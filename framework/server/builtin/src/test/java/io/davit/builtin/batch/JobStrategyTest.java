@@ -45,7 +45,7 @@ class JobStrategyTest {
     }
 
     @Test
-    void itsStartTimeChangesOnlyWhenItIsResumed() {
+    void startTimeChangesOnlyOnResume() {
         String suspended =
                 "{'startTime': '2020-01-01T00:00:00Z', 'conditions': [{'type': 'Suspended', 'status': 'True'}]}";
         String resumed =
@@ -56,7 +56,7 @@ class JobStrategyTest {
     }
 
     @Test
-    void onlyAnElasticIndexedJobLosesSucceededPods() {
+    void onlyAnElasticIndexedJobMayDecreaseSucceeded() {
         String spec = "{'completionMode': '%s', 'completions': 2, 'parallelism': %d}";
         assertThat(rejectedStatusFields(spec.formatted("Indexed", 2), "{'succeeded': 1}", "{}"))
                 .isEmpty();
@@ -67,7 +67,7 @@ class JobStrategyTest {
     }
 
     @Test
-    void theStatusOfAnOlderKubernetesStaysUpdatable() {
+    void aLegacyJobStatusStaysUpdatable() {
         String failed = "{'startTime': '2020-01-01T00:00:00Z', 'failed': %d, 'ready': 1, 'terminating': 1,"
                 + " 'conditions': [{'type': 'Failed', 'status': 'True'}]}";
         assertThat(rejectedStatusFields("{}", failed.formatted(1), failed.formatted(2)))
@@ -95,7 +95,7 @@ class JobStrategyTest {
         ObjectNode job =
                 tree("{'metadata': {'name': 'j', 'namespace': 'n', 'uid': 'u'}, 'spec': {'template': {'metadata': {},"
                         + " 'spec': {'containers': [{'name': 'c', 'image': 'i'}], " + podSpec + "}}}}");
-        strategy.defaults(job);
+        strategy.setDefaults(job);
         strategy.prepareForCreate(job);
         return job;
     }

@@ -29,30 +29,30 @@ class BuiltInKindTest {
         assertThat(barrels.schema().properties()).containsKey("spec");
         assertThat(barrels.table().columns()).extracting("name").containsExactly("Name", "Created At");
         assertThat(kind.strategy().checkName("a/b", false)).isNotEmpty();
-        assertThat(kind.stored()).isEqualTo(barrels.resource());
+        assertThat(kind.storageVersion()).isEqualTo(barrels.resource());
     }
 
     @Test
     void appliesDeclaredOverrides() {
         BuiltInKind kind = BuiltInKind.of("coordination.k8s.io/v1", "Lease", "barrels")
                 .namespaced()
-                .part("status")
+                .subresource("status")
                 .scale()
-                .selectable("spec.hoop:spec.holderIdentity=oak")
-                .needsVersion()
+                .selectableFields("spec.hoop:spec.holderIdentity=oak")
+                .requiresResourceVersion()
                 .storedAs("v1", Converter.IDENTITY)
                 .withGenericStrategy();
         ResourceDefinition barrels = kind.definition();
-        assertThat(barrels.needsVersion()).isTrue();
+        assertThat(barrels.requiresResourceVersion()).isTrue();
         assertThat(Objects.requireNonNull(barrels.subresource("status")).kind()).isEqualTo(barrels.kind());
-        assertThat(Objects.requireNonNull(barrels.subresource("scale")).foreignKind())
+        assertThat(Objects.requireNonNull(barrels.subresource("scale")).hasOwnGroupVersion())
                 .isTrue();
         SelectableField hoop = barrels.selectableFields().getFirst();
         assertThat(hoop.value(Json.parse("{\"spec\":{\"holderIdentity\":\"ash\"}}")))
                 .isEqualTo("ash");
         assertThat(hoop.value(Json.object())).isEqualTo("oak");
-        assertThat(kind.stored()).isEqualTo(new GroupVersionResource("", "v1", "barrels"));
-        assertThat(barrels.hashedAs()).isEqualTo(new GroupVersionKind("", "v1", "Lease"));
+        assertThat(kind.storageVersion()).isEqualTo(new GroupVersionResource("", "v1", "barrels"));
+        assertThat(barrels.storageVersionHashKind()).isEqualTo(new GroupVersionKind("", "v1", "Lease"));
     }
 
     @Test

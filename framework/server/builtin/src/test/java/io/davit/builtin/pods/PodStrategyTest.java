@@ -22,7 +22,7 @@ class PodStrategyTest {
         ObjectNode pod = pod("{'containers': [{'name': 'c', 'image': 'i', 'livenessProbe': {'httpGet': {'port': 80}},"
                 + " 'resources': {'limits': {'cpu': '1'}}}], 'volumes': [{'name': 'v', 'secret': {}}]}");
         ObjectNode again = pod.deepCopy();
-        strategy.defaults(again);
+        strategy.setDefaults(again);
         assertThat(again).isEqualTo(pod);
     }
 
@@ -82,7 +82,7 @@ class PodStrategyTest {
     }
 
     @Test
-    void equalRequestsAndLimitsAreGuaranteedHoweverTheyAreWritten() {
+    void guaranteedQosComparesQuantitiesByValue() {
         assertThat(qosOf("{'requests': {'cpu': '1', 'memory': '1Gi'}, 'limits': {'cpu': '1000m', 'memory': '1024Mi'}}"))
                 .isEqualTo("Guaranteed");
         assertThat(qosOf("{'requests': {'cpu': '1', 'memory': '1Gi'}, 'limits': {'cpu': '1', 'memory': '2Gi'}}"))
@@ -135,7 +135,7 @@ class PodStrategyTest {
     }
 
     @Test
-    void annotationsOfAppArmorBecomeFields() {
+    void copiesAppArmorAnnotationsToFields() {
         ObjectNode pod = pod("{'containers': [" + CONTAINER + "]}");
         ((ObjectNode) pod.get("metadata"))
                 .putObject("annotations")
@@ -156,7 +156,7 @@ class PodStrategyTest {
         ObjectNode pod = pod("{'containers': [{'name': 'c', 'image': 'i', 'env':"
                 + " [{'name': 'A', 'value': '1'}, {'name': 'A', 'value': '2'}]}]}");
         List<String> warnings = new ArrayList<>();
-        strategy.warnings(pod, null, warnings::add);
+        strategy.addWarnings(pod, null, warnings::add);
         assertThat(warnings)
                 .containsExactly(
                         "spec.containers[0].env[1]: hides previous definition of \"A\", which may be dropped when"
@@ -167,7 +167,7 @@ class PodStrategyTest {
         ObjectNode pod =
                 tree("{'metadata': {'name': 'p'}, 'spec': {'containers': [{'name': 'c', 'image': 'i', 'resources': "
                         + resources + "}]}}");
-        strategy.defaults(pod);
+        strategy.setDefaults(pod);
         strategy.prepareForCreate(pod);
         return pod.at("/status/qosClass").stringValue();
     }
@@ -184,7 +184,7 @@ class PodStrategyTest {
 
     private ObjectNode pod(String spec) {
         ObjectNode pod = tree("{'metadata': {'name': 'p', 'namespace': 'n'}, 'spec': " + spec + "}");
-        strategy.defaults(pod);
+        strategy.setDefaults(pod);
         return pod;
     }
 

@@ -9,7 +9,7 @@ import tools.jackson.databind.JsonNode;
 class GoStructFormatTest {
 
     @Test
-    void showsEveryFieldInItsOrder() {
+    void printsFieldsInStructOrder() {
         JsonNode profile = Json.parse("{\"localhostProfile\": \"x\"}");
         assertThat(Json.text(GoStructFormat.of("SeccompProfile", profile)))
                 .isEqualTo("{\"Type\":\"\",\"LocalhostProfile\":\"x\"}");
@@ -17,7 +17,7 @@ class GoStructFormatTest {
     }
 
     @Test
-    void showsMetadataInItsPlace() {
+    void printsMetadataInline() {
         JsonNode template = Json.parse("{\"metadata\": {\"labels\": {\"a\": \"b\"}}, \"spec\": {}}");
         assertThat(Json.text(GoStructFormat.of("PodTemplateSpec", template)))
                 .startsWith("{\"labels\":{\"a\":\"b\"},\"Spec\":{\"Volumes\":null,");
@@ -27,8 +27,7 @@ class GoStructFormatTest {
     void printsADiffWithContext() {
         JsonNode before = Json.parse("{\"name\": \"e\", \"image\": \"busybox\"}");
         JsonNode after = Json.parse("{\"name\": \"e\", \"image\": \"busybox:2\"}");
-        assertThat(GoStructFormat.difference("EphemeralContainer", before, after))
-                .isEqualTo("""
+        assertThat(GoStructFormat.diff("EphemeralContainer", before, after)).isEqualTo("""
                 @@ -1,6 +1,6 @@
                  {
                   "Name": "e",
@@ -38,15 +37,14 @@ class GoStructFormatTest {
                   "Args": null,
                   "WorkingDir": "",
                 """);
-        assertThat(GoStructFormat.difference("EphemeralContainer", before, before))
-                .isEmpty();
+        assertThat(GoStructFormat.diff("EphemeralContainer", before, before)).isEmpty();
     }
 
     @Test
-    void showsWhatIsInsertedIntoLists() {
+    void diffShowsListInsertions() {
         JsonNode before = Json.parse("{\"name\": \"c\"}");
         JsonNode after = Json.parse("{\"name\": \"c\", \"env\": [{\"name\": \"A\", \"value\": \"b\"}]}");
-        assertThat(GoStructFormat.difference("Container", before, after)).isEqualTo("""
+        assertThat(GoStructFormat.diff("Container", before, after)).isEqualTo("""
                 @@ -6,7 +6,13 @@
                   "WorkingDir": "",
                   "Ports": null,

@@ -14,7 +14,7 @@ class LineDiffTest {
     @Test
     void diffsALargeObjectQuickly() {
         String difference = Assertions.assertTimeoutPreemptively(
-                Duration.ofMinutes(1), () -> GoStructFormat.difference("Container", container(0), container(1)));
+                Duration.ofMinutes(1), () -> GoStructFormat.diff("Container", container(0), container(1)));
         assertThat(difference).startsWith("@@ ");
     }
 

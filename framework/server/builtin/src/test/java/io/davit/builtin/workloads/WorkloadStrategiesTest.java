@@ -17,7 +17,7 @@ class WorkloadStrategiesTest {
     @Test
     void templateLabelsMustMatchTheSelector() {
         KindStrategy strategy = new DeploymentStrategy();
-        ObjectNode deployment = created(strategy, "{'matchLabels': {'a': 'c'}}", "");
+        ObjectNode deployment = prepareForCreate(strategy, "{'matchLabels': {'a': 'c'}}", "");
         assertThat(problems(strategy, deployment, null))
                 .containsExactly(
                         "spec.template.metadata.labels: Invalid value: {\"a\":\"b\"}: `selector` does not match template"
@@ -27,7 +27,7 @@ class WorkloadStrategiesTest {
     @Test
     void aDeploymentSelectorIsImmutable() {
         KindStrategy strategy = new DeploymentStrategy();
-        ObjectNode old = created(strategy, "{'matchLabels': {'a': 'b'}}", "");
+        ObjectNode old = prepareForCreate(strategy, "{'matchLabels': {'a': 'b'}}", "");
         ObjectNode deployment = old.deepCopy();
         ((ObjectNode) deployment.at("/spec/selector/matchLabels")).remove("a");
         ((ObjectNode) deployment.at("/spec/selector/matchLabels")).put("c", "d");
@@ -39,7 +39,7 @@ class WorkloadStrategiesTest {
     @Test
     void onlySpecChangesIncrementTheGeneration() {
         KindStrategy strategy = new DeploymentStrategy();
-        ObjectNode old = created(strategy, "{'matchLabels': {'a': 'b'}}", "");
+        ObjectNode old = prepareForCreate(strategy, "{'matchLabels': {'a': 'b'}}", "");
         ObjectNode labelled = old.deepCopy();
         ((ObjectNode) labelled.get("metadata")).putObject("labels").put("x", "y");
         strategy.prepareForUpdate(labelled, old);
@@ -53,7 +53,7 @@ class WorkloadStrategiesTest {
     @Test
     void mostStatefulSetFieldsAreImmutable() {
         KindStrategy strategy = new StatefulSetStrategy();
-        ObjectNode old = created(strategy, "{'matchLabels': {'a': 'b'}}", ", 'serviceName': 's'");
+        ObjectNode old = prepareForCreate(strategy, "{'matchLabels': {'a': 'b'}}", ", 'serviceName': 's'");
         ObjectNode set = old.deepCopy();
         ((ObjectNode) set.get("spec")).put("serviceName", "t").put("replicas", 5);
         assertThat(problems(strategy, set, old))
@@ -69,16 +69,16 @@ class WorkloadStrategiesTest {
         KindStrategy strategy = new ReplicationControllerStrategy();
         ObjectNode controller = tree("{'metadata': {'name': 'x', 'namespace': 'n'}, 'spec': {'template': {'metadata':"
                 + " {'labels': {'a': 'b'}}, 'spec': " + POD + "}}}");
-        strategy.defaults(controller);
+        strategy.setDefaults(controller);
         assertThat(controller.at("/spec/selector")).isEqualTo(tree("{'a': 'b'}"));
         assertThat(controller.at("/metadata/labels")).isEqualTo(tree("{'a': 'b'}"));
         assertThat(controller.at("/spec/replicas").intValue()).isEqualTo(1);
     }
 
-    private static ObjectNode created(KindStrategy strategy, String selector, String more) {
+    private static ObjectNode prepareForCreate(KindStrategy strategy, String selector, String more) {
         ObjectNode object = tree("{'metadata': {'name': 'x', 'namespace': 'n'}, 'spec': {'selector': " + selector
                 + ", 'template': {'metadata': {'labels': {'a': 'b'}}, 'spec': " + POD + "}" + more + "}}");
-        strategy.defaults(object);
+        strategy.setDefaults(object);
         strategy.prepareForCreate(object);
         return object;
     }

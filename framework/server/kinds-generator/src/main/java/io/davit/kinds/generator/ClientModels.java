@@ -22,14 +22,16 @@ final class ClientModels {
 
     /** Returns the model class for an OpenAPI definition. */
     static Optional<Model> of(String definition) {
-        return names(definition).stream().flatMap(name -> find(name).stream()).findFirst();
+        return candidateClassNames(definition).stream()
+                .flatMap(name -> find(name).stream())
+                .findFirst();
     }
 
     /**
      * Returns the candidate class names for a definition, most likely first. {@code io.k8s.api.core.v1.PodSpec} is
      * {@code V1PodSpec}; if two groups share a name, the group is a prefix, as in {@code CoreV1Event}.
      */
-    static List<String> names(String definition) {
+    static List<String> candidateClassNames(String definition) {
         String[] parts = definition.split("\\.");
         String name = parts[parts.length - 1];
         String version = capitalize(parts[parts.length - 2]);

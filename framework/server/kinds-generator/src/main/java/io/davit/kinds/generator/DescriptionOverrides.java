@@ -13,36 +13,36 @@ import tools.jackson.databind.JsonNode;
  */
 final class DescriptionOverrides {
 
-    private final Map<String, String> texts = new HashMap<>();
-    private final Map<String, Map<Integer, String>> gaps = new HashMap<>();
+    private final Map<String, String> replacements = new HashMap<>();
+    private final Map<String, Map<Integer, String>> whitespace = new HashMap<>();
     private final Set<String> unused = new HashSet<>();
 
     DescriptionOverrides(JsonNode overlay) {
         overlay.path("texts")
                 .properties()
-                .forEach(text -> texts.put(text.getKey(), text.getValue().asString()));
+                .forEach(text -> replacements.put(text.getKey(), text.getValue().asString()));
         overlay.path("gaps").properties().forEach(entry -> {
-            Map<Integer, String> ofText = gaps.computeIfAbsent(entry.getKey(), unused -> new HashMap<>());
+            Map<Integer, String> ofText = whitespace.computeIfAbsent(entry.getKey(), unused -> new HashMap<>());
             entry.getValue()
                     .properties()
                     .forEach(gap -> ofText.put(
                             Integer.valueOf(gap.getKey()), gap.getValue().asString()));
         });
-        unused.addAll(texts.keySet());
-        unused.addAll(gaps.keySet());
+        unused.addAll(replacements.keySet());
+        unused.addAll(whitespace.keySet());
     }
 
     static DescriptionOverrides read() throws IOException {
-        return new DescriptionOverrides(Overlay.yaml("descriptions.yaml"));
+        return new DescriptionOverrides(Overlay.readYaml("descriptions.yaml"));
     }
 
     /**
      * @param name a definition name, optionally followed by a dot and a field name
      */
     String applyTo(String name, String text) {
-        String replacement = texts.get(name);
-        Map<Integer, String> wordGaps = gaps.get(name);
-        String corrected = replacement != null ? replacement : wordGaps != null ? withGaps(text, wordGaps) : text;
+        String replacement = replacements.get(name);
+        Map<Integer, String> wordGaps = whitespace.get(name);
+        String corrected = replacement != null ? replacement : wordGaps != null ? withWhitespace(text, wordGaps) : text;
         if (!corrected.equals(text)) {
             unused.remove(name);
         }
@@ -58,7 +58,7 @@ final class DescriptionOverrides {
      * @param gaps the whitespace to put before each zero-based word index; the index after the last word sets trailing
      *     whitespace
      */
-    private static String withGaps(String text, Map<Integer, String> gaps) {
+    private static String withWhitespace(String text, Map<Integer, String> gaps) {
         String[] words = text.split("\\s+");
         String[] between = text.split("\\S+");
         StringBuilder spaced = new StringBuilder(words[0]);

@@ -37,12 +37,12 @@ final class DescriptionsTable {
         DataOutputStream indexOut = new DataOutputStream(index);
         DataOutputStream bodyOut = new DataOutputStream(body);
         int count = 0;
-        Map<String, String> forms = forms(types);
+        Map<String, String> forms = customTypeDescriptions(types);
         for (GoTypes.Type type : types.values()) {
             Optional<ClientModels.Model> model = ClientModels.of(type.name());
             String documented = model.map(ClientModels.Model::description).orElse(forms.getOrDefault(type.name(), ""));
             String text = overrides.applyTo(type.name(), withParagraphs(documented, comments.message(type.name())));
-            Map<String, String> fields = fields(
+            Map<String, String> fields = fieldDescriptions(
                     type, types, model.map(ClientModels.Model::properties).orElse(Map.of()));
             if (!text.isEmpty() || !fields.isEmpty()) {
                 indexOut.writeUTF(type.name());
@@ -59,7 +59,7 @@ final class DescriptionsTable {
     }
 
     /** Returns the descriptions of a type's fields by name, including those of embedded structs. */
-    private Map<String, String> fields(
+    private Map<String, String> fieldDescriptions(
             GoTypes.Type type, Map<String, GoTypes.Type> types, Map<String, ClientModels.Property> documented) {
         Map<String, String> fields = new TreeMap<>();
         collect(type, types, fields);
@@ -71,7 +71,7 @@ final class DescriptionsTable {
                 overrides.applyTo(type.name() + "." + name, text),
                 type.name(),
                 name,
-                attributes.values(type.name(), name)));
+                attributes.enumValues(type.name(), name)));
         fields.values().removeIf(String::isEmpty);
         return fields;
     }
@@ -80,7 +80,7 @@ final class DescriptionsTable {
      * Returns the descriptions of types that have no client model class, by type name. The client models put these on
      * the fields of such a type.
      */
-    private Map<String, String> forms(Map<String, GoTypes.Type> types) {
+    private Map<String, String> customTypeDescriptions(Map<String, GoTypes.Type> types) {
         Map<String, String> forms = new TreeMap<>();
         for (GoTypes.Type type : types.values()) {
             ClientModels.of(type.name())
@@ -113,21 +113,21 @@ final class DescriptionsTable {
         Map<String, String> fieldComments = comments.fields(type.name());
         for (GoTypes.Field field : type.fields()) {
             if (!field.inline()) {
-                to.put(field.json(), fieldComments.getOrDefault(field.json(), ""));
+                to.put(field.jsonName(), fieldComments.getOrDefault(field.jsonName(), ""));
             }
         }
     }
 
     private static void write(String own, Map<String, String> fields, DataOutputStream out) throws IOException {
-        text(own, out);
+        writeString(own, out);
         out.writeShort(fields.size());
         for (Map.Entry<String, String> field : fields.entrySet()) {
             out.writeUTF(field.getKey());
-            text(field.getValue(), out);
+            writeString(field.getValue(), out);
         }
     }
 
-    private static void text(String text, DataOutputStream out) throws IOException {
+    private static void writeString(String text, DataOutputStream out) throws IOException {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         out.writeInt(bytes.length);
         out.write(bytes);

@@ -35,7 +35,7 @@ final class EnumDescriptions {
 
     /** Reads the sources on the class path and the overlay file. */
     static EnumDescriptions read() throws IOException {
-        return new EnumDescriptions(LegacyClientModels.read(), Overlay.yaml("enum-texts.yaml"));
+        return new EnumDescriptions(LegacyClientModels.read(), Overlay.readYaml("enum-texts.yaml"));
     }
 
     /**
@@ -47,13 +47,13 @@ final class EnumDescriptions {
         if (values.isEmpty()) {
             return description;
         }
-        Map<String, String> texts = texts(definition, field, new HashSet<>(values))
+        Map<String, String> texts = valueDescriptions(definition, field, new HashSet<>(values))
                 .orElseThrow(() ->
                         new IllegalStateException("enum-texts.yaml has no entry for " + definition + "." + field));
         List<String> lines = new ArrayList<>();
         lines.add(description.isEmpty() ? "Possible enum values:" : description + "\n\nPossible enum values:");
         for (String value : values) {
-            lines.add((" - `\"" + value + "\"` " + text(texts, value)).stripTrailing());
+            lines.add((" - `\"" + value + "\"` " + describeValue(texts, value)).stripTrailing());
         }
         return String.join("\n", lines);
     }
@@ -63,21 +63,23 @@ final class EnumDescriptions {
         return Set.copyOf(unused);
     }
 
-    private Optional<Map<String, String>> texts(String definition, String field, Set<String> values) {
+    private Optional<Map<String, String>> valueDescriptions(String definition, String field, Set<String> values) {
         String name = definition + "." + field;
         Map<String, String> overrides = overlay.get(name);
-        Optional<Map<String, String>> documented = legacyModels.texts(definition, field, values);
+        Optional<Map<String, String>> documented = legacyModels.valueDescriptions(definition, field, values);
         if (overrides == null) {
             return documented;
         }
         if (documented.isEmpty()
-                || values.stream().anyMatch(value -> !text(overrides, value).equals(text(documented.get(), value)))) {
+                || values.stream()
+                        .anyMatch(value ->
+                                !describeValue(overrides, value).equals(describeValue(documented.get(), value)))) {
             unused.remove(name);
         }
         return Optional.of(overrides);
     }
 
-    private static String text(Map<String, String> texts, String value) {
+    private static String describeValue(Map<String, String> texts, String value) {
         return texts.getOrDefault(value, "");
     }
 }

@@ -22,7 +22,7 @@ public final class GenerateTables {
      */
     public static void main(String[] args) throws IOException {
         Path directory = Files.createDirectories(Path.of(args[0]));
-        Map<String, GoTypes.Type> types = GoTypes.parse(Overlay.lines("go-types.txt"));
+        Map<String, GoTypes.Type> types = GoTypes.parse(Overlay.readLines("go-types.txt"));
         SchemaAttributes attributes = SchemaAttributes.read(types.values());
         ByteArrayOutputStream table = new ByteArrayOutputStream();
         new TypesTable(attributes).write(types, table);

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 final class GoTypes {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9.-]*");
-    private static final Set<String> BASIC =
+    private static final Set<String> BASIC_TYPES =
             Set.of("bool", "string", "int", "int32", "int64", "uint8", "uint32", "uint64", "float64", "any", "map");
 
     /** An alias (with {@code underlying}), a struct (with {@code fields}), or a custom type (with neither). */
@@ -28,10 +28,10 @@ final class GoTypes {
         }
     }
 
-    record Field(String json, String type, boolean omitEmpty, boolean omitZero, int number) {
+    record Field(String jsonName, String type, boolean omitEmpty, boolean omitZero, int number) {
 
         boolean inline() {
-            return json.equals("-");
+            return jsonName.equals("-");
         }
     }
 
@@ -55,7 +55,7 @@ final class GoTypes {
                 }
                 case "alias" -> {
                     String name = prefix + "." + words[1];
-                    types.put(name, new Type(name, group, version, full(words[2], prefix), List.of(), false));
+                    types.put(name, new Type(name, group, version, qualify(words[2], prefix), List.of(), false));
                 }
                 case "custom" -> {
                     String name = prefix + "." + words[1];
@@ -66,13 +66,13 @@ final class GoTypes {
                     String name = prefix + "." + words[1];
                     types.put(name, new Type(name, group, version, "", fields, false));
                 }
-                default -> fields.add(field(words, prefix));
+                default -> fields.add(parseField(words, prefix));
             }
         }
         return types;
     }
 
-    private static Field field(String[] words, String prefix) {
+    private static Field parseField(String[] words, String prefix) {
         boolean omitEmpty = false;
         boolean omitZero = false;
         int number = 0;
@@ -83,14 +83,14 @@ final class GoTypes {
                 default -> number = Integer.parseInt(words[i].substring(1));
             }
         }
-        return new Field(words[0], full(words[1], prefix), omitEmpty, omitZero, number);
+        return new Field(words[0], qualify(words[1], prefix), omitEmpty, omitZero, number);
     }
 
-    private static String full(String type, String prefix) {
+    private static String qualify(String type, String prefix) {
         Matcher names = NAME.matcher(type);
         return names.replaceAll(match -> {
             String name = match.group();
-            return name.indexOf('.') >= 0 || BASIC.contains(name) ? name : prefix + "." + name;
+            return name.indexOf('.') >= 0 || BASIC_TYPES.contains(name) ? name : prefix + "." + name;
         });
     }
 }

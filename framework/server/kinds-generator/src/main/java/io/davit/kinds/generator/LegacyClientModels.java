@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
  */
 final class LegacyClientModels {
 
-    private static final String ANY_SOURCE = "/io/kubernetes/client/openapi/models/V1Pod.java";
-    private static final String VALUES = "Possible enum values:";
+    private static final String ANCHOR_SOURCE_FILE = "/io/kubernetes/client/openapi/models/V1Pod.java";
+    private static final String ENUM_VALUES_HEADING = "Possible enum values:";
     private static final Pattern VALUE = Pattern.compile("- `\\\\\"(.*?)\\\\\"`(.*?)(?=\\s+- `|\"[,)]*$)");
     private static final Pattern CLASS = Pattern.compile("public class (\\w+).*");
     private static final Pattern GETTER = Pattern.compile("public .* (?:get|is)(\\w+)\\(\\) \\{");
@@ -32,8 +32,8 @@ final class LegacyClientModels {
     /** Reads the sources on the class path. */
     static LegacyClientModels read() throws IOException {
         LegacyClientModels models = new LegacyClientModels();
-        for (List<String> source : SourceJar.siblingFiles(ANY_SOURCE)) {
-            models.source(source);
+        for (List<String> source : SourceJar.siblingFiles(ANCHOR_SOURCE_FILE)) {
+            models.parseSource(source);
         }
         return models;
     }
@@ -42,8 +42,8 @@ final class LegacyClientModels {
      * Returns the description of each value of a field that allows exactly these values; empty if there is no reliable
      * match.
      */
-    Optional<Map<String, String>> texts(String definition, String field, Set<String> values) {
-        for (String name : ClientModels.names(definition)) {
+    Optional<Map<String, String>> valueDescriptions(String definition, String field, Set<String> values) {
+        for (String name : ClientModels.candidateClassNames(definition)) {
             Map<String, String> same = descriptions.get((name + "." + field).toLowerCase(Locale.ROOT));
             if (same != null && same.keySet().equals(values)) {
                 return Optional.of(same);
@@ -54,7 +54,7 @@ final class LegacyClientModels {
         return candidates.size() == 1 ? candidates.stream().findFirst() : Optional.empty();
     }
 
-    private void source(List<String> lines) {
+    private void parseSource(List<String> lines) {
         String type = "";
         Map<String, String> texts = Map.of();
         for (String line : lines) {
@@ -63,8 +63,8 @@ final class LegacyClientModels {
             Matcher getter = GETTER.matcher(text);
             if (classStart.matches()) {
                 type = classStart.group(1);
-            } else if (text.startsWith("\"") && text.contains(VALUES)) {
-                texts = values(text.substring(text.indexOf(VALUES)));
+            } else if (text.startsWith("\"") && text.contains(ENUM_VALUES_HEADING)) {
+                texts = parseValues(text.substring(text.indexOf(ENUM_VALUES_HEADING)));
             } else if (getter.matches() && !texts.isEmpty()) {
                 descriptions.put((type + "." + getter.group(1)).toLowerCase(Locale.ROOT), texts);
                 texts = Map.of();
@@ -72,7 +72,7 @@ final class LegacyClientModels {
         }
     }
 
-    private static Map<String, String> values(String text) {
+    private static Map<String, String> parseValues(String text) {
         Map<String, String> values = new HashMap<>();
         Matcher value = VALUE.matcher(text);
         while (value.find()) {

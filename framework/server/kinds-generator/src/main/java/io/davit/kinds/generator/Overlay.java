@@ -14,13 +14,13 @@ final class Overlay {
 
     private Overlay() {}
 
-    static JsonNode yaml(String file) throws IOException {
+    static JsonNode readYaml(String file) throws IOException {
         try (InputStream in = open(file)) {
             return YAML.readTree(in);
         }
     }
 
-    static List<String> lines(String file) throws IOException {
+    static List<String> readLines(String file) throws IOException {
         try (InputStream in = open(file)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
         }

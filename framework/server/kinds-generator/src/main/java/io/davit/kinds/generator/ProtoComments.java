@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  */
 final class ProtoComments {
 
-    private static final String ANY_SOURCE = "/io/kubernetes/client/proto/Meta.java";
+    private static final String ANCHOR_SOURCE_FILE = "/io/kubernetes/client/proto/Meta.java";
     private static final Pattern INTERFACE = Pattern.compile("\\(interface_extends:(k8s\\.io\\.[\\w.]+)\\)");
     private static final Pattern CLASS = Pattern.compile("Protobuf type \\{@code (k8s\\.io\\.[\\w.]+)\\}");
     private static final Pattern FIELD =
@@ -26,7 +26,7 @@ final class ProtoComments {
     /** Matches to-do notes and markers, which the API's descriptions also omit. */
     private static final Pattern AUTHOR_NOTES = Pattern.compile("[T]ODO|\\+");
 
-    private static final List<String> FORMS =
+    private static final List<String> CUSTOM_TYPES =
             List.of("io.k8s.apimachinery.pkg.util.intstr.IntOrString", "io.k8s.apimachinery.pkg.api.resource.Quantity");
 
     private final Map<String, String> messages = new HashMap<>();
@@ -37,8 +37,8 @@ final class ProtoComments {
     /** Reads the sources on the class path. */
     static ProtoComments read() throws IOException {
         ProtoComments comments = new ProtoComments();
-        for (List<String> source : SourceJar.siblingFiles(ANY_SOURCE)) {
-            comments.source(source);
+        for (List<String> source : SourceJar.siblingFiles(ANCHOR_SOURCE_FILE)) {
+            comments.parseSource(source);
         }
         return comments;
     }
@@ -58,7 +58,7 @@ final class ProtoComments {
      * the fields of that type.
      */
     Optional<String> findType(String description) {
-        return FORMS.stream()
+        return CUSTOM_TYPES.stream()
                 .filter(form -> words(message(form)).equals(words(description)))
                 .findFirst();
     }
@@ -74,7 +74,7 @@ final class ProtoComments {
     }
 
     /* Fields are commented where the message's interface declares their getters, messages where their class is declared. */
-    private void source(List<String> lines) {
+    private void parseSource(List<String> lines) {
         List<String> comment = new ArrayList<>();
         boolean pre = false;
         String current = "";

@@ -20,7 +20,7 @@ final class SchemaAttributes {
     private final JsonNode elementEnums;
 
     /** Maps each embedded struct that is not itself a definition to a struct that embeds it. */
-    private final Map<String, String> takers = new HashMap<>();
+    private final Map<String, String> embeddingStructs = new HashMap<>();
 
     SchemaAttributes(JsonNode attributes, JsonNode onlyInV3, JsonNode elementEnums, Collection<GoTypes.Type> types) {
         this.attributes = attributes;
@@ -29,16 +29,16 @@ final class SchemaAttributes {
         for (GoTypes.Type type : types) {
             type.fields().stream()
                     .filter(field -> field.inline() && !covers(field.type()))
-                    .forEach(field -> takers.putIfAbsent(field.type(), type.name()));
+                    .forEach(field -> embeddingStructs.putIfAbsent(field.type(), type.name()));
         }
     }
 
     /** Reads the overlay files, given all known types. */
     static SchemaAttributes read(Collection<GoTypes.Type> types) throws IOException {
         return new SchemaAttributes(
-                Overlay.yaml("schema-facts.yaml"),
-                Overlay.yaml("schema-facts-v3.yaml"),
-                Overlay.yaml("element-enums.yaml"),
+                Overlay.readYaml("schema-facts.yaml"),
+                Overlay.readYaml("schema-facts-v3.yaml"),
+                Overlay.readYaml("element-enums.yaml"),
                 types);
     }
 
@@ -46,14 +46,14 @@ final class SchemaAttributes {
         return attributes.has(definition);
     }
 
-    List<String> required(String definition) {
-        return texts(attributes.path(sourceDefinition(definition)).path("required"));
+    List<String> requiredFields(String definition) {
+        return strings(attributes.path(sourceDefinition(definition)).path("required"));
     }
 
     /** Returns the enum values of a field; empty if any value is allowed. */
-    List<String> values(String definition, String field) {
+    List<String> enumValues(String definition, String field) {
         JsonNode v3 = onlyInV3.path(definition).path(field).path("enum");
-        return texts(
+        return strings(
                 v3.isArray()
                         ? v3
                         : attributes.path(definition).path("fields").path(field).path("enum"));
@@ -95,10 +95,10 @@ final class SchemaAttributes {
     }
 
     private String sourceDefinition(String definition) {
-        return covers(definition) ? definition : takers.getOrDefault(definition, definition);
+        return covers(definition) ? definition : embeddingStructs.getOrDefault(definition, definition);
     }
 
-    private static List<String> texts(JsonNode array) {
+    private static List<String> strings(JsonNode array) {
         List<String> texts = new ArrayList<>();
         array.forEach(element -> texts.add(element.asString()));
         return texts;

@@ -8,19 +8,19 @@ import java.util.Map;
 /** A pool of deduplicated strings that are referenced by index. Index 0 is the empty string. */
 final class StringPool {
 
-    private final Map<String, Integer> numbers = new LinkedHashMap<>();
+    private final Map<String, Integer> indexes = new LinkedHashMap<>();
 
     StringPool() {
-        number("");
+        intern("");
     }
 
-    int number(String text) {
-        return numbers.computeIfAbsent(text, t -> numbers.size());
+    int intern(String text) {
+        return indexes.computeIfAbsent(text, t -> indexes.size());
     }
 
     void write(DataOutputStream out) throws IOException {
-        out.writeInt(numbers.size());
-        for (String text : numbers.keySet()) {
+        out.writeInt(indexes.size());
+        for (String text : indexes.keySet()) {
             out.writeUTF(text);
         }
     }

@@ -31,9 +31,9 @@ final class TypesTable {
         DataOutputStream indexOut = new DataOutputStream(index);
         DataOutputStream bodyOut = new DataOutputStream(body);
         for (GoTypes.Type type : types.values()) {
-            indexOut.writeInt(pool.number(type.name()));
-            indexOut.writeInt(pool.number(type.isKind() ? type.group() : ""));
-            indexOut.writeInt(pool.number(type.isKind() ? type.version() : ""));
+            indexOut.writeInt(pool.intern(type.name()));
+            indexOut.writeInt(pool.intern(type.isKind() ? type.group() : ""));
+            indexOut.writeInt(pool.intern(type.isKind() ? type.version() : ""));
             indexOut.writeInt(bodyOut.size());
             write(type, bodyOut);
         }
@@ -47,18 +47,18 @@ final class TypesTable {
 
     private void write(GoTypes.Type type, DataOutputStream out) throws IOException {
         out.writeByte(type.custom() ? CUSTOM : type.underlying().isEmpty() ? STRUCT : ALIAS);
-        out.writeShort(pool.number(type.underlying()));
-        out.writeShort(pool.number(json(attributes.ofDefinition(type.name()))));
-        Set<String> required = Set.copyOf(attributes.required(type.name()));
+        out.writeShort(pool.intern(type.underlying()));
+        out.writeShort(pool.intern(json(attributes.ofDefinition(type.name()))));
+        Set<String> required = Set.copyOf(attributes.requiredFields(type.name()));
         out.writeShort(type.fields().size());
         for (GoTypes.Field field : type.fields()) {
-            out.writeShort(pool.number(field.json()));
-            out.writeShort(pool.number(field.type()));
+            out.writeShort(pool.intern(field.jsonName()));
+            out.writeShort(pool.intern(field.type()));
             out.writeByte((field.omitEmpty() ? 1 : 0)
                     | (field.omitZero() ? 2 : 0)
-                    | (required.contains(field.json()) ? 4 : 0));
+                    | (required.contains(field.jsonName()) ? 4 : 0));
             out.writeShort(field.number());
-            out.writeShort(pool.number(json(attributes.ofField(type.name(), field.json(), field.type()))));
+            out.writeShort(pool.intern(json(attributes.ofField(type.name(), field.jsonName(), field.type()))));
         }
     }
 

@@ -15,15 +15,15 @@ class EnumDescriptionsTest {
     private static final String SERVICE_SPEC = "io.k8s.api.core.v1.ServiceSpec";
     private static final String CONTAINER_PORT = "io.k8s.api.core.v1.ContainerPort";
 
-    private final EnumDescriptions texts;
+    private final EnumDescriptions descriptions;
 
     EnumDescriptionsTest() throws IOException {
-        texts = EnumDescriptions.read();
+        descriptions = EnumDescriptions.read();
     }
 
     @Test
     void theListOfValuesFollowsTheDescription() {
-        assertThat(texts.withValues("Which one.", CONTAINER_PORT, "protocol", List.of("SCTP", "TCP", "UDP")))
+        assertThat(descriptions.withValues("Which one.", CONTAINER_PORT, "protocol", List.of("SCTP", "TCP", "UDP")))
                 .isEqualTo("""
                         Which one.
 
@@ -35,26 +35,27 @@ class EnumDescriptionsTest {
 
     @Test
     void listsOnlyValuesWithoutADescription() {
-        assertThat(texts.withValues("", "io.k8s.api.resource.v1.DeviceSubRequest", "allocationMode", List.of("All")))
+        assertThat(descriptions.withValues(
+                        "", "io.k8s.api.resource.v1.DeviceSubRequest", "allocationMode", List.of("All")))
                 .isEqualTo("Possible enum values:\n - `\"All\"`");
     }
 
     @Test
     void listsNoValuesForNonEnumFields() {
-        assertThat(texts.withValues("Free.", SERVICE_SPEC, "clusterIP", List.of()))
+        assertThat(descriptions.withValues("Free.", SERVICE_SPEC, "clusterIP", List.of()))
                 .isEqualTo("Free.");
     }
 
     @Test
     void theOverlayOverridesLegacyModels() {
-        assertThat(texts.withValues("", SERVICE_SPEC, "externalTrafficPolicy", List.of("Cluster", "Local")))
+        assertThat(descriptions.withValues("", SERVICE_SPEC, "externalTrafficPolicy", List.of("Cluster", "Local")))
                 .contains("routes traffic to all endpoints");
     }
 
     @Test
-    void aFieldThatNoSourceKnowsIsAnError() {
+    void failsForAnUndocumentedEnumField() {
         List<String> values = List.of("Up", "Down");
-        assertThatThrownBy(() -> texts.withValues("", "io.k8s.api.core.v1.Lift", "direction", values))
+        assertThatThrownBy(() -> descriptions.withValues("", "io.k8s.api.core.v1.Lift", "direction", values))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessage("enum-texts.yaml has no entry for io.k8s.api.core.v1.Lift.direction");
     }
@@ -62,22 +63,24 @@ class EnumDescriptionsTest {
     @Test
     void legacyModelsMatchByFieldOrByValues() throws IOException {
         LegacyClientModels previous = LegacyClientModels.read();
-        Map<String, String> protocols = previous.texts(CONTAINER_PORT, "protocol", Set.of("SCTP", "TCP", "UDP"))
+        Map<String, String> protocols = previous.valueDescriptions(
+                        CONTAINER_PORT, "protocol", Set.of("SCTP", "TCP", "UDP"))
                 .orElseThrow();
         assertThat(protocols).containsEntry("TCP", "is the TCP protocol.");
-        assertThat(previous.texts("io.k8s.api.core.v1.Tunnel", "through", Set.of("SCTP", "TCP", "UDP")))
+        assertThat(previous.valueDescriptions("io.k8s.api.core.v1.Tunnel", "through", Set.of("SCTP", "TCP", "UDP")))
                 .contains(protocols);
-        assertThat(previous.texts(CONTAINER_PORT, "protocol", Set.of("TCP"))).isEmpty();
+        assertThat(previous.valueDescriptions(CONTAINER_PORT, "protocol", Set.of("TCP")))
+                .isEmpty();
     }
 
     @Test
     void overlaysContainOnlyUnpublishedDescriptions() throws IOException {
-        Map<String, GoTypes.Type> types = GoTypes.parse(Overlay.lines("go-types.txt"));
+        Map<String, GoTypes.Type> types = GoTypes.parse(Overlay.readLines("go-types.txt"));
         DescriptionOverrides overrides = DescriptionOverrides.read();
         SchemaAttributes attributes = SchemaAttributes.read(types.values());
-        DescriptionsTable table = new DescriptionsTable(attributes, ProtoComments.read(), texts, overrides);
+        DescriptionsTable table = new DescriptionsTable(attributes, ProtoComments.read(), descriptions, overrides);
         table.write(types, OutputStream.nullOutputStream());
-        assertThat(texts.unused()).isEmpty();
+        assertThat(descriptions.unused()).isEmpty();
         assertThat(overrides.unused()).isEmpty();
     }
 }

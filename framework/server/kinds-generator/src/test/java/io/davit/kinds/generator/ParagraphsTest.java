@@ -17,7 +17,7 @@ class ParagraphsTest {
     }
 
     @Test
-    void linesThatWereIndentedStayLines() {
+    void keepsLineBreaksOfIndentedLines() {
         assertThat(Paragraphs.restore("Such as:   - a   - b", "Such as:\n  - a\n  - b"))
                 .contains("Such as:\n  - a\n  - b");
     }

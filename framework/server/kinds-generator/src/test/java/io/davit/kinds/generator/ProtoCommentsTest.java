@@ -12,7 +12,7 @@ class ProtoCommentsTest {
     private static final String DEPLOYMENT_SPEC = "io.k8s.api.apps.v1.DeploymentSpec";
 
     @Test
-    void describeFieldsThatAreObjects() throws IOException {
+    void describesObjectFields() throws IOException {
         Map<String, String> fields = ProtoComments.read().fields(DEPLOYMENT_SPEC);
 
         assertThat(fields.get("strategy"))
@@ -20,7 +20,7 @@ class ProtoCommentsTest {
     }
 
     @Test
-    void leaveOutNotesToAuthors() throws IOException {
+    void omitsTodosAndMarkers() throws IOException {
         assertThat(ProtoComments.read().fields(DEPLOYMENT_SPEC).values())
                 .noneMatch(text -> text.contains("+optional") || text.contains("+required"));
     }
@@ -28,11 +28,12 @@ class ProtoCommentsTest {
     /** That the two libraries are of one release shows in that they say the same. */
     @Test
     @Tag("slow")
-    void mostlyAgreeWithTheClientModels() throws IOException {
+    void mostCommentsMatchTheClientModels() throws IOException {
         ProtoComments comments = ProtoComments.read();
         int same = 0;
         int other = 0;
-        for (GoTypes.Type type : GoTypes.parse(Overlay.lines("go-types.txt")).values()) {
+        for (GoTypes.Type type :
+                GoTypes.parse(Overlay.readLines("go-types.txt")).values()) {
             Map<String, String> fields = comments.fields(type.name());
             Map<String, ClientModels.Property> told = ClientModels.of(type.name())
                     .map(ClientModels.Model::properties)

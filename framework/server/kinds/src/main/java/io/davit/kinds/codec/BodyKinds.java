@@ -23,38 +23,38 @@ import tools.jackson.databind.JsonNode;
  */
 final class BodyKinds {
 
-    static final String NO_KIND = "couldn't get version/kind; json parse error: ";
+    static final String MISSING_KIND_MESSAGE = "couldn't get version/kind; json parse error: ";
 
     private static final int SUMMARY_BYTES = 30;
     private static final String META_PACKAGE = ".meta.v1.";
-    private static final GroupVersionKind OLD_EVICTION = new GroupVersionKind("policy", "v1beta1", "Eviction");
-    private static final List<String> TEXTS = List.of("apiVersion", "kind");
+    private static final GroupVersionKind LEGACY_EVICTION = new GroupVersionKind("policy", "v1beta1", "Eviction");
+    private static final List<String> TYPE_META_FIELDS = List.of("apiVersion", "kind");
     private static final Set<String> META_VERSIONS = Set.of("v1", "meta.k8s.io/v1");
 
     /** The {@code apiVersion} and {@code kind} of a body. */
-    record RootTexts(String apiVersion, String kind, byte[] body) {}
+    record TypeMeta(String apiVersion, String kind, byte[] body) {}
 
     private BodyKinds() {}
 
     /** Reads only the fields that {@link #checkKind} needs, from a body whose decoding failed. */
-    static RootTexts rootTexts(byte[] body) {
+    static TypeMeta readTypeMeta(byte[] body) {
         JsonNode root;
         try {
             root = JsonDocument.read(body).root();
         } catch (ApiException e) {
             // YAML must be parsed completely to find its kind.
-            return new RootTexts("", "", body);
+            return new TypeMeta("", "", body);
         }
-        return new RootTexts(
+        return new TypeMeta(
                 root.path("apiVersion").asString(""), root.path("kind").asString(""), body);
     }
 
     /** Rejects a body whose {@code apiVersion} or {@code kind} is not a string, which kube-apiserver checks first. */
-    static void checkTexts(GroupVersionKind expected, byte[] body) {
+    static void checkTypeMeta(GroupVersionKind expected, byte[] body) {
         try (JsonParser json = Json.mapper().createParser(body)) {
             json.nextToken();
             for (String name = json.nextName(); name != null; name = json.nextName()) {
-                checkText(expected, name, json.nextToken(), body);
+                checkTypeMetaField(expected, name, json.nextToken(), body);
                 json.skipChildren();
             }
         } catch (JacksonException e) {
@@ -62,30 +62,30 @@ final class BodyKinds {
         }
     }
 
-    /** Like {@link #checkTexts(GroupVersionKind, byte[])}, for a body that is already parsed. */
-    static void checkTexts(GroupVersionKind expected, JsonNode root, byte[] body) {
+    /** Like {@link #checkTypeMeta(GroupVersionKind, byte[])}, for a body that is already parsed. */
+    static void checkTypeMeta(GroupVersionKind expected, JsonNode root, byte[] body) {
         for (Map.Entry<String, JsonNode> field : root.properties()) {
-            checkText(expected, field.getKey(), field.getValue().asToken(), body);
+            checkTypeMetaField(expected, field.getKey(), field.getValue().asToken(), body);
         }
     }
 
-    private static void checkText(GroupVersionKind expected, String name, JsonToken value, byte[] body) {
+    private static void checkTypeMetaField(GroupVersionKind expected, String name, JsonToken value, byte[] body) {
         if (value == JsonToken.VALUE_STRING || value == JsonToken.VALUE_NULL) {
             return;
         }
-        for (String field : TEXTS) {
+        for (String field : TYPE_META_FIELDS) {
             if (field.equalsIgnoreCase(name)) {
                 throw unrecognized(
                         expected,
-                        NO_KIND + "json: cannot unmarshal " + goType(value) + " into Go struct field ." + field
-                                + " of type string",
+                        MISSING_KIND_MESSAGE + "json: cannot unmarshal " + goType(value) + " into Go struct field ."
+                                + field + " of type string",
                         body);
             }
         }
     }
 
     /** Returns the body's kind, with omitted parts taken from the expected kind. Any other kind is a bad request. */
-    static GroupVersionKind checkKind(GroupVersionKind expected, StructType type, RootTexts texts) {
+    static GroupVersionKind checkKind(GroupVersionKind expected, StructType type, TypeMeta texts) {
         GroupVersionKind actual = withDefaults(expected, texts);
         if (actual.equals(expected)) {
             return actual;
@@ -95,10 +95,12 @@ final class BodyKinds {
         if (sameKind && type.name().contains(META_PACKAGE) && isKnownVersion(table, actual.groupVersion())) {
             return actual;
         }
-        if (actual.equals(OLD_EVICTION) && sameKind) {
+        if (actual.equals(LEGACY_EVICTION) && sameKind) {
             return expected;
         }
-        if (sameKind && sameObject(actual, expected) && (table.kind(actual) != null || formerVersion(actual))) {
+        if (sameKind
+                && isEquivalentKind(actual, expected)
+                && (table.kind(actual) != null || isRemovedVersion(actual))) {
             throw ApiException.badRequest("the API version in the data (" + actual.apiVersion()
                     + ") does not match the expected API version (" + expected.apiVersion() + ")");
         }
@@ -131,7 +133,7 @@ final class BodyKinds {
      * Returns whether the version is no longer served but still recognized, such as {@code
      * apiextensions.k8s.io/v1beta1}.
      */
-    private static boolean formerVersion(GroupVersionKind kind) {
+    private static boolean isRemovedVersion(GroupVersionKind kind) {
         return !kind.group().isEmpty() && kind.version().matches("v\\d+(alpha|beta)\\d+");
     }
 
@@ -140,11 +142,11 @@ final class BodyKinds {
     }
 
     /** Returns whether both kinds represent the same object: versions of one group, or Events in their two groups. */
-    private static boolean sameObject(GroupVersionKind one, GroupVersionKind other) {
+    private static boolean isEquivalentKind(GroupVersionKind one, GroupVersionKind other) {
         return one.group().equals(other.group()) || one.kind().equals("Event");
     }
 
-    private static GroupVersionKind withDefaults(GroupVersionKind expected, RootTexts texts) {
+    private static GroupVersionKind withDefaults(GroupVersionKind expected, TypeMeta texts) {
         GroupVersion groupVersion = groupVersion(expected, texts.apiVersion, texts.body);
         String kind = texts.kind.isEmpty() ? expected.kind() : texts.kind;
         return texts.apiVersion.isEmpty() ? expected.groupVersion().kind(kind) : groupVersion.kind(kind);
@@ -175,7 +177,7 @@ final class BodyKinds {
 
     /** Describes the body's JSON syntax error. */
     static String syntaxProblem(byte[] body) {
-        if (body.length > 0 && notUtf8Json(body)) {
+        if (body.length > 0 && isNotUtf8Json(body)) {
             return "invalid character '" + (char) (body[0] & 0xff) + "' looking for beginning of value";
         }
         try {
@@ -196,13 +198,13 @@ final class BodyKinds {
         };
     }
 
-    static String wrongRoot(JsonToken token) {
+    static String nonObjectRootMessage(JsonToken token) {
         return "json: cannot unmarshal " + goType(token) + " into Go value of type struct { APIVersion string "
                 + "\"json:\\\"apiVersion,omitempty\\\"\"; Kind string \"json:\\\"kind,omitempty\\\"\" }";
     }
 
     /** Detects byte order marks and UTF-16, which Jackson accepts but kube-apiserver does not. */
-    static boolean notUtf8Json(byte[] body) {
+    static boolean isNotUtf8Json(byte[] body) {
         int first = body.length == 0 ? 0 : body[0] & 0xff;
         return first == 0 || first >= 0x80 || (body.length > 1 && body[1] == 0);
     }

@@ -4,7 +4,7 @@ package io.davit.kinds.codec;
 public sealed interface DecodingError {
 
     /** Returns the message of Go's {@code encoding/json}. */
-    String text();
+    String message();
 
     /**
      * The value has the wrong JSON type.
@@ -23,17 +23,17 @@ public sealed interface DecodingError {
         }
 
         @Override
-        public String text() {
+        public String message() {
             return field.isEmpty()
-                    ? textWithoutField()
+                    ? messageWithoutField()
                     : "json: cannot unmarshal " + actual + " into Go struct field " + field + " of type " + type;
         }
 
-        public String textWithoutField() {
+        public String messageWithoutField() {
             return "json: cannot unmarshal " + actual + " into Go value of type " + type;
         }
     }
 
     /** The value has an invalid format for its type, such as a time or quantity. */
-    record Malformed(String text) implements DecodingError {}
+    record Malformed(String message) implements DecodingError {}
 }

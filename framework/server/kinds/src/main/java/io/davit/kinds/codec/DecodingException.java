@@ -8,7 +8,7 @@ final class DecodingException extends RuntimeException {
     private final transient DecodingError reason;
 
     DecodingException(DecodingError reason) {
-        super(reason.text(), null, false, false);
+        super(reason.message(), null, false, false);
         this.reason = reason;
     }
 

@@ -7,7 +7,7 @@ package io.davit.kinds.codec;
 final class FlowDepth {
 
     private final String text;
-    private int at;
+    private int position;
 
     private FlowDepth(String text) {
         this.text = text;
@@ -21,14 +21,14 @@ final class FlowDepth {
     private boolean exceeds(int max) {
         int depth = 0;
         char before = ',';
-        for (; at < text.length(); at++) {
-            char c = text.charAt(at);
+        for (; position < text.length(); position++) {
+            char c = text.charAt(position);
             depth += c == '[' || c == '{' ? 1 : c == ']' || c == '}' ? -1 : 0;
             if (depth > max) {
                 return true;
             }
             boolean blank = c <= ' ';
-            boolean unclear = c == '\'' || c == '#' || (c == '"' && !passString(before));
+            boolean unclear = c == '\'' || c == '#' || (c == '"' && !skipString(before));
             if (unclear || (depth <= 0 && !blank)) {
                 return false;
             }
@@ -38,12 +38,12 @@ final class FlowDepth {
     }
 
     /** Skips a quoted string. A quote starts one only at the beginning of a key or value. */
-    private boolean passString(char before) {
+    private boolean skipString(char before) {
         if ("[{,:".indexOf(before) < 0) {
             return false;
         }
-        for (at++; at < text.length() && text.charAt(at) != '"'; at++) {
-            at += text.charAt(at) == '\\' ? 1 : 0;
+        for (position++; position < text.length() && text.charAt(position) != '"'; position++) {
+            position += text.charAt(position) == '\\' ? 1 : 0;
         }
         return true;
     }

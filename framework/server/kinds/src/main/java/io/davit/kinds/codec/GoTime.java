@@ -19,7 +19,7 @@ final class GoTime {
     private GoTime() {}
 
     /** Returns the normalized timestamp, or null for Go's zero time, the start of year 1. */
-    static @Nullable String normal(String text, boolean micro) {
+    static @Nullable String normalize(String text, boolean micro) {
         try {
             Instant time =
                     Timestamp.parse(text, micro ? Form.MICROS : Form.SECONDS).instant();

@@ -33,11 +33,11 @@ public final class KindCodec {
 
     private static final Map<GroupVersionKind, KindCodec> CACHE = new ConcurrentHashMap<>();
 
-    private final GroupVersionKind expected;
+    private final GroupVersionKind expectedKind;
     private final StructType type;
 
-    private KindCodec(GroupVersionKind expected, StructType type) {
-        this.expected = expected;
+    private KindCodec(GroupVersionKind expectedKind, StructType type) {
+        this.expectedKind = expectedKind;
         this.type = type;
     }
 
@@ -59,32 +59,33 @@ public final class KindCodec {
     }
 
     public GroupVersionKind kind() {
-        return expected;
+        return expectedKind;
     }
 
     public Decoded decodeJson(byte[] body) {
-        if (BodyKinds.notUtf8Json(body)) {
-            throw unreadableJson(body);
+        if (BodyKinds.isNotUtf8Json(body)) {
+            throw invalidJsonError(body);
         }
         try (JsonParser parser = Json.mapper().createParser(body)) {
             JsonToken first = parser.nextToken();
             if (first == null) {
-                throw unreadableJson(body);
+                throw invalidJsonError(body);
             }
             if (first != JsonToken.START_OBJECT && first != JsonToken.VALUE_NULL) {
                 parser.skipChildren();
-                String problem =
-                        parser.nextToken() == null ? BodyKinds.wrongRoot(first) : BodyKinds.syntaxProblem(body);
-                throw BodyKinds.unrecognized(expected, BodyKinds.NO_KIND + problem, body);
+                String problem = parser.nextToken() == null
+                        ? BodyKinds.nonObjectRootMessage(first)
+                        : BodyKinds.syntaxProblem(body);
+                throw BodyKinds.unrecognized(expectedKind, BodyKinds.MISSING_KIND_MESSAGE + problem, body);
             }
             TypedReader reader = new TypedReader(parser);
             ObjectNode object = read(reader, body);
             if (parser.nextToken() != null) {
-                throw unreadableJson(body);
+                throw invalidJsonError(body);
             }
             return finish(object, reader, body, List.of());
         } catch (JacksonException e) {
-            throw unreadableJson(body);
+            throw invalidJsonError(body);
         }
     }
 
@@ -94,7 +95,7 @@ public final class KindCodec {
         try {
             yaml = YamlBody.read(body);
         } catch (YamlBody.InvalidYamlException e) {
-            throw BodyKinds.unrecognized(expected, e.message(), body);
+            throw BodyKinds.unrecognized(expectedKind, e.message(), body);
         }
         return decodeTree(yaml.root(), body, yaml.problems());
     }
@@ -108,11 +109,11 @@ public final class KindCodec {
      * Returns the invalid value for which {@link #decode} rejects a tree; null if the tree is accepted or is rejected
      * for another reason.
      */
-    public @Nullable DecodingError unreadable(JsonNode tree) {
-        return unreadable(tree, type);
+    public @Nullable DecodingError findDecodingError(JsonNode tree) {
+        return findDecodingError(tree, type);
     }
 
-    static @Nullable DecodingError unreadable(JsonNode tree, StructType type) {
+    static @Nullable DecodingError findDecodingError(JsonNode tree, StructType type) {
         try (JsonParser parser = Json.parser(tree)) {
             parser.nextToken();
             TypedReader reader = new TypedReader(parser);
@@ -127,13 +128,13 @@ public final class KindCodec {
      * Normalizes a decoded object in place after it was modified: empty {@code omitempty} fields are removed, and other
      * missing fields are added. An unmodified object is left unchanged.
      */
-    public void complete(ObjectNode object) {
-        Normalization.STORED.complete(object, type);
+    public void normalize(ObjectNode object) {
+        Normalization.STORED.normalize(object, type);
     }
 
-    /** Like {@link #complete}, for an object that is not stored yet, in which an empty list does not become null. */
-    public void completeSent(ObjectNode object) {
-        Normalization.SENT.complete(object, type);
+    /** Like {@link #normalize}, for an object that is not stored yet, in which an empty list does not become null. */
+    public void normalizeUnstored(ObjectNode object) {
+        Normalization.SENT.normalize(object, type);
     }
 
     /** Returns a decoded object with its fields in the order of the Go structs, and unknown fields last. */
@@ -149,18 +150,21 @@ public final class KindCodec {
         return whole.setAll(result);
     }
 
-    /** Applies {@link UnstructuredConverter#problem} to an object of this kind. */
-    public String fit(ObjectNode object) {
-        return UnstructuredConverter.problem(object, type);
+    /** Applies {@link UnstructuredConverter#coerce} to an object of this kind. */
+    public String coerce(ObjectNode object) {
+        return UnstructuredConverter.coerce(object, type);
     }
 
     private Decoded decodeTree(JsonNode tree, byte @Nullable [] body, List<String> previous) {
         byte[] source = body == null ? Json.bytes(tree) : body;
         if (!tree.isObject() && !tree.isNull()) {
-            throw BodyKinds.unrecognized(expected, BodyKinds.NO_KIND + BodyKinds.wrongRoot(tree.asToken()), source);
+            throw BodyKinds.unrecognized(
+                    expectedKind,
+                    BodyKinds.MISSING_KIND_MESSAGE + BodyKinds.nonObjectRootMessage(tree.asToken()),
+                    source);
         }
         if (body != null) {
-            BodyKinds.checkTexts(expected, tree, body);
+            BodyKinds.checkTypeMeta(expectedKind, tree, body);
         }
         try (JsonParser parser = Json.parser(tree)) {
             parser.nextToken();
@@ -174,26 +178,26 @@ public final class KindCodec {
         try {
             return reader.read(type);
         } catch (DecodingException e) {
-            BodyKinds.checkTexts(expected, body);
-            BodyKinds.checkKind(expected, type, BodyKinds.rootTexts(body));
-            throw rejected(e.reason().text());
+            BodyKinds.checkTypeMeta(expectedKind, body);
+            BodyKinds.checkKind(expectedKind, type, BodyKinds.readTypeMeta(body));
+            throw decodeError(e.reason().message());
         }
     }
 
     private Decoded finish(ObjectNode object, TypedReader reader, byte[] body, List<String> previous) {
         DecodingError problem = reader.typeError();
         if (problem != null) {
-            BodyKinds.checkTexts(expected, body);
+            BodyKinds.checkTypeMeta(expectedKind, body);
         }
         GroupVersionKind kind = BodyKinds.checkKind(
-                expected,
+                expectedKind,
                 type,
-                new BodyKinds.RootTexts(
+                new BodyKinds.TypeMeta(
                         object.path("apiVersion").asString(""),
                         object.path("kind").asString(""),
                         body));
         if (problem != null) {
-            throw rejected(problem.text());
+            throw decodeError(problem.message());
         }
         ObjectNode result = withKind(object, kind);
         List<String> problems = new ArrayList<>(previous);
@@ -217,21 +221,21 @@ public final class KindCodec {
 
     /** Creates the error for a body in another encoding whose header cannot be parsed. */
     public ApiException unrecognized(String reason, byte[] body) {
-        return BodyKinds.unrecognized(expected, reason, body);
+        return BodyKinds.unrecognized(expectedKind, reason, body);
     }
 
     /** Creates the error for a body of this kind that cannot be decoded. */
-    public ApiException rejected(String problem) {
-        return rejected(expected, problem);
+    public ApiException decodeError(String problem) {
+        return decodeError(expectedKind, problem);
     }
 
     /** Creates the error for a body of the given kind that cannot be decoded. */
-    public static ApiException rejected(GroupVersionKind kind, String problem) {
-        return rejected(kind, kind, problem);
+    public static ApiException decodeError(GroupVersionKind kind, String problem) {
+        return decodeError(kind, kind, problem);
     }
 
     /** Creates the error for a body whose declared kind differs from the expected one. */
-    public static ApiException rejected(GroupVersionKind kind, GroupVersionKind expected, String problem) {
+    public static ApiException decodeError(GroupVersionKind kind, GroupVersionKind expected, String problem) {
         return ApiException.badRequest(kind.kind() + " in version \"" + kind.version() + "\" cannot be handled as a "
                 + expected.kind() + ": " + problem);
     }
@@ -248,26 +252,28 @@ public final class KindCodec {
      */
     public static GroupVersionKind declaredKind(GroupVersionKind expected, JsonNode root, byte[] body) {
         if (!root.isObject() && !root.isNull()) {
-            throw BodyKinds.unrecognized(expected, BodyKinds.NO_KIND + BodyKinds.wrongRoot(root.asToken()), body);
+            throw BodyKinds.unrecognized(
+                    expected, BodyKinds.MISSING_KIND_MESSAGE + BodyKinds.nonObjectRootMessage(root.asToken()), body);
         }
-        BodyKinds.checkTexts(expected, root, body);
+        BodyKinds.checkTypeMeta(expected, root, body);
         return BodyKinds.groupVersion(expected, root.path("apiVersion").asString(""), body)
                 .kind(root.path("kind").asString(""));
     }
 
     /** Parses a JSON body without checking it against a type. */
-    public static JsonDocument document(GroupVersionKind expected, byte[] body) {
+    public static JsonDocument parseDocument(GroupVersionKind expected, byte[] body) {
         try {
-            if (!BodyKinds.notUtf8Json(body)) {
+            if (!BodyKinds.isNotUtf8Json(body)) {
                 return JsonDocument.read(body);
             }
         } catch (ApiException e) {
             // Reported below, with kube-apiserver's message.
         }
-        throw unrecognized(expected, BodyKinds.NO_KIND + BodyKinds.syntaxProblem(body), body);
+        throw unrecognized(expected, BodyKinds.MISSING_KIND_MESSAGE + BodyKinds.syntaxProblem(body), body);
     }
 
-    private ApiException unreadableJson(byte[] body) {
-        return BodyKinds.unrecognized(expected, BodyKinds.NO_KIND + BodyKinds.syntaxProblem(body), body);
+    private ApiException invalidJsonError(byte[] body) {
+        return BodyKinds.unrecognized(
+                expectedKind, BodyKinds.MISSING_KIND_MESSAGE + BodyKinds.syntaxProblem(body), body);
     }
 }

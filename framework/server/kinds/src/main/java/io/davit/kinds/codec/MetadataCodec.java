@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class MetadataCodec {
 
-    private static final StructType TYPE = TypeTable.get().meta("ObjectMeta");
+    private static final StructType TYPE = TypeTable.get().metaStruct("ObjectMeta");
 
     private MetadataCodec() {}
 
@@ -41,17 +41,17 @@ public final class MetadataCodec {
             ObjectNode metadata = reader.read(TYPE);
             DecodingError problem = reader.typeError();
             if (problem != null) {
-                throw ApiException.badRequest(problem.text());
+                throw ApiException.badRequest(problem.message());
             }
-            Normalization.STORED.complete(metadata, TYPE);
+            Normalization.STORED.normalize(metadata, TYPE);
             return new Metadata(metadata, reader.problems());
         } catch (DecodingException e) {
-            throw ApiException.badRequest(e.reason().text());
+            throw ApiException.badRequest(e.reason().message());
         }
     }
 
     /** Returns the invalid value for which {@link #decode} rejects a tree, or null if it is accepted. */
-    public static @Nullable DecodingError unreadable(JsonNode tree) {
-        return KindCodec.unreadable(tree, TYPE);
+    public static @Nullable DecodingError findDecodingError(JsonNode tree) {
+        return KindCodec.findDecodingError(tree, TYPE);
     }
 }

@@ -25,21 +25,21 @@ enum Normalization {
     /** The form inside an atomic list of an object that is not stored yet. */
     LISTED;
 
-    void complete(ObjectNode object, StructType type) {
+    void normalize(ObjectNode object, StructType type) {
         int unseen = object.size();
         for (Field field : type.fields()) {
             JsonNode value = unseen == 0 ? null : object.get(field.name());
             unseen -= value == null ? 0 : 1;
-            if (value == null || empty(value, field.type())) {
+            if (value == null || isEmpty(value, field.type())) {
                 write(object, field, value);
             } else {
-                Normalization below = this == SENT && value.isArray() && isWhole(field) ? LISTED : this;
+                Normalization below = this == SENT && value.isArray() && isAtomicList(field) ? LISTED : this;
                 below.normalizeChildren(value, field.type());
             }
         }
     }
 
-    private static boolean isWhole(Field field) {
+    private static boolean isAtomicList(Field field) {
         String listType = field.attributes().path("listType").asString("");
         return !listType.equals("map") && !listType.equals("set");
     }
@@ -98,30 +98,30 @@ enum Normalization {
 
     private void normalizeChildren(JsonNode value, GoType type) {
         switch (type) {
-            case StructType struct when value instanceof ObjectNode object -> complete(object, struct);
+            case StructType struct when value instanceof ObjectNode object -> normalize(object, struct);
             case GoType.Pointer pointer -> normalizeChildren(value, pointer.target());
             case GoType.ListOf list
-            when holdsStructs(list.element()) && value instanceof ArrayNode array ->
+            when containsStructs(list.element()) && value instanceof ArrayNode array ->
                 array.forEach(element -> normalizeChildren(element, list.element()));
             case GoType.MapOf map
-            when holdsStructs(map.value()) && value instanceof ObjectNode object ->
+            when containsStructs(map.value()) && value instanceof ObjectNode object ->
                 object.values().forEach(element -> normalizeChildren(element, map.value()));
             default -> {}
         }
     }
 
-    private static boolean holdsStructs(GoType type) {
+    private static boolean containsStructs(GoType type) {
         return switch (type) {
             case StructType ignored -> true;
-            case GoType.Pointer pointer -> holdsStructs(pointer.target());
-            case GoType.ListOf list -> holdsStructs(list.element());
-            case GoType.MapOf map -> holdsStructs(map.value());
+            case GoType.Pointer pointer -> containsStructs(pointer.target());
+            case GoType.ListOf list -> containsStructs(list.element());
+            case GoType.MapOf map -> containsStructs(map.value());
             default -> false;
         };
     }
 
     /** Returns whether the value is empty in the sense of Go's {@code omitempty}. */
-    private static boolean empty(JsonNode value, GoType type) {
+    private static boolean isEmpty(JsonNode value, GoType type) {
         if (value.isNull()) {
             return true;
         }

@@ -59,13 +59,13 @@ final class TypedReader {
 
     /** Reads the value at the parser's current token. */
     ObjectNode read(StructType type) {
-        JsonNode value = value(type, null);
+        JsonNode value = readValue(type, null);
         return value instanceof ObjectNode object ? object : (ObjectNode) ZeroValues.ofType(type);
     }
 
     /** Checks that a nested value can be decoded. */
     void check(GoType type) {
-        value(type, null);
+        readValue(type, null);
     }
 
     /** Returns the first type mismatch, or null if there was none. */
@@ -82,27 +82,27 @@ final class TypedReader {
      * Decodes a value; returns null for the zero value. {@code existing} is the value of an earlier duplicate of this
      * field.
      */
-    private @Nullable JsonNode value(GoType type, @Nullable JsonNode existing) {
+    private @Nullable JsonNode readValue(GoType type, @Nullable JsonNode existing) {
         JsonToken token = parser.currentToken();
         return switch (type) {
             case GoType.Pointer pointer -> {
                 if (token == JsonToken.VALUE_NULL) {
                     yield null;
                 }
-                JsonNode value = value(pointer.target(), existing);
-                yield value == null ? ZeroValues.pointedTo(pointer.target()) : value;
+                JsonNode value = readValue(pointer.target(), existing);
+                yield value == null ? ZeroValues.ofPointerTarget(pointer.target()) : value;
             }
-            case GoType.Basic basic -> token == JsonToken.VALUE_NULL ? existing : basic(basic, token);
-            case StructType struct -> struct(struct, token, existing);
-            case GoType.ListOf list -> list(list, token);
-            case GoType.MapOf map -> map(map, token, existing);
-            case GoType.Bytes bytes -> bytes(bytes, token);
-            case GoType.Custom custom -> custom(custom, token, existing);
+            case GoType.Basic basic -> token == JsonToken.VALUE_NULL ? existing : readBasic(basic, token);
+            case StructType struct -> readStruct(struct, token, existing);
+            case GoType.ListOf list -> readList(list, token);
+            case GoType.MapOf map -> readMap(map, token, existing);
+            case GoType.Bytes bytes -> readBytes(bytes, token);
+            case GoType.Custom custom -> readCustom(custom, token, existing);
             case GoType.Any ignored -> token == JsonToken.VALUE_NULL ? null : parser.readValueAsTree();
         };
     }
 
-    private @Nullable JsonNode basic(GoType.Basic type, JsonToken token) {
+    private @Nullable JsonNode readBasic(GoType.Basic type, JsonToken token) {
         return switch (type.primitive()) {
             case STRING -> {
                 if (token != JsonToken.VALUE_STRING) {
@@ -117,7 +117,7 @@ final class TypedReader {
                     case VALUE_FALSE -> null;
                     default -> typeMismatch(type, token);
                 };
-            case INT32, INT64 -> integer(type, token);
+            case INT32, INT64 -> readInteger(type, token);
             case FLOAT64 -> {
                 if (!token.isNumeric()) {
                     yield typeMismatch(type, token);
@@ -126,12 +126,12 @@ final class TypedReader {
                 if (!Double.isFinite(number)) {
                     yield numberMismatch(type);
                 }
-                yield number == 0 ? null : number(number);
+                yield number == 0 ? null : numberNode(number);
             }
         };
     }
 
-    private static JsonNode number(double number) {
+    private static JsonNode numberNode(double number) {
         if (number == Math.rint(number) && Math.abs(number) < 1e15) {
             return integerNode((long) number);
         }
@@ -143,7 +143,7 @@ final class TypedReader {
         return value == (int) value ? IntNode.valueOf((int) value) : LongNode.valueOf(value);
     }
 
-    private @Nullable JsonNode integer(GoType.Basic type, JsonToken token) {
+    private @Nullable JsonNode readInteger(GoType.Basic type, JsonToken token) {
         if (token == JsonToken.VALUE_NUMBER_FLOAT) {
             return numberMismatch(type);
         }
@@ -162,7 +162,7 @@ final class TypedReader {
         return value == 0 ? null : integerNode(value);
     }
 
-    private @Nullable JsonNode struct(StructType type, JsonToken token, @Nullable JsonNode existing) {
+    private @Nullable JsonNode readStruct(StructType type, JsonToken token, @Nullable JsonNode existing) {
         if (token == JsonToken.VALUE_NULL) {
             return existing;
         }
@@ -186,18 +186,18 @@ final class TypedReader {
             path.append(length == 0 ? "" : ".").append(name);
             int index = type.indexOf(name);
             if (index < 0) {
-                problem("unknown field");
+                recordStrictError("unknown field");
                 parser.skipChildren();
             } else {
                 if (seen[index]) {
-                    problem("duplicate field");
+                    recordStrictError("duplicate field");
                 }
                 seen[index] = true;
                 int above = fieldStack.size();
                 fieldStack.addAll(type.enclosingStructs(index));
                 fieldStack.add(name);
                 JsonNode before = values[index];
-                values[index] = value(fields.get(index).type(), before != null && before.isNull() ? null : before);
+                values[index] = readValue(fields.get(index).type(), before != null && before.isNull() ? null : before);
                 fieldStack.subList(above, fieldStack.size()).clear();
             }
             path.setLength(length);
@@ -222,7 +222,7 @@ final class TypedReader {
         return object;
     }
 
-    private @Nullable JsonNode list(GoType.ListOf type, JsonToken token) {
+    private @Nullable JsonNode readList(GoType.ListOf type, JsonToken token) {
         if (token == JsonToken.VALUE_NULL) {
             return null;
         }
@@ -233,14 +233,14 @@ final class TypedReader {
         int length = path.length();
         while (parser.nextToken() != JsonToken.END_ARRAY) {
             path.append('[').append(array.size()).append(']');
-            JsonNode element = value(type.element(), null);
+            JsonNode element = readValue(type.element(), null);
             array.add(element == null ? ZeroValues.ofElement(type.element()) : element);
             path.setLength(length);
         }
         return array;
     }
 
-    private @Nullable JsonNode map(GoType.MapOf type, JsonToken token, @Nullable JsonNode existing) {
+    private @Nullable JsonNode readMap(GoType.MapOf type, JsonToken token, @Nullable JsonNode existing) {
         if (token == JsonToken.VALUE_NULL) {
             return null;
         }
@@ -257,9 +257,9 @@ final class TypedReader {
             parser.nextToken();
             path.append(length == 0 ? "" : ".").append(name);
             if (!seen.add(name)) {
-                problem("duplicate field");
+                recordStrictError("duplicate field");
             }
-            JsonNode element = value(type.value(), null);
+            JsonNode element = readValue(type.value(), null);
             object.set(name, element == null ? ZeroValues.ofElement(type.value()) : element);
             sorted &= last.compareTo(name) <= 0;
             last = name;
@@ -277,7 +277,7 @@ final class TypedReader {
         return sorted;
     }
 
-    private @Nullable JsonNode bytes(GoType.Bytes type, JsonToken token) {
+    private @Nullable JsonNode readBytes(GoType.Bytes type, JsonToken token) {
         return switch (token) {
             case VALUE_NULL -> null;
             case VALUE_STRING -> {
@@ -289,18 +289,18 @@ final class TypedReader {
                 }
                 yield StringNode.valueOf(canonical);
             }
-            case START_ARRAY -> byteList();
+            case START_ARRAY -> readByteList();
             default -> typeMismatch(type, token);
         };
     }
 
     /** Decodes bytes that are given as a list of numbers. */
-    private @Nullable JsonNode byteList() {
+    private @Nullable JsonNode readByteList() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         GoType.Basic each = new GoType.Basic(GoType.Primitive.INT32, "uint8");
         while (parser.nextToken() != JsonToken.END_ARRAY) {
             JsonToken token = parser.currentToken();
-            JsonNode number = token == JsonToken.VALUE_NULL ? null : basic(each, token);
+            JsonNode number = token == JsonToken.VALUE_NULL ? null : readBasic(each, token);
             int value = number == null ? 0 : number.asInt(0);
             if (value < 0 || value > 255) {
                 numberMismatch(each);
@@ -310,29 +310,29 @@ final class TypedReader {
         return bytes.size() == 0 ? null : StringNode.valueOf(Base64.getEncoder().encodeToString(bytes.toByteArray()));
     }
 
-    private @Nullable JsonNode custom(GoType.Custom type, JsonToken token, @Nullable JsonNode existing) {
-        return switch (type.form()) {
-            case TIME -> time(token, false);
-            case MICRO_TIME -> time(token, true);
-            case QUANTITY -> quantity(token);
-            case INT_OR_STRING -> intOrString(token);
+    private @Nullable JsonNode readCustom(GoType.Custom type, JsonToken token, @Nullable JsonNode existing) {
+        return switch (type.encoding()) {
+            case TIME -> readTime(token, false);
+            case MICRO_TIME -> readTime(token, true);
+            case QUANTITY -> readQuantity(token);
+            case INT_OR_STRING -> readIntOrString(token);
             case RAW_EXTENSION, FIELDS_V1, JSON -> token == JsonToken.VALUE_NULL ? existing : parser.readValueAsTree();
-            case SCHEMA_OR_ARRAY, SCHEMA_OR_BOOL, SCHEMA_OR_STRINGS -> schemaOr(type.form(), token);
+            case SCHEMA_OR_ARRAY, SCHEMA_OR_BOOL, SCHEMA_OR_STRINGS -> readSchemaUnion(type.encoding(), token);
         };
     }
 
-    private @Nullable JsonNode time(JsonToken token, boolean micro) {
+    private @Nullable JsonNode readTime(JsonToken token, boolean micro) {
         if (token == JsonToken.VALUE_NULL) {
             return null;
         }
         if (token != JsonToken.VALUE_STRING) {
             throw new DecodingException(wrongType(tokenName(token), "string"));
         }
-        String time = GoTime.normal(parser.getString(), micro);
+        String time = GoTime.normalize(parser.getString(), micro);
         return time == null ? null : StringNode.valueOf(time);
     }
 
-    private @Nullable JsonNode quantity(JsonToken token) {
+    private @Nullable JsonNode readQuantity(JsonToken token) {
         if (token == JsonToken.VALUE_NULL) {
             return null;
         }
@@ -349,7 +349,7 @@ final class TypedReader {
         }
     }
 
-    private @Nullable JsonNode intOrString(JsonToken token) {
+    private @Nullable JsonNode readIntOrString(JsonToken token) {
         if (token == JsonToken.VALUE_STRING) {
             return StringNode.valueOf(toWellFormed(parser.getString()));
         }
@@ -358,24 +358,24 @@ final class TypedReader {
         }
         if (token == JsonToken.VALUE_NUMBER_INT) {
             GoType.Basic int32 = new GoType.Basic(GoType.Primitive.INT32, "int32");
-            JsonNode number = integer(int32, token);
+            JsonNode number = readInteger(int32, token);
             return number == null ? IntNode.valueOf(0) : number;
         }
         throw new DecodingException(
                 wrongType(token.isNumeric() ? "number " + parser.getString() : tokenName(token), "int32"));
     }
 
-    private @Nullable JsonNode schemaOr(GoType.Form form, JsonToken token) {
+    private @Nullable JsonNode readSchemaUnion(GoType.CustomEncoding form, JsonToken token) {
         if (token == JsonToken.VALUE_NULL) {
             return null;
         }
-        StructType schema =
-                TypeTable.get().required("io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps");
+        StructType schema = TypeTable.get()
+                .requireStruct("io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps");
         if (token == JsonToken.START_OBJECT) {
             // Go uses a custom unmarshaler for these, which does not report unknown fields.
             boolean outer = suppressErrors;
             suppressErrors = true;
-            JsonNode value = value(schema, null);
+            JsonNode value = readValue(schema, null);
             suppressErrors = outer;
             return value;
         }
@@ -390,34 +390,34 @@ final class TypedReader {
                 if (token != JsonToken.START_ARRAY) {
                     throw new DecodingException("string array or JSON schema expected");
                 }
-                yield elements(new GoType.Basic(GoType.Primitive.STRING, "string"));
+                yield readElements(new GoType.Basic(GoType.Primitive.STRING, "string"));
             }
-            default -> token == JsonToken.START_ARRAY ? elements(schema) : skipped();
+            default -> token == JsonToken.START_ARRAY ? readElements(schema) : skipValue();
         };
     }
 
-    private ArrayNode elements(GoType type) {
+    private ArrayNode readElements(GoType type) {
         ArrayNode array = Json.array();
         while (parser.nextToken() != JsonToken.END_ARRAY) {
-            JsonNode element = value(type, null);
+            JsonNode element = readValue(type, null);
             array.add(element == null ? ZeroValues.ofElement(type) : element);
         }
         return array;
     }
 
-    private @Nullable JsonNode skipped() {
+    private @Nullable JsonNode skipValue() {
         parser.skipChildren();
         return null;
     }
 
     private @Nullable JsonNode typeMismatch(GoType type, JsonToken token) {
-        recordError(wrongType(tokenName(token), type.display()));
+        recordError(wrongType(tokenName(token), type.displayName()));
         parser.skipChildren();
         return null;
     }
 
     private @Nullable JsonNode numberMismatch(GoType type) {
-        recordError(wrongType("number " + parser.getString(), type.display()));
+        recordError(wrongType("number " + parser.getString(), type.displayName()));
         return null;
     }
 
@@ -443,7 +443,7 @@ final class TypedReader {
         };
     }
 
-    private void problem(String description) {
+    private void recordStrictError(String description) {
         if (!suppressErrors && problems.size() < MAX_PROBLEMS) {
             problems.add(description + " \"" + path + "\"");
         }

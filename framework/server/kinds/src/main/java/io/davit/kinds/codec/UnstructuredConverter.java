@@ -17,11 +17,11 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class UnstructuredConverter {
 
-    private static final class Misfit extends RuntimeException {
+    private static final class TypeMismatchException extends RuntimeException {
 
         private static final long serialVersionUID = 1L;
 
-        Misfit(String message) {
+        TypeMismatchException(String message) {
             super(message, null, false, false);
         }
     }
@@ -29,111 +29,111 @@ final class UnstructuredConverter {
     private UnstructuredConverter() {}
 
     /** Coerces the tree in place, and returns the first type mismatch; empty on success. */
-    static String problem(ObjectNode tree, StructType type) {
+    static String coerce(ObjectNode tree, StructType type) {
         try {
-            struct(tree, type);
+            convertStruct(tree, type);
             return "";
-        } catch (Misfit | DecodingException e) {
+        } catch (TypeMismatchException | DecodingException e) {
             String message = e.getMessage();
             return message == null ? "" : message;
         }
     }
 
-    private static JsonNode value(JsonNode value, GoType type) {
+    private static JsonNode convertValue(JsonNode value, GoType type) {
         if (value.isNull()) {
             return value;
         }
         return switch (type) {
-            case GoType.Pointer pointer -> value(value, pointer.target());
-            case GoType.Basic basic -> basic(value, basic);
+            case GoType.Pointer pointer -> convertValue(value, pointer.target());
+            case GoType.Basic basic -> convertBasic(value, basic);
             case StructType struct -> {
                 if (!(value instanceof ObjectNode object)) {
-                    throw new Misfit("cannot restore struct from: " + kind(value));
+                    throw new TypeMismatchException("cannot restore struct from: " + kind(value));
                 }
-                struct(object, struct);
+                convertStruct(object, struct);
                 yield object;
             }
-            case GoType.ListOf list -> list(value, list);
-            case GoType.MapOf map -> map(value, map);
-            case GoType.Bytes ignored -> bytes(value);
-            case GoType.Custom custom -> custom(value, custom);
+            case GoType.ListOf list -> convertList(value, list);
+            case GoType.MapOf map -> convertMap(value, map);
+            case GoType.Bytes ignored -> convertBytes(value);
+            case GoType.Custom custom -> convertCustom(value, custom);
             case GoType.Any ignored -> value;
         };
     }
 
-    private static void struct(ObjectNode object, StructType type) {
+    private static void convertStruct(ObjectNode object, StructType type) {
         for (Field field : type.fields()) {
             JsonNode value = object.get(field.name());
             if (value != null) {
-                object.set(field.name(), value(value, field.type()));
+                object.set(field.name(), convertValue(value, field.type()));
             }
         }
     }
 
-    private static JsonNode list(JsonNode value, GoType.ListOf type) {
+    private static JsonNode convertList(JsonNode value, GoType.ListOf type) {
         if (!(value instanceof ArrayNode array)) {
-            throw new Misfit("cannot restore slice from " + kind(value));
+            throw new TypeMismatchException("cannot restore slice from " + kind(value));
         }
         for (int i = 0; i < array.size(); i++) {
-            array.set(i, value(array.get(i), type.element()));
+            array.set(i, convertValue(array.get(i), type.element()));
         }
         return array;
     }
 
-    private static JsonNode map(JsonNode value, GoType.MapOf type) {
+    private static JsonNode convertMap(JsonNode value, GoType.MapOf type) {
         if (!(value instanceof ObjectNode object)) {
-            throw new Misfit("cannot restore map from " + kind(value));
+            throw new TypeMismatchException("cannot restore map from " + kind(value));
         }
-        object.properties().forEach(member -> member.setValue(value(member.getValue(), type.value())));
+        object.properties().forEach(member -> member.setValue(convertValue(member.getValue(), type.value())));
         return object;
     }
 
-    private static JsonNode bytes(JsonNode value) {
+    private static JsonNode convertBytes(JsonNode value) {
         if (value.isString()) {
             String problem = GoBytes.canonical(value.stringValue()) == null ? GoBytes.problem(value.stringValue()) : "";
             if (!problem.isEmpty()) {
-                throw new Misfit("error decoding from json: " + problem);
+                throw new TypeMismatchException("error decoding from json: " + problem);
             }
         } else if (!value.isArray()) {
-            throw new Misfit("cannot restore slice from " + kind(value));
+            throw new TypeMismatchException("cannot restore slice from " + kind(value));
         }
         return value;
     }
 
     /** Types with custom unmarshaling have their own error messages. */
-    private static JsonNode custom(JsonNode value, GoType.Custom type) {
+    private static JsonNode convertCustom(JsonNode value, GoType.Custom type) {
         try (JsonParser parser = Json.parser(value)) {
             parser.nextToken();
             TypedReader reader = new TypedReader(parser);
             reader.check(type);
             DecodingError problem = reader.typeError();
             if (problem != null) {
-                throw new Misfit(problem.text());
+                throw new TypeMismatchException(problem.message());
             }
         }
         return value;
     }
 
-    private static JsonNode basic(JsonNode value, GoType.Basic type) {
+    private static JsonNode convertBasic(JsonNode value, GoType.Basic type) {
         return switch (type.primitive()) {
             case STRING -> {
                 if (value.isString()) {
                     yield value;
                 }
                 // Go can convert an integer to a string, so the message for integers differs.
-                throw value.isIntegralNumber() ? conversionError("int64", type) : unknown("string");
+                throw value.isIntegralNumber() ? conversionError("int64", type) : unrecognizedType("string");
             }
             case BOOL -> {
                 if (value.isBoolean()) {
                     yield value;
                 }
-                throw unknown("bool");
+                throw unrecognizedType("bool");
             }
             case FLOAT64 -> {
                 if (value.isNumber()) {
                     yield value;
                 }
-                throw unknown("float64");
+                throw unrecognizedType("float64");
             }
             case INT32 -> {
                 long integer = toLong(value, type, "int32");
@@ -145,7 +145,7 @@ final class UnstructuredConverter {
 
     private static long toLong(JsonNode value, GoType.Basic type, String kind) {
         if (!value.isNumber()) {
-            throw unknown(kind);
+            throw unrecognizedType(kind);
         }
         if (!value.isIntegralNumber() && value.doubleValue() != Math.rint(value.doubleValue())) {
             throw conversionError("float64", type);
@@ -153,12 +153,12 @@ final class UnstructuredConverter {
         return value.isIntegralNumber() ? value.bigIntegerValue().longValue() : (long) value.doubleValue();
     }
 
-    private static Misfit conversionError(String from, GoType.Basic type) {
-        return new Misfit("cannot convert " + from + " to " + type.display());
+    private static TypeMismatchException conversionError(String from, GoType.Basic type) {
+        return new TypeMismatchException("cannot convert " + from + " to " + type.displayName());
     }
 
-    private static Misfit unknown(String kind) {
-        return new Misfit("unrecognized type: " + kind);
+    private static TypeMismatchException unrecognizedType(String kind) {
+        return new TypeMismatchException("unrecognized type: " + kind);
     }
 
     private static String kind(JsonNode value) {

@@ -41,26 +41,26 @@ public final class YamlBody {
     private static final int MAX_NODES = 1_000_000;
 
     /** Equivalent to half a million collections at depth 20, which takes seconds to parse. */
-    private static final long MAX_LEVELS = 10_000_000;
+    private static final long MAX_TOTAL_DEPTH = 10_000_000;
 
     private static final int MAX_BYTES = 64 << 20;
     private static final String TOO_DEEP = "yaml: exceeded max depth of " + Json.MAX_DEPTH;
-    private static final String CORE = "tag:yaml.org,2002:";
+    private static final String CORE_TAG_PREFIX = "tag:yaml.org,2002:";
 
     private final Iterator<Event> events;
     private final Map<String, JsonNode> anchors = new HashMap<>();
     /** The anchors of the collections that are currently open. */
-    private final Set<String> open = new HashSet<>();
+    private final Set<String> openAnchors = new HashSet<>();
 
     private final List<String> duplicates = new ArrayList<>();
     private @Nullable Event lastEvent;
     private JsonNode root = NullNode.getInstance();
     private int line;
-    private int nodes;
+    private int nodeCount;
     private int depth;
 
     /** The sum of the depths of all flow-style collections. */
-    private long levels;
+    private long totalDepth;
 
     private boolean tooDeep;
 
@@ -86,7 +86,7 @@ public final class YamlBody {
     /** Parses the first document. */
     public static YamlBody read(byte[] text) throws InvalidYamlException {
         YamlBody body = new YamlBody(parse(text));
-        body.document();
+        body.readDocument();
         return body;
     }
 
@@ -95,11 +95,11 @@ public final class YamlBody {
         Iterator<Event> events = parse(text);
         List<YamlBody> all = new ArrayList<>();
         YamlBody body = new YamlBody(events);
-        while (body.document()) {
+        while (body.readDocument()) {
             all.add(body);
             YamlBody next = new YamlBody(events);
-            next.nodes = body.nodes;
-            next.levels = body.levels;
+            next.nodeCount = body.nodeCount;
+            next.totalDepth = body.totalDepth;
             body = next;
         }
         return all;
@@ -136,7 +136,7 @@ public final class YamlBody {
     }
 
     /** Reads the next document; returns false if there is none. */
-    private boolean document() throws InvalidYamlException {
+    private boolean readDocument() throws InvalidYamlException {
         try {
             return nextDocument();
         } catch (MarkedYamlEngineException e) {
@@ -156,8 +156,8 @@ public final class YamlBody {
         lastEvent = events.next();
         if (lastEvent instanceof CollectionStartEvent start) {
             depth++;
-            levels += start.isFlow() ? depth : 0;
-            tooDeep = depth > Json.MAX_DEPTH || levels > MAX_LEVELS;
+            totalDepth += start.isFlow() ? depth : 0;
+            tooDeep = depth > Json.MAX_DEPTH || totalDepth > MAX_TOTAL_DEPTH;
             if (tooDeep) {
                 throw new InvalidYamlException(
                         depth > Json.MAX_DEPTH ? TOO_DEEP : "yaml: too many nested lists and maps");
@@ -176,7 +176,7 @@ public final class YamlBody {
                 try {
                     Event first = next();
                     line = first.getStartMark().map(Mark::getLine).orElse(0) + 1;
-                    root = node(first);
+                    root = readNode(first);
                 } catch (InvalidYamlException e) {
                     if (!tooDeep) {
                         skipToDocumentEnd();
@@ -199,15 +199,15 @@ public final class YamlBody {
         }
     }
 
-    private JsonNode node(Event event) throws InvalidYamlException {
-        if (++nodes > MAX_NODES) {
+    private JsonNode readNode(Event event) throws InvalidYamlException {
+        if (++nodeCount > MAX_NODES) {
             throw new InvalidYamlException("yaml: document contains excessive aliasing");
         }
         return switch (event) {
             case AliasEvent alias -> resolveAlias(alias);
-            case ScalarEvent scalar -> registerAnchor(scalar, scalar(scalar));
-            case SequenceStartEvent start -> sequence(start);
-            case MappingStartEvent start -> mapping(start);
+            case ScalarEvent scalar -> registerAnchor(scalar, readScalar(scalar));
+            case SequenceStartEvent start -> readSequence(start);
+            case MappingStartEvent start -> readMapping(start);
             default -> throw new InvalidYamlException("yaml: unexpected " + event.getEventId());
         };
     }
@@ -220,54 +220,54 @@ public final class YamlBody {
     private JsonNode resolveAlias(AliasEvent alias) throws InvalidYamlException {
         String name = alias.getAlias().getValue();
         JsonNode node = anchors.get(name);
-        if (open.contains(name)) {
+        if (openAnchors.contains(name)) {
             throw new InvalidYamlException("yaml: anchor '" + name + "' value contains itself");
         }
         if (node == null) {
             throw new InvalidYamlException("yaml: unknown anchor '" + name + "' referenced");
         }
-        count(node);
+        countNodes(node);
         return node.deepCopy();
     }
 
     /** Counts nodes, including copies made for aliases, so that a short document cannot expand without limit. */
-    private void count(JsonNode node) throws InvalidYamlException {
-        nodes += 1;
-        if (nodes > MAX_NODES) {
+    private void countNodes(JsonNode node) throws InvalidYamlException {
+        nodeCount += 1;
+        if (nodeCount > MAX_NODES) {
             throw new InvalidYamlException("yaml: document contains excessive aliasing");
         }
         for (JsonNode child : node) {
-            count(child);
+            countNodes(child);
         }
     }
 
-    private ArrayNode sequence(SequenceStartEvent start) throws InvalidYamlException {
+    private ArrayNode readSequence(SequenceStartEvent start) throws InvalidYamlException {
         enter(start);
         ArrayNode array = Json.array();
         for (Event event = next(); event.getEventId() != Event.ID.SequenceEnd; event = next()) {
-            array.add(node(event));
+            array.add(readNode(event));
         }
         leave(start, array);
         return array;
     }
 
-    private ObjectNode mapping(MappingStartEvent start) throws InvalidYamlException {
+    private ObjectNode readMapping(MappingStartEvent start) throws InvalidYamlException {
         enter(start);
         ObjectNode object = Json.object();
         ObjectNode merged = Json.object();
         for (Event event = next(); event.getEventId() != Event.ID.MappingEnd; event = next()) {
-            if (event instanceof ScalarEvent key && merges(key)) {
-                merge(node(next()), merged);
+            if (event instanceof ScalarEvent key && isMergeKey(key)) {
+                merge(readNode(next()), merged);
                 continue;
             }
-            JsonNode keyNode = node(event);
+            JsonNode keyNode = readNode(event);
             String key = key(keyNode);
             Event value = next();
             if (object.has(key)) {
                 int line = value.getStartMark().map(Mark::getLine).orElse(0) + 1;
                 duplicates.add("line " + line + ": key " + Json.text(keyNode) + " already set in map");
             }
-            object.set(key, node(value));
+            object.set(key, readNode(value));
         }
         merged.properties().forEach(member -> object.putIfAbsent(member.getKey(), member.getValue()));
         leave(start, object);
@@ -275,15 +275,15 @@ public final class YamlBody {
     }
 
     private void enter(CollectionStartEvent start) {
-        start.getAnchor().map(Anchor::getValue).ifPresent(open::add);
+        start.getAnchor().map(Anchor::getValue).ifPresent(openAnchors::add);
     }
 
     private void leave(CollectionStartEvent start, JsonNode read) {
-        start.getAnchor().map(Anchor::getValue).ifPresent(open::remove);
+        start.getAnchor().map(Anchor::getValue).ifPresent(openAnchors::remove);
         registerAnchor(start, read);
     }
 
-    private static boolean merges(ScalarEvent key) {
+    private static boolean isMergeKey(ScalarEvent key) {
         return key.getScalarStyle() == ScalarStyle.PLAIN && key.getValue().equals("<<");
     }
 
@@ -305,14 +305,14 @@ public final class YamlBody {
             throw new InvalidYamlException("yaml: invalid map key: " + YamlKey.format(key));
         }
         if (key.isNull()) {
-            JsonNode value = node(next());
+            JsonNode value = readNode(next());
             String formatted = value.isNull() ? "<nil>" : value.isString() ? value.asString() : YamlKey.format(value);
             throw new InvalidYamlException("unsupported map key of type: %!s(<nil>), key: <nil>, value: " + formatted);
         }
         return key.asString("");
     }
 
-    private static JsonNode scalar(ScalarEvent event) throws InvalidYamlException {
+    private static JsonNode readScalar(ScalarEvent event) throws InvalidYamlException {
         @Nullable String tag = event.getTag().orElse(null);
         if (tag == null) {
             return event.getScalarStyle() == ScalarStyle.PLAIN
@@ -320,9 +320,12 @@ public final class YamlBody {
                     : YamlScalar.text(event.getValue());
         }
         return switch (tag) {
-            case CORE + "binary" -> YamlScalar.binary(event.getValue());
-            case CORE + "bool", CORE + "int", CORE + "float", CORE + "null" ->
-                YamlScalar.resolveTagged(event.getValue(), tag.substring(CORE.length()));
+            case CORE_TAG_PREFIX + "binary" -> YamlScalar.binary(event.getValue());
+            case CORE_TAG_PREFIX + "bool",
+                    CORE_TAG_PREFIX + "int",
+                    CORE_TAG_PREFIX + "float",
+                    CORE_TAG_PREFIX + "null" ->
+                YamlScalar.resolveTagged(event.getValue(), tag.substring(CORE_TAG_PREFIX.length()));
             default -> YamlScalar.text(event.getValue());
         };
     }

@@ -17,7 +17,7 @@ final class YamlCharset {
      */
     static String of(byte[] bytes) throws YamlBody.InvalidYamlException {
         int first = bytes.length < 2 ? 0 : (bytes[0] & 0xff) << 8 | (bytes[1] & 0xff);
-        String text = first == 0xFEFF || first == 0xFFFE ? utf16(bytes, first == 0xFEFF) : utf8(bytes);
+        String text = first == 0xFEFF || first == 0xFFFE ? decodeUtf16(bytes, first == 0xFEFF) : decodeUtf8(bytes);
         int start = 0;
         while (start < text.length() && text.charAt(start) == BYTE_ORDER_MARK) {
             start++;
@@ -25,13 +25,13 @@ final class YamlCharset {
         return text.substring(start);
     }
 
-    private static String utf16(byte[] bytes, boolean bigEndian) throws YamlBody.InvalidYamlException {
-        if (bytes.length % 2 != 0 && !endsInHalfAPair(bytes, bigEndian)) {
+    private static String decodeUtf16(byte[] bytes, boolean bigEndian) throws YamlBody.InvalidYamlException {
+        if (bytes.length % 2 != 0 && !endsInLoneSurrogate(bytes, bigEndian)) {
             throw new YamlBody.InvalidYamlException("yaml: incomplete UTF-16 character");
         }
         StringBuilder text = new StringBuilder(bytes.length / 2);
         for (int at = 2; at + 1 < bytes.length; at += 2) {
-            char unit = unit(bytes, at, bigEndian);
+            char unit = codeUnit(bytes, at, bigEndian);
             text.append(unit);
             if (Character.isLowSurrogate(unit)) {
                 throw new YamlBody.InvalidYamlException("yaml: unexpected low surrogate area");
@@ -41,7 +41,7 @@ final class YamlCharset {
                 if (at + 1 >= bytes.length) {
                     throw new YamlBody.InvalidYamlException("yaml: incomplete UTF-16 surrogate pair");
                 }
-                char low = unit(bytes, at, bigEndian);
+                char low = codeUnit(bytes, at, bigEndian);
                 if (!Character.isLowSurrogate(low)) {
                     throw new YamlBody.InvalidYamlException("yaml: expected low surrogate area");
                 }
@@ -53,20 +53,20 @@ final class YamlCharset {
         return text.toString();
     }
 
-    private static boolean endsInHalfAPair(byte[] bytes, boolean bigEndian) {
-        return bytes.length > 4 && Character.isHighSurrogate(unit(bytes, bytes.length - 3, bigEndian));
+    private static boolean endsInLoneSurrogate(byte[] bytes, boolean bigEndian) {
+        return bytes.length > 4 && Character.isHighSurrogate(codeUnit(bytes, bytes.length - 3, bigEndian));
     }
 
-    private static char unit(byte[] bytes, int at, boolean bigEndian) {
+    private static char codeUnit(byte[] bytes, int at, boolean bigEndian) {
         int first = bytes[at] & 0xff;
         int second = bytes[at + 1] & 0xff;
         return (char) (bigEndian ? first << 8 | second : second << 8 | first);
     }
 
-    private static String utf8(byte[] bytes) throws YamlBody.InvalidYamlException {
+    private static String decodeUtf8(byte[] bytes) throws YamlBody.InvalidYamlException {
         for (int at = 0; at < bytes.length; ) {
             int lead = bytes[at] & 0xff;
-            int width = width(lead);
+            int width = sequenceLength(lead);
             if (width == 0) {
                 throw new YamlBody.InvalidYamlException("yaml: invalid leading UTF-8 octet");
             }
@@ -80,7 +80,7 @@ final class YamlCharset {
     }
 
     /** Returns the length of the UTF-8 sequence with this lead byte, or 0 if the byte is invalid. */
-    private static int width(int lead) {
+    private static int sequenceLength(int lead) {
         if (lead < 0x80) {
             return 1;
         }
@@ -117,13 +117,13 @@ final class YamlCharset {
     }
 
     private static void requireAllowed(int code) throws YamlBody.InvalidYamlException {
-        if (!allowed(code)) {
+        if (!isAllowed(code)) {
             throw new YamlBody.InvalidYamlException("yaml: control characters are not allowed");
         }
     }
 
     /** @see <a href="https://yaml.org/spec/1.1/#id868524">YAML 1.1, character set</a> */
-    private static boolean allowed(int code) {
+    private static boolean isAllowed(int code) {
         if (code < 0x7f) {
             return code >= 0x20 || code == '\t' || code == '\n' || code == '\r';
         }

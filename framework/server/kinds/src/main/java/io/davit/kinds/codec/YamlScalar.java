@@ -18,10 +18,10 @@ import tools.jackson.databind.node.StringNode;
 /** Resolves plain scalars according to YAML 1.1. */
 final class YamlScalar {
 
-    private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
-    private static final Set<String> TRUES =
+    private static final Set<String> NULL_LITERALS = Set.of("", "~", "null", "Null", "NULL");
+    private static final Set<String> TRUE_LITERALS =
             Set.of("y", "Y", "yes", "Yes", "YES", "true", "True", "TRUE", "on", "On", "ON");
-    private static final Set<String> FALSES =
+    private static final Set<String> FALSE_LITERALS =
             Set.of("n", "N", "no", "No", "NO", "false", "False", "FALSE", "off", "Off", "OFF");
     private static final Pattern FLOAT = Pattern.compile("[-+]?(\\.[0-9]+|[0-9]+(\\.[0-9]*)?)([eE][-+]?[0-9]+)?");
     private static final Pattern NOT_FINITE = Pattern.compile("[-+]?\\.(inf|Inf|INF)|\\.(nan|NaN|NAN)");
@@ -52,13 +52,13 @@ final class YamlScalar {
     }
 
     static JsonNode resolvePlain(String value) throws YamlBody.InvalidYamlException {
-        if (NULLS.contains(value)) {
+        if (NULL_LITERALS.contains(value)) {
             return NullNode.getInstance();
         }
-        if (TRUES.contains(value)) {
+        if (TRUE_LITERALS.contains(value)) {
             return BooleanNode.TRUE;
         }
-        if (FALSES.contains(value)) {
+        if (FALSE_LITERALS.contains(value)) {
             return BooleanNode.FALSE;
         }
         char first = value.charAt(0);

@@ -13,9 +13,9 @@ import org.snakeyaml.engine.v2.exceptions.ScannerException;
 final class YamlSyntaxErrors {
 
     /** The prefix of a SnakeYAML message, and libyaml's message for the same error. */
-    private record Translation(String parserMessage, String libyaml) {}
+    private record Translation(String parserMessage, String libyamlMessage) {}
 
-    private static final String SEQUENCE = "while parsing a block collection";
+    private static final String BLOCK_COLLECTION_CONTEXT = "while parsing a block collection";
 
     private static final List<Translation> TRANSLATIONS = List.of(
             new Translation("mapping values are not allowed", "mapping values are not allowed in this context"),
@@ -51,15 +51,15 @@ final class YamlSyntaxErrors {
      * @param before the last event that was read
      */
     static String describe(MarkedYamlEngineException e, @Nullable Event before) {
-        return "yaml: " + line(e) + problem(e, before);
+        return "yaml: " + formatLine(e) + problem(e, before);
     }
 
     /**
      * Formats the line number like libyaml, whose scanner counts from 1 and whose parser counts from 0, omitting it for
      * the first line.
      */
-    private static String line(MarkedYamlEngineException e) {
-        int line = e.getProblemMark().map(Mark::getLine).orElse(0) + (endsInALine(e) ? 1 : 0);
+    private static String formatLine(MarkedYamlEngineException e) {
+        int line = e.getProblemMark().map(Mark::getLine).orElse(0) + (endsMidLine(e) ? 1 : 0);
         if (line == 0) {
             return "";
         }
@@ -67,7 +67,7 @@ final class YamlSyntaxErrors {
     }
 
     /** Returns whether the input ends without a line break. libyaml still places the end on the following line. */
-    private static boolean endsInALine(MarkedYamlEngineException e) {
+    private static boolean endsMidLine(MarkedYamlEngineException e) {
         @Nullable String problem = e.getProblem();
         return problem != null
                 && problem.contains("<stream end>")
@@ -75,7 +75,7 @@ final class YamlSyntaxErrors {
     }
 
     /** Returns whether only line breaks lie between the scalar and the error. */
-    private static boolean reaches(ScalarEvent scalar, MarkedYamlEngineException e) {
+    private static boolean isAdjacentTo(ScalarEvent scalar, MarkedYamlEngineException e) {
         Optional<Mark> end = scalar.getEndMark();
         Optional<Mark> problem = e.getProblemMark();
         if (end.isEmpty() || problem.isEmpty()) {
@@ -89,7 +89,9 @@ final class YamlSyntaxErrors {
     private static String problem(MarkedYamlEngineException e, @Nullable Event before) {
         @Nullable String said = e.getProblem();
         String problem = said == null ? "" : said;
-        if (problem.startsWith("found character '\\t") && before instanceof ScalarEvent scalar && reaches(scalar, e)) {
+        if (problem.startsWith("found character '\\t")
+                && before instanceof ScalarEvent scalar
+                && isAdjacentTo(scalar, e)) {
             // The scalar could have continued on this line.
             switch (scalar.getScalarStyle()) {
                 case PLAIN -> {
@@ -101,12 +103,12 @@ final class YamlSyntaxErrors {
                 default -> {}
             }
         }
-        if (problem.startsWith("expected <block end>") && SEQUENCE.equals(e.getContext())) {
+        if (problem.startsWith("expected <block end>") && BLOCK_COLLECTION_CONTEXT.equals(e.getContext())) {
             return "did not find expected '-' indicator";
         }
         for (Translation words : TRANSLATIONS) {
             if (problem.startsWith(words.parserMessage())) {
-                return words.libyaml();
+                return words.libyamlMessage();
             }
         }
         return problem;

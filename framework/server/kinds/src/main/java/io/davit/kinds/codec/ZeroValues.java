@@ -36,9 +36,9 @@ public final class ZeroValues {
             case GoType.MapOf ignored -> NullNode.getInstance();
             case GoType.Pointer ignored -> NullNode.getInstance();
             case GoType.Any ignored -> NullNode.getInstance();
-            case StructType struct -> struct(struct);
+            case StructType struct -> ofStruct(struct);
             case GoType.Custom custom ->
-                switch (custom.form()) {
+                switch (custom.encoding()) {
                     case QUANTITY -> StringNode.valueOf("0");
                     case INT_OR_STRING -> IntNode.valueOf(0);
                     case SCHEMA_OR_BOOL -> BooleanNode.FALSE;
@@ -56,7 +56,7 @@ public final class ZeroValues {
     }
 
     /** Returns the JSON of a pointer to a zero value. */
-    public static JsonNode pointedTo(GoType type) {
+    public static JsonNode ofPointerTarget(GoType type) {
         return switch (type) {
             case GoType.ListOf ignored -> Json.array();
             case GoType.MapOf ignored -> Json.object();
@@ -65,7 +65,7 @@ public final class ZeroValues {
         };
     }
 
-    private static ObjectNode struct(StructType type) {
+    private static ObjectNode ofStruct(StructType type) {
         ObjectNode object = Json.object();
         for (Field field : type.fields()) {
             JsonNode zero = ofField(field);

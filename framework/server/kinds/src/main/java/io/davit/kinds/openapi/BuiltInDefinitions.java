@@ -92,7 +92,7 @@ final class BuiltInDefinitions {
             properties.forEach(schema.withObject("properties")::set);
         }
         JsonNode attributes = type.attributes();
-        kinds(type, attributes, schema);
+        addKinds(type, attributes, schema);
         if (attributes.has("mapType")) {
             schema.set("x-kubernetes-map-type", attributes.path("mapType"));
         }
@@ -102,7 +102,7 @@ final class BuiltInDefinitions {
         return schema;
     }
 
-    private void kinds(StructType type, JsonNode attributes, ObjectNode schema) {
+    private void addKinds(StructType type, JsonNode attributes, ObjectNode schema) {
         if (COMMON_KINDS.contains(type.name())) {
             Set<GroupVersion> allVersions =
                     new TreeSet<>(Comparator.comparing(GroupVersion::group).thenComparing(GroupVersion::version));
@@ -118,7 +118,7 @@ final class BuiltInDefinitions {
     private ObjectNode property(Field field, String text) {
         ObjectNode schema = describe(text);
         JsonNode attributes = field.attributes();
-        shape(field.type(), attributes, schema, true);
+        addTypeKeywords(field.type(), attributes, schema, true);
         if (attributes.has("format")) {
             schema.set("format", attributes.path("format"));
         }
@@ -147,13 +147,13 @@ final class BuiltInDefinitions {
     }
 
     /** Adds the keywords that follow from the Go type. In v3, non-pointer structs default to an empty object. */
-    private void shape(GoType type, JsonNode attributes, ObjectNode schema, boolean property) {
+    private void addTypeKeywords(GoType type, JsonNode attributes, ObjectNode schema, boolean property) {
         switch (type) {
             case GoType.Pointer pointer -> {
-                shape(pointer.target(), attributes, schema, property);
+                addTypeKeywords(pointer.target(), attributes, schema, property);
                 schema.remove("default");
             }
-            case GoType.Basic basic -> basic(basic.primitive(), schema);
+            case GoType.Basic basic -> addPrimitiveType(basic.primitive(), schema);
             case GoType.Bytes ignored -> schema.put("type", "string").put("format", "byte");
             case GoType.ListOf list ->
                 schema.put("type", "array").set("items", element(list.element(), attributes.path("elementEnum")));
@@ -164,9 +164,9 @@ final class BuiltInDefinitions {
                 if (dialect == Dialect.V3) {
                     schema.putObject("default");
                 }
-                refer(struct.name(), schema, true);
+                addReference(struct.name(), schema, true);
             }
-            case GoType.Custom custom -> refer(custom.name(), schema, property);
+            case GoType.Custom custom -> addReference(custom.name(), schema, property);
             case GoType.Any ignored -> {}
         }
     }
@@ -175,7 +175,7 @@ final class BuiltInDefinitions {
      * Adds a reference. OpenAPI v3 ignores the siblings of {@code $ref}, so it is wrapped in {@code allOf} if it has
      * any.
      */
-    private void refer(String definition, ObjectNode schema, boolean hasSiblings) {
+    private void addReference(String definition, ObjectNode schema, boolean hasSiblings) {
         String reference = reference(definition);
         if (dialect == Dialect.V3 && hasSiblings) {
             schema.putArray("allOf").addObject().put("$ref", reference);
@@ -186,7 +186,7 @@ final class BuiltInDefinitions {
 
     private ObjectNode element(GoType type, JsonNode values) {
         ObjectNode schema = Json.object();
-        shape(type, values, schema, false);
+        addTypeKeywords(type, values, schema, false);
         if (dialect == Dialect.V3) {
             if (type instanceof GoType.Basic basic) {
                 switch (basic.primitive()) {
@@ -202,7 +202,7 @@ final class BuiltInDefinitions {
         return schema;
     }
 
-    private static void basic(GoType.Primitive primitive, ObjectNode schema) {
+    private static void addPrimitiveType(GoType.Primitive primitive, ObjectNode schema) {
         switch (primitive) {
             case BOOL -> schema.put("type", "boolean");
             case STRING -> schema.put("type", "string");
@@ -214,13 +214,13 @@ final class BuiltInDefinitions {
 
     private ObjectNode customSchema(GoType.Custom type) {
         String text = Descriptions.get().of(type.name()).text();
-        ObjectNode schema = describe(text.isEmpty() ? StaticDescriptions.of(type.form()) : text);
+        ObjectNode schema = describe(text.isEmpty() ? StaticDescriptions.of(type.encoding()) : text);
         boolean v3 = dialect == Dialect.V3;
-        switch (type.form()) {
+        switch (type.encoding()) {
             case TIME, MICRO_TIME -> schema.put("type", "string").put("format", "date-time");
             case QUANTITY -> {
                 if (v3) {
-                    oneOf(schema, "string", "number");
+                    addOneOf(schema, "string", "number");
                 } else {
                     schema.put("type", "string");
                 }
@@ -228,7 +228,7 @@ final class BuiltInDefinitions {
             case INT_OR_STRING -> {
                 schema.put("format", "int-or-string");
                 if (v3) {
-                    oneOf(schema, "integer", "string");
+                    addOneOf(schema, "integer", "string");
                 } else {
                     schema.put("type", "string");
                 }
@@ -239,7 +239,7 @@ final class BuiltInDefinitions {
         return schema;
     }
 
-    private static void oneOf(ObjectNode schema, String... types) {
+    private static void addOneOf(ObjectNode schema, String... types) {
         ArrayNode choices = schema.putArray("oneOf");
         for (String type : types) {
             choices.addObject().put("type", type);

@@ -38,16 +38,16 @@ final class CustomDefinitions {
         return name(definition.groupVersion().kind(definition.listKind()));
     }
 
-    ObjectNode object(ResourceDefinition definition) {
+    ObjectNode objectSchema(ResourceDefinition definition) {
         builtIn.reference(BuiltInDefinitions.META + "ObjectMeta");
         ObjectNode schema = dialect == Dialect.V2
                 ? CustomSchemas.v2(definition.describedSchema(), definition.kind())
                 : CustomSchemas.v3(definition.describedSchema(), definition.kind());
-        selectable(definition, schema);
+        addSelectableFields(definition, schema);
         return schema;
     }
 
-    ObjectNode list(ResourceDefinition definition) {
+    ObjectNode listSchema(ResourceDefinition definition) {
         GroupVersionKind listKind = definition.groupVersion().kind(definition.listKind());
         ObjectNode schema = Json.object();
         schema.put(
@@ -56,25 +56,25 @@ final class CustomDefinitions {
         schema.put("type", "object");
         schema.putArray("required").add("items");
         ObjectNode properties = schema.putObject("properties");
-        properties.set("apiVersion", text(StaticDescriptions.API_VERSION));
+        properties.set("apiVersion", stringSchema(StaticDescriptions.API_VERSION));
         ObjectNode items = properties.putObject("items");
         items.put("description", "List of " + definition.plural() + ". More info: " + StaticDescriptions.CONVENTIONS);
         items.put("type", "array");
         items.putObject("items").put("$ref", dialect.reference(name(definition.kind())));
-        properties.set("kind", text(StaticDescriptions.KIND));
+        properties.set("kind", stringSchema(StaticDescriptions.KIND));
         properties.set("metadata", reference(StaticDescriptions.LIST_METADATA, "ListMeta"));
         schema.putArray("x-kubernetes-group-version-kind").add(KindExtension.node(listKind));
-        selectable(definition, schema);
+        addSelectableFields(definition, schema);
         return schema;
     }
 
-    private static void selectable(ResourceDefinition definition, ObjectNode schema) {
+    private static void addSelectableFields(ResourceDefinition definition, ObjectNode schema) {
         for (SelectableField field : definition.selectableFields()) {
             schema.withArray("x-kubernetes-selectable-fields").addObject().put("fieldPath", field.label());
         }
     }
 
-    private static ObjectNode text(String description) {
+    private static ObjectNode stringSchema(String description) {
         return Json.object().put("description", description).put("type", "string");
     }
 

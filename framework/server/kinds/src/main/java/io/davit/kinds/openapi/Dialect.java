@@ -5,14 +5,14 @@ enum Dialect {
     V2("#/definitions/"),
     V3("#/components/schemas/");
 
-    private final String references;
+    private final String referencePrefix;
 
-    Dialect(String references) {
-        this.references = references;
+    Dialect(String referencePrefix) {
+        this.referencePrefix = referencePrefix;
     }
 
     /** Returns the {@code $ref} value of a definition. */
     String reference(String definition) {
-        return references + definition;
+        return referencePrefix + definition;
     }
 }

@@ -16,7 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class DocumentWriter {
 
     private static final String META = BuiltInDefinitions.META;
-    private static final List<String> ANY =
+    private static final List<String> MEDIA_TYPES =
             List.of("application/json", "application/yaml", "application/vnd.kubernetes.protobuf");
 
     private final Dialect dialect;
@@ -43,7 +43,7 @@ final class DocumentWriter {
     void writeGroupVersion(GroupVersion groupVersion) {
         String id = "get" + OperationNames.groupVersion(groupVersion) + "APIResources";
         String tag = OperationNames.tag(groupVersion);
-        information(
+        addDiscoveryPath(
                 ResourceOperations.path(groupVersion) + "/",
                 id,
                 tag,
@@ -53,7 +53,7 @@ final class DocumentWriter {
 
     void writeGroup(String group) {
         String id = "get" + OperationNames.group(group) + "APIGroup";
-        information(
+        addDiscoveryPath(
                 "/apis/" + group + "/",
                 id,
                 OperationNames.groupTag(group),
@@ -62,11 +62,11 @@ final class DocumentWriter {
     }
 
     void writeCore() {
-        information("/api/", "getCoreAPIVersions", "core", "get available API versions", META + "APIVersions");
+        addDiscoveryPath("/api/", "getCoreAPIVersions", "core", "get available API versions", META + "APIVersions");
     }
 
     void writeGroups() {
-        information("/apis/", "getAPIVersions", "apis", "get available API versions", META + "APIGroupList");
+        addDiscoveryPath("/apis/", "getAPIVersions", "apis", "get available API versions", META + "APIGroupList");
     }
 
     void writeVersion() {
@@ -88,14 +88,14 @@ final class DocumentWriter {
 
     void writeResource(ResourceDefinition definition) {
         if (definition.custom()) {
-            customDefinitions.put(CustomDefinitions.name(definition.kind()), custom.object(definition));
-            customDefinitions.put(CustomDefinitions.listName(definition), custom.list(definition));
+            customDefinitions.put(CustomDefinitions.name(definition.kind()), custom.objectSchema(definition));
+            customDefinitions.put(CustomDefinitions.listName(definition), custom.listSchema(definition));
         }
         String tag = OperationNames.tag(definition.groupVersion());
         ResourceOperations.of(definition).forEach((path, operations) -> add(path, tag, operations));
     }
 
-    private void information(String path, String id, String tag, String description, String definition) {
+    private void addDiscoveryPath(String path, String id, String tag, String description, String definition) {
         add(
                 path,
                 tag,
@@ -108,8 +108,8 @@ final class DocumentWriter {
                         List.of(),
                         null,
                         List.of(new Response("200", "OK", definition), unauthorized()),
-                        ANY,
-                        ANY)));
+                        MEDIA_TYPES,
+                        MEDIA_TYPES)));
     }
 
     private static Response unauthorized() {

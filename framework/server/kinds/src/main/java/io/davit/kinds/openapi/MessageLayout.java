@@ -16,15 +16,15 @@ final class MessageLayout {
      * A field of a message.
      *
      * @param key the JSON key; {@code *}, {@code x-*}, {@code list} and {@code choice} have special meanings
-     * @param test the condition that selects a choice; otherwise empty
+     * @param condition the condition that selects a choice; otherwise empty
      * @param type a message name or a scalar type
      */
-    record Slot(String key, String test, String type, boolean repeated, int number) {}
+    record FieldLayout(String key, String condition, String type, boolean repeated, int number) {}
 
-    private final Map<String, List<Slot>> messages = new HashMap<>();
+    private final Map<String, List<FieldLayout>> messages = new HashMap<>();
 
     private MessageLayout(String text) {
-        List<Slot> slots = new ArrayList<>();
+        List<FieldLayout> slots = new ArrayList<>();
         for (String line : text.lines().toList()) {
             String[] words = line.trim().split(" +");
             switch (words[0]) {
@@ -33,11 +33,12 @@ final class MessageLayout {
                     slots = new ArrayList<>();
                     messages.put(words[1], slots);
                 }
-                case "choice" -> slots.add(new Slot("choice", words[1], words[2], false, Integer.parseInt(words[3])));
+                case "choice" ->
+                    slots.add(new FieldLayout("choice", words[1], words[2], false, Integer.parseInt(words[3])));
                 default -> {
                     boolean repeated = words[1].startsWith("[]");
                     String type = repeated ? words[1].substring(2) : words[1];
-                    slots.add(new Slot(words[0], "", type, repeated, Integer.parseInt(words[2])));
+                    slots.add(new FieldLayout(words[0], "", type, repeated, Integer.parseInt(words[2])));
                 }
             }
         }
@@ -55,8 +56,8 @@ final class MessageLayout {
         }
     }
 
-    List<Slot> message(String name) {
-        List<Slot> slots = messages.get(name);
+    List<FieldLayout> message(String name) {
+        List<FieldLayout> slots = messages.get(name);
         if (slots == null) {
             throw new IllegalArgumentException("unknown protobuf message " + name);
         }

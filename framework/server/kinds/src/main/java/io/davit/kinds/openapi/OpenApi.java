@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The OpenAPI documents for a set of resources: one for v2, and one per group version for v3. Documents are built
- * lazily and cached; {@link #with} reuses those that a change does not affect.
+ * lazily and cached; {@link #withResources} reuses those that a change does not affect.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/overview/kubernetes-api/#openapi-interface-definition">OpenAPI
  *     interface definition</a>
@@ -33,28 +33,28 @@ public final class OpenApi {
     private static final String FORMAT_VERSION = "3";
 
     private final List<ResourceDefinition> resources;
-    private final Map<String, Part> parts;
+    private final Map<String, LazyDocument> v3Documents;
     private volatile @Nullable OpenApiDocument v2;
 
-    private OpenApi(List<ResourceDefinition> resources, Map<String, Part> parts) {
+    private OpenApi(List<ResourceDefinition> resources, Map<String, LazyDocument> v3Documents) {
         this.resources = resources;
-        this.parts = parts;
+        this.v3Documents = v3Documents;
     }
 
     public static OpenApi of(List<ResourceDefinition> resources) {
-        return new OpenApi(List.copyOf(resources), parts(resources, Map.of()));
+        return new OpenApi(List.copyOf(resources), buildV3Documents(resources, Map.of()));
     }
 
     /** Returns the documents for a changed set of resources. */
-    public OpenApi with(List<ResourceDefinition> nowServed) {
-        return new OpenApi(List.copyOf(nowServed), parts(nowServed, parts));
+    public OpenApi withResources(List<ResourceDefinition> nowServed) {
+        return new OpenApi(List.copyOf(nowServed), buildV3Documents(nowServed, v3Documents));
     }
 
     /** Returns the {@code /openapi/v3} index. Each URL has a {@code hash} parameter that changes with its document. */
     public byte[] v3Root() {
         ObjectNode root = Json.object();
         ObjectNode paths = root.putObject("paths");
-        parts.forEach((path, part) ->
+        v3Documents.forEach((path, part) ->
                 paths.putObject(path).put("serverRelativeURL", "/openapi/v3/" + path + "?hash=" + part.hash()));
         return Json.bytes(root);
     }
@@ -64,13 +64,13 @@ public final class OpenApi {
      * {@code apis} or {@code version}, or null if there is none.
      */
     public @Nullable OpenApiDocument v3(String path) {
-        Part part = parts.get(path);
+        LazyDocument part = v3Documents.get(path);
         return part == null ? null : part.document();
     }
 
     /** Returns a document's hash in {@link #v3Root} without building the document, or null if there is none. */
     public @Nullable String v3Hash(String path) {
-        Part part = parts.get(path);
+        LazyDocument part = v3Documents.get(path);
         return part == null ? null : part.hash();
     }
 
@@ -95,22 +95,25 @@ public final class OpenApi {
         return cached;
     }
 
-    private static Map<String, Part> parts(List<ResourceDefinition> resources, Map<String, Part> cached) {
+    private static Map<String, LazyDocument> buildV3Documents(
+            List<ResourceDefinition> resources, Map<String, LazyDocument> cached) {
         Map<GroupVersion, List<ResourceDefinition>> byVersion = new LinkedHashMap<>();
         resources.forEach(definition -> byVersion
                 .computeIfAbsent(definition.groupVersion(), unused -> new ArrayList<>())
                 .add(definition));
-        Map<String, Part> parts = new TreeMap<>();
-        reuseOrAdd(parts, cached, new Part("api", List.of()));
-        reuseOrAdd(parts, cached, new Part("apis", List.of()));
-        reuseOrAdd(parts, cached, new Part("version", List.of()));
+        Map<String, LazyDocument> parts = new TreeMap<>();
+        reuseOrAdd(parts, cached, new LazyDocument("api", List.of()));
+        reuseOrAdd(parts, cached, new LazyDocument("apis", List.of()));
+        reuseOrAdd(parts, cached, new LazyDocument("version", List.of()));
         for (String group : DocumentWriter.groups(builtInResources(resources))) {
             if (!group.isEmpty()) {
-                reuseOrAdd(parts, cached, new Part("apis/" + group, List.of()));
+                reuseOrAdd(parts, cached, new LazyDocument("apis/" + group, List.of()));
             }
         }
         byVersion.forEach((groupVersion, definitions) -> reuseOrAdd(
-                parts, cached, new Part(ResourceOperations.path(groupVersion).substring(1), definitions)));
+                parts,
+                cached,
+                new LazyDocument(ResourceOperations.path(groupVersion).substring(1), definitions)));
         return parts;
     }
 
@@ -119,8 +122,9 @@ public final class OpenApi {
         return definitions.stream().filter(definition -> !definition.custom()).toList();
     }
 
-    private static void reuseOrAdd(Map<String, Part> parts, Map<String, Part> cached, Part created) {
-        Part before = cached.get(created.path);
+    private static void reuseOrAdd(
+            Map<String, LazyDocument> parts, Map<String, LazyDocument> cached, LazyDocument created) {
+        LazyDocument before = cached.get(created.path);
         parts.put(created.path, before != null && before.definitions.equals(created.definitions) ? before : created);
     }
 
@@ -143,7 +147,7 @@ public final class OpenApi {
                 definition.listKind(),
                 String.valueOf(definition.namespaced()),
                 definition.verbs().toString(),
-                String.valueOf(definition.documentsDeleted()),
+                String.valueOf(definition.documentsDeletedObject()),
                 definition.subresources().values().stream()
                         .map(OpenApi::fingerprint)
                         .toList()
@@ -168,14 +172,14 @@ public final class OpenApi {
     }
 
     /** A lazily built v3 document. */
-    private static final class Part {
+    private static final class LazyDocument {
 
         private final String path;
         private final List<ResourceDefinition> definitions;
         private volatile @Nullable OpenApiDocument document;
         private volatile @Nullable String hash;
 
-        Part(String path, List<ResourceDefinition> definitions) {
+        LazyDocument(String path, List<ResourceDefinition> definitions) {
             this.path = path;
             this.definitions = definitions;
         }

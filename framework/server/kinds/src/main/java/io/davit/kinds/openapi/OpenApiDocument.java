@@ -45,7 +45,7 @@ public final class OpenApiDocument {
      *
      * @param others their documents; on a conflict, this document wins
      */
-    public OpenApiDocument with(List<JsonNode> others) {
+    public OpenApiDocument mergedWith(List<JsonNode> others) {
         ObjectNode all = (ObjectNode) Json.parse(json);
         MessageDigest digest = OpenApi.sha256();
         digest.update(hash.getBytes(StandardCharsets.UTF_8));

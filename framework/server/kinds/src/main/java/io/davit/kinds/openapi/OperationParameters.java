@@ -38,7 +38,7 @@ final class OperationParameters {
             "timeoutSeconds",
             "watch");
 
-    static final List<Parameter> DELETE_COLLECTION = with(
+    static final List<Parameter> DELETE_COLLECTION = concat(
             DELETE,
             LIST.stream()
                     .filter(parameter -> !Set.of("watch", "allowWatchBookmarks").contains(parameter.name()))
@@ -58,7 +58,7 @@ final class OperationParameters {
 
     /** Returns the named fields of a common options kind as parameters. */
     private static List<Parameter> options(String kind, String... fields) {
-        return queryOf(TypeTable.get().meta(kind), List.of(fields)::contains);
+        return queryOf(TypeTable.get().metaStruct(kind), List.of(fields)::contains);
     }
 
     private static List<Parameter> queryOf(StructType type, Predicate<String> desired) {
@@ -73,13 +73,13 @@ final class OperationParameters {
         return parameters;
     }
 
-    static List<Parameter> with(List<Parameter> base, List<Parameter> more) {
+    static List<Parameter> concat(List<Parameter> base, List<Parameter> more) {
         List<Parameter> all = new ArrayList<>(base);
         all.addAll(more);
         return all;
     }
 
-    static List<Parameter> with(List<Parameter> base, Parameter more) {
-        return with(base, List.of(more));
+    static List<Parameter> concat(List<Parameter> base, Parameter more) {
+        return concat(base, List.of(more));
     }
 }

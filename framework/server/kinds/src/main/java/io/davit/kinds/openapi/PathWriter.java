@@ -52,8 +52,8 @@ final class PathWriter {
         operationParameters.removeAll(shared);
         Operation.Body body = operation.body();
         if (dialect == Dialect.V2) {
-            node.set("consumes", texts(operation.consumes()));
-            node.set("produces", texts(operation.produces()));
+            node.set("consumes", stringArray(operation.consumes()));
+            node.set("produces", stringArray(operation.produces()));
             node.putArray("schemes").add("https");
         }
         boolean bodyIsParameter = dialect == Dialect.V2 && body != null;
@@ -96,16 +96,17 @@ final class PathWriter {
         }
         parameters.stream()
                 .sorted(Comparator.comparing(Parameter::name).thenComparing(Parameter::in))
-                .forEach(parameter -> array.add(dialect == Dialect.V2 ? v2(parameter) : v3(parameter)));
+                .forEach(parameter ->
+                        array.add(dialect == Dialect.V2 ? v2Parameter(parameter) : v3Parameter(parameter)));
         return dialect == Dialect.V2 ? sharedParameters.share(array) : array;
     }
 
-    private static ObjectNode v2(Parameter parameter) {
+    private static ObjectNode v2Parameter(Parameter parameter) {
         ObjectNode node = Json.object().put("uniqueItems", true).put("type", parameter.type());
         return describeParameter(parameter, node);
     }
 
-    private static ObjectNode v3(Parameter parameter) {
+    private static ObjectNode v3Parameter(Parameter parameter) {
         ObjectNode node = describeParameter(parameter, Json.object());
         node.putObject("schema").put("type", parameter.type()).put("uniqueItems", true);
         return node;
@@ -148,7 +149,7 @@ final class PathWriter {
                 : Json.object().put("$ref", reference.apply(definition));
     }
 
-    private static ArrayNode texts(List<String> texts) {
+    private static ArrayNode stringArray(List<String> texts) {
         ArrayNode array = Json.array();
         texts.forEach(array::add);
         return array;

@@ -1,6 +1,6 @@
 package io.davit.kinds.openapi;
 
-import io.davit.kinds.openapi.MessageLayout.Slot;
+import io.davit.kinds.openapi.MessageLayout.FieldLayout;
 import io.davit.kinds.protobuf.WireWriter;
 import io.davit.model.json.Json;
 import java.util.ArrayList;
@@ -33,11 +33,11 @@ final class ProtobufWriter {
     }
 
     private void writeMessage(String name, JsonNode value) {
-        List<Slot> slots = layout.message(name);
+        List<FieldLayout> slots = layout.message(name);
         switch (slots.getFirst().key()) {
             case "choice" ->
                 slots.stream()
-                        .filter(slot -> holds(slot.test(), value))
+                        .filter(slot -> matchesCondition(slot.condition(), value))
                         .findFirst()
                         .ifPresent(slot -> writeField(slot.number(), slot.type(), value));
             case "list" -> writeElements(slots.getFirst(), value);
@@ -45,7 +45,7 @@ final class ProtobufWriter {
         }
     }
 
-    private static boolean holds(String test, JsonNode value) {
+    private static boolean matchesCondition(String test, JsonNode value) {
         int equals = test.indexOf('=');
         if (equals > 0) {
             return value.path(test.substring(0, equals)).asString("").equals(test.substring(equals + 1));
@@ -59,7 +59,7 @@ final class ProtobufWriter {
         };
     }
 
-    private void writeElements(Slot slot, JsonNode value) {
+    private void writeElements(FieldLayout slot, JsonNode value) {
         if (!value.isArray()) {
             writeField(slot.number(), slot.type(), value);
             return;
@@ -69,10 +69,10 @@ final class ProtobufWriter {
         }
     }
 
-    private void writeMembers(List<Slot> slots, JsonNode value) {
-        Set<String> declared = slots.stream().map(Slot::key).collect(Collectors.toSet());
+    private void writeMembers(List<FieldLayout> slots, JsonNode value) {
+        Set<String> declared = slots.stream().map(FieldLayout::key).collect(Collectors.toSet());
         for (int i = slots.size() - 1; i >= 0; i--) {
-            Slot slot = slots.get(i);
+            FieldLayout slot = slots.get(i);
             switch (slot.key()) {
                 case "*" -> writeAdditional(slot, value, declared, false);
                 case "x-*" -> writeAdditional(slot, value, declared, true);
@@ -92,7 +92,7 @@ final class ProtobufWriter {
     }
 
     /** Writes each member that the layout does not list as a name-value message. */
-    private void writeAdditional(Slot slot, JsonNode value, Set<String> declared, boolean extensions) {
+    private void writeAdditional(FieldLayout slot, JsonNode value, Set<String> declared, boolean extensions) {
         List<Map.Entry<String, JsonNode>> members = new ArrayList<>(value.properties());
         for (int i = members.size() - 1; i >= 0; i--) {
             String key = members.get(i).getKey();
@@ -101,7 +101,7 @@ final class ProtobufWriter {
                 int before = out.size();
                 writeField(2, slot.type(), members.get(i).getValue());
                 writeText(1, key);
-                out.enclose(slot.number(), before);
+                out.writeLengthAndTag(slot.number(), before);
             }
         }
     }
@@ -110,42 +110,43 @@ final class ProtobufWriter {
         switch (type) {
             case "string" -> writeText(number, value.asString(""));
             case "bool" -> {
-                out.varint(value.asBoolean(false) ? 1 : 0);
-                out.tag(number, VARINT);
+                out.writeVarint(value.asBoolean(false) ? 1 : 0);
+                out.writeTag(number, VARINT);
             }
             case "int64" -> {
-                out.varint(value.asLong(0));
-                out.tag(number, VARINT);
+                out.writeVarint(value.asLong(0));
+                out.writeTag(number, VARINT);
             }
             case "double" -> {
-                out.fixed64(Double.doubleToRawLongBits(value.asDouble(0)));
-                out.tag(number, FIXED64);
+                out.writeFixed64(Double.doubleToRawLongBits(value.asDouble(0)));
+                out.writeTag(number, FIXED64);
             }
             case "any" -> {
                 int before = out.size();
                 // The field holds YAML, of which JSON is a subset.
                 writeText(2, Json.text(value) + "\n");
-                out.enclose(number, before);
+                out.writeLengthAndTag(number, before);
             }
             default -> {
-                if (fits(type, value)) {
+                if (canEncode(type, value)) {
                     int before = out.size();
                     writeMessage(type, value);
-                    out.enclose(number, before);
+                    out.writeLengthAndTag(number, before);
                 }
             }
         }
     }
 
     /** Returns whether the message type can hold the value. In v3, for example, a default cannot be an object. */
-    private boolean fits(String type, JsonNode value) {
-        List<Slot> slots = layout.message(type);
-        return !slots.getFirst().key().equals("choice") || slots.stream().anyMatch(slot -> holds(slot.test(), value));
+    private boolean canEncode(String type, JsonNode value) {
+        List<FieldLayout> slots = layout.message(type);
+        return !slots.getFirst().key().equals("choice")
+                || slots.stream().anyMatch(slot -> matchesCondition(slot.condition(), value));
     }
 
     private void writeText(int number, String text) {
         int before = out.size();
-        out.text(text);
-        out.enclose(number, before);
+        out.writeString(text);
+        out.writeLengthAndTag(number, before);
     }
 }

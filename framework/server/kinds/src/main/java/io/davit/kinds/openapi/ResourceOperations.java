@@ -7,8 +7,8 @@ import static io.davit.kinds.openapi.OperationParameters.PATCH;
 import static io.davit.kinds.openapi.OperationParameters.PRETTY;
 import static io.davit.kinds.openapi.OperationParameters.READ_CUSTOM;
 import static io.davit.kinds.openapi.OperationParameters.WRITE;
+import static io.davit.kinds.openapi.OperationParameters.concat;
 import static io.davit.kinds.openapi.OperationParameters.queryOf;
-import static io.davit.kinds.openapi.OperationParameters.with;
 
 import io.davit.kinds.ResourceDefinition;
 import io.davit.kinds.Subresource;
@@ -33,13 +33,13 @@ final class ResourceOperations {
     private static final String DELETE_OPTIONS = BuiltInDefinitions.META + "DeleteOptions";
     private static final String WATCH_EVENT = BuiltInDefinitions.META + "WatchEvent";
 
-    private static final List<String> ANY = List.of("*/*");
+    private static final List<String> ANY_MEDIA_TYPE = List.of("*/*");
     private static final List<String> JSON_OR_YAML = List.of("application/json", "application/yaml");
     private static final List<String> METHODS = List.of("get", "put", "post", "delete", "options", "head", "patch");
 
     private final ResourceDefinition definition;
-    private final String object;
-    private final String list;
+    private final String objectDefinition;
+    private final String listDefinition;
     private final String prefix;
     private final Map<String, List<Operation>> paths = new LinkedHashMap<>();
 
@@ -48,11 +48,11 @@ final class ResourceOperations {
         GroupVersion groupVersion = definition.groupVersion();
         this.prefix = path(groupVersion);
         if (definition.custom()) {
-            object = CustomDefinitions.name(definition.kind());
-            list = CustomDefinitions.listName(definition);
+            objectDefinition = CustomDefinitions.name(definition.kind());
+            listDefinition = CustomDefinitions.listName(definition);
         } else {
-            object = builtIn(definition.kind());
-            list = definition.allows("list") ? builtIn(groupVersion.kind(definition.listKind())) : "";
+            objectDefinition = builtIn(definition.kind());
+            listDefinition = definition.allows("list") ? builtIn(groupVersion.kind(definition.listKind())) : "";
         }
     }
 
@@ -84,10 +84,11 @@ final class ResourceOperations {
         List<Parameter> pathParameters =
                 namespaced ? List.of(Parameter.path("namespace", StaticDescriptions.NAMESPACE)) : List.of();
         addCollection(prefix + scope + plural, pathParameters);
-        one(prefix + scope + plural + "/{name}", with(pathParameters, nameParameter(definition.kind())));
+        addItemOperations(
+                prefix + scope + plural + "/{name}", concat(pathParameters, nameParameter(definition.kind())));
         if (namespaced && definition.allows("list")) {
-            String name = "list" + names() + kind() + "ForAllNamespaces";
-            add(prefix + "/" + plural, read("get", name, "list", LIST, list, true));
+            String name = "list" + groupVersionName() + kind() + "ForAllNamespaces";
+            add(prefix + "/" + plural, read("get", name, "list", LIST, listDefinition, true));
         }
         for (Subresource subresource : definition.subresources().values()) {
             addSubresource(prefix + scope + plural + "/{name}/" + subresource.name(), pathParameters, subresource);
@@ -99,34 +100,57 @@ final class ResourceOperations {
 
     private void addCollection(String path, List<Parameter> pathParameters) {
         if (definition.allows("list")) {
-            add(path, read("get", "list" + scoped(), "list", with(LIST, pathParameters), list, true));
+            add(
+                    path,
+                    read(
+                            "get",
+                            "list" + operationIdSuffix(),
+                            "list",
+                            concat(LIST, pathParameters),
+                            listDefinition,
+                            true));
         }
         if (definition.allows("create")) {
-            add(path, create("create" + scoped(), "", definition.kind(), object, with(WRITE, pathParameters)));
+            add(
+                    path,
+                    create(
+                            "create" + operationIdSuffix(),
+                            "",
+                            definition.kind(),
+                            objectDefinition,
+                            concat(WRITE, pathParameters)));
         }
         if (definition.allows("deletecollection")) {
-            String name = "delete" + names() + "Collection" + (definition.namespaced() ? "Namespaced" : "") + kind();
+            String name = "delete" + groupVersionName() + "Collection" + (definition.namespaced() ? "Namespaced" : "")
+                    + kind();
             // For custom resources, Kubernetes documents the list parameters here.
-            List<Parameter> parameters = with(definition.custom() ? LIST : DELETE_COLLECTION, pathParameters);
+            List<Parameter> parameters = concat(definition.custom() ? LIST : DELETE_COLLECTION, pathParameters);
             add(path, delete(name, "deletecollection", parameters, List.of(response("200", "OK", STATUS))));
         }
     }
 
-    private void one(String path, List<Parameter> pathParameters) {
+    private void addItemOperations(String path, List<Parameter> pathParameters) {
         if (definition.allows("get")) {
-            add(path, read("get", "read" + scoped(), "get", read(pathParameters), object, false));
+            add(path, read("get", "read" + operationIdSuffix(), "get", read(pathParameters), objectDefinition, false));
         }
         if (definition.allows("update")) {
-            add(path, replace("replace" + scoped(), "", definition.kind(), object, with(WRITE, pathParameters)));
+            add(
+                    path,
+                    replace(
+                            "replace" + operationIdSuffix(),
+                            "",
+                            definition.kind(),
+                            objectDefinition,
+                            concat(WRITE, pathParameters)));
         }
         if (definition.allows("delete")) {
-            String responseSchema = definition.documentsDeleted() ? object : STATUS;
+            String responseSchema = definition.documentsDeletedObject() ? objectDefinition : STATUS;
             List<Response> responses =
                     List.of(response("200", "OK", responseSchema), response("202", "Accepted", responseSchema));
-            add(path, delete("delete" + scoped(), "delete", with(DELETE, pathParameters), responses));
+            add(path, delete("delete" + operationIdSuffix(), "delete", concat(DELETE, pathParameters), responses));
         }
         if (definition.allows("patch")) {
-            add(path, patch("patch" + scoped(), "", definition.kind(), object, pathParameters));
+            add(path, patch("patch" + operationIdSuffix(), "", definition.kind(), objectDefinition, pathParameters));
         }
     }
 
@@ -135,25 +159,25 @@ final class ResourceOperations {
         String suffix = OperationNames.capitalize(name);
         GroupVersionKind kind = subresource.kind();
         if (kind.kind().endsWith("Options")) {
-            addConnect(path, with(pathParameters, nameParameter(kind)), subresource);
+            addConnect(path, concat(pathParameters, nameParameter(kind)), subresource);
             return;
         }
         boolean isMainKind = kind.equals(definition.kind());
-        String content = isMainKind ? object : builtIn(kind);
+        String content = isMainKind ? objectDefinition : builtIn(kind);
         // All operations of a custom resource name its own kind, regardless of their request and response kinds.
         GroupVersionKind gvk = definition.custom() ? definition.kind() : kind;
-        List<Parameter> all = with(pathParameters, nameParameter(gvk));
+        List<Parameter> all = concat(pathParameters, nameParameter(gvk));
         if (subresource.verbs().contains("get")) {
-            add(path, get(subresource, "read" + scoped() + suffix, gvk, content, all));
+            add(path, get(subresource, "read" + operationIdSuffix() + suffix, gvk, content, all));
         }
         if (subresource.verbs().contains("update")) {
-            add(path, replace("replace" + scoped() + suffix, name, gvk, content, with(WRITE, all)));
+            add(path, replace("replace" + operationIdSuffix() + suffix, name, gvk, content, concat(WRITE, all)));
         }
         if (subresource.verbs().contains("create")) {
-            add(path, create("create" + scoped() + suffix, name, gvk, content, with(WRITE, all)));
+            add(path, create("create" + operationIdSuffix() + suffix, name, gvk, content, concat(WRITE, all)));
         }
         if (subresource.verbs().contains("patch")) {
-            add(path, patch("patch" + scoped() + suffix, name, gvk, content, all));
+            add(path, patch("patch" + operationIdSuffix() + suffix, name, gvk, content, all));
         }
     }
 
@@ -176,7 +200,7 @@ final class ResourceOperations {
                 "read " + subresource.name() + " of the specified " + kind(),
                 "get",
                 kind,
-                with(parameters, PRETTY),
+                concat(parameters, PRETTY),
                 null,
                 ok(response("200", "OK", log ? "string" : content)),
                 consumedMediaTypes(),
@@ -200,16 +224,16 @@ final class ResourceOperations {
             }
         }
         for (String method : methods) {
-            String name = "connect" + names() + OperationNames.capitalize(method) + target() + suffix;
-            add(path, connection(method, name, to, kind, parameters));
+            String name = "connect" + groupVersionName() + OperationNames.capitalize(method) + scopedKind() + suffix;
+            add(path, connectOperation(method, name, to, kind, parameters));
             if (verbs.contains("delete")) {
-                List<Parameter> withPath = with(parameters, Parameter.path("path", StaticDescriptions.PATH));
-                add(path + "/{path}", connection(method, name + "WithPath", to, kind, withPath));
+                List<Parameter> withPath = concat(parameters, Parameter.path("path", StaticDescriptions.PATH));
+                add(path + "/{path}", connectOperation(method, name + "WithPath", to, kind, withPath));
             }
         }
     }
 
-    private Operation connection(
+    private Operation connectOperation(
             String method, String name, String to, GroupVersionKind kind, List<Parameter> parameters) {
         return new Operation(
                 method,
@@ -220,12 +244,12 @@ final class ResourceOperations {
                 parameters,
                 null,
                 ok(response("200", "OK", "string")),
-                ANY,
-                ANY);
+                ANY_MEDIA_TYPE,
+                ANY_MEDIA_TYPE);
     }
 
     private List<Parameter> read(List<Parameter> pathParameters) {
-        return definition.custom() ? with(READ_CUSTOM, pathParameters) : pathParameters;
+        return definition.custom() ? concat(READ_CUSTOM, pathParameters) : pathParameters;
     }
 
     private static Parameter nameParameter(GroupVersionKind kind) {
@@ -236,13 +260,15 @@ final class ResourceOperations {
         String plural = definition.plural();
         String watch = prefix + "/watch";
         if (definition.allows("get")) {
-            List<Parameter> parameters = with(with(LIST, pathParameters), nameParameter(definition.kind()));
-            add(watch + scope + plural + "/{name}", watch("watch" + scoped(), "watch", parameters));
+            List<Parameter> parameters = concat(concat(LIST, pathParameters), nameParameter(definition.kind()));
+            add(watch + scope + plural + "/{name}", watch("watch" + operationIdSuffix(), "watch", parameters));
         }
         if (definition.allows("list")) {
-            add(watch + scope + plural, watch("watch" + scoped() + "List", "watchlist", with(LIST, pathParameters)));
+            add(
+                    watch + scope + plural,
+                    watch("watch" + operationIdSuffix() + "List", "watchlist", concat(LIST, pathParameters)));
             if (definition.namespaced()) {
-                String name = "watch" + names() + kind() + "ListForAllNamespaces";
+                String name = "watch" + groupVersionName() + kind() + "ListForAllNamespaces";
                 add(watch + "/" + plural, watch(name, "watchlist", LIST));
             }
         }
@@ -260,10 +286,10 @@ final class ResourceOperations {
                                 + " filtered to a single item with the 'fieldSelector' parameter.",
                 action,
                 definition.kind(),
-                with(parameters, PRETTY),
+                concat(parameters, PRETTY),
                 null,
                 ok(response("200", "OK", WATCH_EVENT)),
-                ANY,
+                ANY_MEDIA_TYPE,
                 streamingMediaTypes());
     }
 
@@ -278,7 +304,7 @@ final class ResourceOperations {
                         : "read the specified " + kind(),
                 action,
                 definition.kind(),
-                with(parameters, PRETTY),
+                concat(parameters, PRETTY),
                 null,
                 ok(response("200", "OK", content)),
                 consumedMediaTypes(),
@@ -303,7 +329,8 @@ final class ResourceOperations {
     private Operation replace(
             String name, String subresource, GroupVersionKind kind, String content, List<Parameter> parameters) {
         List<Response> responses = ok(response("200", "OK", content), response("201", "Created", content));
-        return write("put", name, "replace " + specified(subresource), "put", kind, content, parameters, responses);
+        return write(
+                "put", name, "replace " + describeTarget(subresource), "put", kind, content, parameters, responses);
     }
 
     private Operation write(
@@ -321,7 +348,7 @@ final class ResourceOperations {
                 description,
                 action,
                 kind,
-                with(parameters, PRETTY),
+                concat(parameters, PRETTY),
                 new Body(content, true),
                 responses,
                 consumedMediaTypes(),
@@ -340,10 +367,10 @@ final class ResourceOperations {
         return new Operation(
                 "patch",
                 name,
-                "partially update " + specified(subresource),
+                "partially update " + describeTarget(subresource),
                 "patch",
                 kind,
-                with(with(PATCH, pathParameters), PRETTY),
+                concat(concat(PATCH, pathParameters), PRETTY),
                 new Body(BuiltInDefinitions.PATCH, true),
                 definition.custom()
                         ? ok(response("200", "OK", content))
@@ -361,7 +388,7 @@ final class ResourceOperations {
                         : "delete collection of " + kind(),
                 action,
                 definition.kind(),
-                with(parameters, PRETTY),
+                concat(parameters, PRETTY),
                 action.equals("deletecollection") && definition.custom() ? null : new Body(DELETE_OPTIONS, false),
                 ok(responses.toArray(Response[]::new)),
                 consumedMediaTypes(),
@@ -387,7 +414,7 @@ final class ResourceOperations {
 
     /** Returns the media types of request bodies, which are listed only for custom resources. */
     private List<String> consumedMediaTypes() {
-        return definition.custom() ? JSON_OR_YAML : ANY;
+        return definition.custom() ? JSON_OR_YAML : ANY_MEDIA_TYPE;
     }
 
     private static List<Response> ok(Response... responses) {
@@ -404,7 +431,7 @@ final class ResourceOperations {
         paths.computeIfAbsent(path, unused -> new ArrayList<>()).add(operation);
     }
 
-    private String names() {
+    private String groupVersionName() {
         return OperationNames.groupVersion(definition.groupVersion());
     }
 
@@ -412,15 +439,15 @@ final class ResourceOperations {
         return definition.kind().kind();
     }
 
-    private String specified(String subresource) {
+    private String describeTarget(String subresource) {
         return (subresource.isEmpty() ? "" : subresource + " of ") + "the specified " + kind();
     }
 
-    private String target() {
+    private String scopedKind() {
         return (definition.namespaced() ? "Namespaced" : "") + kind();
     }
 
-    private String scoped() {
-        return names() + target();
+    private String operationIdSuffix() {
+        return groupVersionName() + scopedKind();
     }
 }

@@ -15,10 +15,10 @@ record Envelope(String apiVersion, String kindName, byte[] raw) {
 
     private static final byte[] PREFIX = {'k', '8', 's', 0};
 
-    /** The number of bytes that {@link #open} writes. */
+    /** The number of bytes that {@link #writeTrailer} writes. */
     private static final int TRAILER_BYTES = 4;
 
-    static boolean has(byte[] bytes) {
+    static boolean hasPrefix(byte[] bytes) {
         return bytes.length >= PREFIX.length
                 && bytes[0] == PREFIX[0]
                 && bytes[1] == PREFIX[1]
@@ -31,8 +31,8 @@ record Envelope(String apiVersion, String kindName, byte[] raw) {
         String apiVersion = "";
         String kind = "";
         byte[] raw = new byte[0];
-        while (!in.done()) {
-            int number = in.field();
+        while (!in.isAtEnd()) {
+            int number = in.readTag();
             if (in.wireType() != WireReader.BYTES) {
                 in.skip();
                 continue;
@@ -40,12 +40,12 @@ record Envelope(String apiVersion, String kindName, byte[] raw) {
             switch (number) {
                 case 1 -> {
                     WireReader type = in.readNested();
-                    while (!type.done()) {
-                        int part = type.field();
+                    while (!type.isAtEnd()) {
+                        int part = type.readTag();
                         if (type.wireType() == WireReader.BYTES && part == 1) {
-                            apiVersion = type.text();
+                            apiVersion = type.readString();
                         } else if (type.wireType() == WireReader.BYTES && part == 2) {
-                            kind = type.text();
+                            kind = type.readString();
                         } else {
                             type.skip();
                         }
@@ -67,7 +67,7 @@ record Envelope(String apiVersion, String kindName, byte[] raw) {
     }
 
     /** Decodes the wrapped object, and adds the envelope's kind and version to it. */
-    ObjectNode object(MessageReader reader, StructType type) throws MalformedException {
+    ObjectNode decodeObject(MessageReader reader, StructType type) throws MalformedException {
         ObjectNode object = Json.object();
         if (!kindName.isEmpty()) {
             object.put("kind", kindName);
@@ -83,15 +83,15 @@ record Envelope(String apiVersion, String kindName, byte[] raw) {
      * Writes the trailing fields, an empty content encoding and content type. They come first because output is written
      * back to front.
      */
-    static void open(WireWriter out) {
-        out.enclose(4, out.size());
-        out.enclose(3, out.size());
+    static void writeTrailer(WireWriter out) {
+        out.writeLengthAndTag(4, out.size());
+        out.writeLengthAndTag(3, out.size());
     }
 
-    /** Prepends the prefix, version and kind to the message written since {@link #open}. */
-    static void close(WireWriter out, String apiVersion, String kind) {
-        out.enclose(2, TRAILER_BYTES);
-        names(out, apiVersion, kind);
+    /** Prepends the prefix, version and kind to the message written since {@link #writeTrailer}. */
+    static void finish(WireWriter out, String apiVersion, String kind) {
+        out.writeLengthAndTag(2, TRAILER_BYTES);
+        writePrefixAndTypeMeta(out, apiVersion, kind);
     }
 
     /**
@@ -99,19 +99,19 @@ record Envelope(String apiVersion, String kindName, byte[] raw) {
      * written separately.
      */
     static void writeHeader(WireWriter out, String apiVersion, String kind, long more) {
-        out.varint(out.size() + more);
-        out.tag(2, WireReader.BYTES);
-        names(out, apiVersion, kind);
+        out.writeVarint(out.size() + more);
+        out.writeTag(2, WireReader.BYTES);
+        writePrefixAndTypeMeta(out, apiVersion, kind);
     }
 
-    private static void names(WireWriter out, String apiVersion, String kind) {
+    private static void writePrefixAndTypeMeta(WireWriter out, String apiVersion, String kind) {
         int names = out.size();
-        out.text(kind);
-        out.enclose(2, names);
+        out.writeString(kind);
+        out.writeLengthAndTag(2, names);
         int before = out.size();
-        out.text(apiVersion);
-        out.enclose(1, before);
-        out.enclose(1, names);
-        out.raw(PREFIX);
+        out.writeString(apiVersion);
+        out.writeLengthAndTag(1, before);
+        out.writeLengthAndTag(1, names);
+        out.writeRaw(PREFIX);
     }
 }

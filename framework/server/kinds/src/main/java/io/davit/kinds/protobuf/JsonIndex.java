@@ -21,12 +21,12 @@ final class JsonIndex {
     static final int ABSENT = -1;
 
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final long EACH_BYTE = 0x0101010101010101L;
+    private static final long LOW_BITS = 0x0101010101010101L;
 
     /* For each value: its first byte, the byte behind it, and the number of the first value that is not part of it. */
     private int[] starts = new int[128];
     private int[] ends = new int[128];
-    private int[] nexts = new int[128];
+    private int[] nextSiblings = new int[128];
 
     /** Whether a string has escapes. */
     private boolean[] escaped = new boolean[128];
@@ -46,37 +46,37 @@ final class JsonIndex {
             switch (text[at]) {
                 case '{', '[' -> {
                     int container = beginValue(at++);
-                    nexts[container] = open;
+                    nextSiblings[container] = open;
                     open = container;
                 }
                 case '}', ']' -> {
                     int closed = open;
-                    open = nexts[closed];
+                    open = nextSiblings[closed];
                     endValue(closed, ++at);
                 }
-                case '"' -> at = string(at);
+                case '"' -> at = scanString(at);
                 case ',', ':', ' ', '\n', '\r', '\t' -> at++;
-                default -> at = literal(at);
+                default -> at = scanLiteral(at);
             }
         }
     }
 
-    private int string(int from) {
+    private int scanString(int from) {
         int value = beginValue(from);
-        int at = quoteOrEscape(from + 1);
+        int at = findQuoteOrEscape(from + 1);
         while (json[at] != '"') {
             escaped[value] = true;
-            at = quoteOrEscape(at + 2);
+            at = findQuoteOrEscape(at + 2);
         }
         return endValue(value, at + 1);
     }
 
     /** Returns the position of the next quote or backslash, comparing eight bytes at a time. */
-    private int quoteOrEscape(int from) {
+    private int findQuoteOrEscape(int from) {
         int at = from;
         for (; at + Long.BYTES <= json.length; at += Long.BYTES) {
             long bytes = (long) LONGS.get(json, at);
-            long found = firstZero(bytes ^ (EACH_BYTE * '"')) | firstZero(bytes ^ (EACH_BYTE * '\\'));
+            long found = zeroByteMask(bytes ^ (LOW_BITS * '"')) | zeroByteMask(bytes ^ (LOW_BITS * '\\'));
             if (found != 0) {
                 return at + Long.numberOfTrailingZeros(found) / Byte.SIZE;
             }
@@ -88,11 +88,11 @@ final class JsonIndex {
     }
 
     /** Returns a mask whose lowest set bit is in the lowest zero byte, or 0 if no byte is zero. */
-    private static long firstZero(long bytes) {
-        return (bytes - EACH_BYTE) & ~bytes & (EACH_BYTE << 7);
+    private static long zeroByteMask(long bytes) {
+        return (bytes - LOW_BITS) & ~bytes & (LOW_BITS << 7);
     }
 
-    private int literal(int from) {
+    private int scanLiteral(int from) {
         int at = from;
         while (at < json.length && json[at] > ' ' && json[at] != ',' && json[at] != '}' && json[at] != ']') {
             at++;
@@ -104,7 +104,7 @@ final class JsonIndex {
         if (count == starts.length) {
             starts = Arrays.copyOf(starts, 2 * count);
             ends = Arrays.copyOf(ends, 2 * count);
-            nexts = Arrays.copyOf(nexts, 2 * count);
+            nextSiblings = Arrays.copyOf(nextSiblings, 2 * count);
             escaped = Arrays.copyOf(escaped, 2 * count);
         }
         starts[count] = at;
@@ -114,7 +114,7 @@ final class JsonIndex {
 
     private int endValue(int value, int at) {
         ends[value] = at;
-        nexts[value] = count;
+        nextSiblings[value] = count;
         return at;
     }
 
@@ -141,8 +141,8 @@ final class JsonIndex {
     /** Returns the value of a member with an ASCII name, or {@link #ABSENT}. */
     int member(int object, String name) {
         if (isObject(object)) {
-            for (int key = object + 1; key < nexts[object]; key = nexts[key + 1]) {
-                if (isText(key, name)) {
+            for (int key = object + 1; key < nextSiblings[object]; key = nextSiblings[key + 1]) {
+                if (equalsAscii(key, name)) {
                     return key + 1;
                 }
             }
@@ -150,7 +150,7 @@ final class JsonIndex {
         return ABSENT;
     }
 
-    private boolean isText(int string, String ascii) {
+    private boolean equalsAscii(int string, String ascii) {
         int from = starts[string] + 1;
         if (ends[string] - 1 - from != ascii.length()) {
             return false;
@@ -166,11 +166,11 @@ final class JsonIndex {
     /** Returns the elements of an array, or the alternating names and values of an object. */
     int[] children(int container) {
         int size = 0;
-        for (int child = container + 1; child < nexts[container]; child = nexts[child]) {
+        for (int child = container + 1; child < nextSiblings[container]; child = nextSiblings[child]) {
             size++;
         }
         int[] children = new int[size];
-        for (int i = 0, child = container + 1; i < size; i++, child = nexts[child]) {
+        for (int i = 0, child = container + 1; i < size; i++, child = nextSiblings[child]) {
             children[i] = child;
         }
         return children;
@@ -202,11 +202,11 @@ final class JsonIndex {
     /** Writes {@link #text} in UTF-8. */
     void writeText(int value, WireWriter out) {
         if (!isString(value)) {
-            out.text(text(value));
+            out.writeString(text(value));
         } else if (!escaped[value]) {
-            out.raw(json, starts[value] + 1, ends[value] - 1);
+            out.writeRaw(json, starts[value] + 1, ends[value] - 1);
         } else if (!writeUnescaped(value, out)) {
-            out.text(text(value));
+            out.writeString(text(value));
         }
     }
 
@@ -221,11 +221,11 @@ final class JsonIndex {
         }
         int length = 0;
         while (true) {
-            int to = quoteOrEscape(from);
+            int to = findQuoteOrEscape(from);
             System.arraycopy(json, from, unescapeBuffer, length, to - from);
             length += to - from;
             if (json[to] == '"') {
-                out.raw(unescapeBuffer, 0, length);
+                out.writeRaw(unescapeBuffer, 0, length);
                 return true;
             }
             int escapeIndex = "nrtbf\"\\/".indexOf(json[to + 1]);
@@ -239,7 +239,7 @@ final class JsonIndex {
 
     /** Writes a value as raw JSON. */
     void writeJson(int value, WireWriter out) {
-        out.raw(json, starts[value], ends[value]);
+        out.writeRaw(json, starts[value], ends[value]);
     }
 
     private JsonNode parse(int value) {

@@ -31,7 +31,7 @@ final class MessageReader {
     private static final String SCHEMA = "io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps";
 
     private int depth;
-    private int values;
+    private int valueCount;
 
     ObjectNode read(StructType type, WireReader in) throws MalformedException {
         if (++depth > MAX_DEPTH) {
@@ -46,8 +46,8 @@ final class MessageReader {
     /** An inlined struct is a nested message in protobuf, but its fields belong to the parent in JSON. */
     private void readInto(@Nullable JsonNode[] slots, int offset, StructType type, WireReader in)
             throws MalformedException {
-        while (!in.done()) {
-            int number = in.field();
+        while (!in.isAtEnd()) {
+            int number = in.readTag();
             int slot = offset;
             Field found = null;
             for (Field field : type.declaredFields()) {
@@ -64,7 +64,7 @@ final class MessageReader {
             } else if (found.inline() && found.type() instanceof StructType inlined) {
                 readInto(slots, slot, inlined, readNested(in));
             } else {
-                slots[slot] = value(found.type(), in, slots[slot]);
+                slots[slot] = readValue(found.type(), in, slots[slot]);
             }
         }
     }
@@ -84,51 +84,53 @@ final class MessageReader {
      * Decodes a value; returns null for the zero value. {@code before} holds the earlier occurrences of a repeated
      * field.
      */
-    private @Nullable JsonNode value(GoType type, WireReader in, @Nullable JsonNode before) throws MalformedException {
-        if (++values > MAX_VALUES) {
+    private @Nullable JsonNode readValue(GoType type, WireReader in, @Nullable JsonNode before)
+            throws MalformedException {
+        if (++valueCount > MAX_VALUES) {
             throw new MalformedException("proto: message has too many values");
         }
         return switch (type) {
             case GoType.Pointer pointer -> {
-                JsonNode value = value(pointer.target(), in, before);
-                yield value == null ? ZeroValues.pointedTo(pointer.target()) : value;
+                JsonNode value = readValue(pointer.target(), in, before);
+                yield value == null ? ZeroValues.ofPointerTarget(pointer.target()) : value;
             }
-            case GoType.Basic basic -> basic(basic.primitive(), in);
+            case GoType.Basic basic -> readBasic(basic.primitive(), in);
             case GoType.Bytes ignored -> {
-                byte[] bytes = bytes(in);
+                byte[] bytes = readBytes(in);
                 yield StringNode.valueOf(Base64.getEncoder().encodeToString(bytes));
             }
             case StructType struct -> read(struct, readNested(in));
-            case GoType.ListOf list -> list.message() ? texts(readNested(in)) : list(list.element(), in, before);
-            case GoType.MapOf map -> map(map, readNested(in), before);
-            case GoType.Custom custom -> custom(custom.form(), readNested(in));
+            case GoType.ListOf list ->
+                list.isWrappedInMessage() ? readStrings(readNested(in)) : readList(list.element(), in, before);
+            case GoType.MapOf map -> readMap(map, readNested(in), before);
+            case GoType.Custom custom -> readCustom(custom.encoding(), readNested(in));
             case GoType.Any ignored -> throw new MalformedException("proto: a value of any type");
         };
     }
 
-    private static @Nullable JsonNode basic(GoType.Primitive primitive, WireReader in) throws MalformedException {
+    private static @Nullable JsonNode readBasic(GoType.Primitive primitive, WireReader in) throws MalformedException {
         return switch (primitive) {
             case STRING -> {
                 expect(in, WireReader.BYTES);
-                String text = in.text();
+                String text = in.readString();
                 yield text.isEmpty() ? null : StringNode.valueOf(text);
             }
-            case BOOL -> varint(in) != 0 ? BooleanNode.TRUE : null;
+            case BOOL -> readVarint(in) != 0 ? BooleanNode.TRUE : null;
             case INT32 -> {
-                int value = (int) varint(in);
+                int value = (int) readVarint(in);
                 yield value == 0 ? null : IntNode.valueOf(value);
             }
             case INT64 -> {
-                long value = varint(in);
+                long value = readVarint(in);
                 yield value == 0 ? null : integerNode(value);
             }
             case FLOAT64 -> {
                 expect(in, WireReader.FIXED64);
-                double value = Double.longBitsToDouble(in.fixed64());
+                double value = Double.longBitsToDouble(in.readFixed64());
                 if (!Double.isFinite(value)) {
                     throw new MalformedException("json: unsupported value: " + value);
                 }
-                yield value == 0 ? null : number(value);
+                yield value == 0 ? null : numberNode(value);
             }
         };
     }
@@ -137,34 +139,34 @@ final class MessageReader {
         return value == (int) value ? IntNode.valueOf((int) value) : LongNode.valueOf(value);
     }
 
-    private static JsonNode number(double value) {
+    private static JsonNode numberNode(double value) {
         boolean isIntegral = value == Math.rint(value) && Math.abs(value) < 1e15;
         return isIntegral
                 ? integerNode((long) value)
                 : Json.mapper().getNodeFactory().numberNode(value);
     }
 
-    private JsonNode list(GoType element, WireReader in, @Nullable JsonNode before) throws MalformedException {
+    private JsonNode readList(GoType element, WireReader in, @Nullable JsonNode before) throws MalformedException {
         ArrayNode array = before instanceof ArrayNode existing ? existing : Json.array();
         boolean number = element instanceof GoType.Basic basic && basic.primitive() != GoType.Primitive.STRING;
         if (number && in.wireType() == WireReader.BYTES) {
             WireReader packed = in.readNested();
-            while (!packed.done()) {
-                JsonNode value = value(element, packed, null);
+            while (!packed.isAtEnd()) {
+                JsonNode value = readValue(element, packed, null);
                 array.add(value == null ? ZeroValues.ofElement(element) : value);
             }
             return array;
         }
-        JsonNode value = value(element, in, null);
+        JsonNode value = readValue(element, in, null);
         return array.add(value == null ? ZeroValues.ofElement(element) : value);
     }
 
-    private static JsonNode texts(WireReader in) throws MalformedException {
+    private static JsonNode readStrings(WireReader in) throws MalformedException {
         ArrayNode array = Json.array();
-        while (!in.done()) {
-            if (in.field() == 1) {
+        while (!in.isAtEnd()) {
+            if (in.readTag() == 1) {
                 expect(in, WireReader.BYTES);
-                array.add(in.text());
+                array.add(in.readString());
             } else {
                 in.skip();
             }
@@ -172,17 +174,17 @@ final class MessageReader {
         return array;
     }
 
-    private JsonNode map(GoType.MapOf type, WireReader entry, @Nullable JsonNode before) throws MalformedException {
+    private JsonNode readMap(GoType.MapOf type, WireReader entry, @Nullable JsonNode before) throws MalformedException {
         ObjectNode object = before instanceof ObjectNode existing ? existing : Json.object();
         String key = "";
         JsonNode value = null;
-        while (!entry.done()) {
-            switch (entry.field()) {
+        while (!entry.isAtEnd()) {
+            switch (entry.readTag()) {
                 case 1 -> {
                     expect(entry, WireReader.BYTES);
-                    key = entry.text();
+                    key = entry.readString();
                 }
-                case 2 -> value = value(type.value(), entry, null);
+                case 2 -> value = readValue(type.value(), entry, null);
                 default -> entry.skip();
             }
         }
@@ -190,24 +192,24 @@ final class MessageReader {
         return object;
     }
 
-    private @Nullable JsonNode custom(GoType.Form form, WireReader in) throws MalformedException {
+    private @Nullable JsonNode readCustom(GoType.CustomEncoding form, WireReader in) throws MalformedException {
         return switch (form) {
             case TIME -> Times.read(in, false);
             case MICRO_TIME -> Times.read(in, true);
-            case QUANTITY -> quantity(in);
-            case INT_OR_STRING -> intOrString(in);
-            case RAW_EXTENSION, FIELDS_V1, JSON -> raw(in);
-            case SCHEMA_OR_ARRAY, SCHEMA_OR_STRINGS -> schemaOrList(form, in);
-            case SCHEMA_OR_BOOL -> schemaOrBool(in);
+            case QUANTITY -> readQuantity(in);
+            case INT_OR_STRING -> readIntOrString(in);
+            case RAW_EXTENSION, FIELDS_V1, JSON -> readRaw(in);
+            case SCHEMA_OR_ARRAY, SCHEMA_OR_STRINGS -> readSchemaOrList(form, in);
+            case SCHEMA_OR_BOOL -> readSchemaOrBool(in);
         };
     }
 
-    private static JsonNode quantity(WireReader in) throws MalformedException {
+    private static JsonNode readQuantity(WireReader in) throws MalformedException {
         String text = "0";
-        while (!in.done()) {
-            if (in.field() == 1) {
+        while (!in.isAtEnd()) {
+            if (in.readTag() == 1) {
                 expect(in, WireReader.BYTES);
-                text = in.text();
+                text = in.readString();
             } else {
                 in.skip();
             }
@@ -220,17 +222,17 @@ final class MessageReader {
         }
     }
 
-    private static JsonNode intOrString(WireReader in) throws MalformedException {
+    private static JsonNode readIntOrString(WireReader in) throws MalformedException {
         long type = 0;
         int number = 0;
         String text = "";
-        while (!in.done()) {
-            switch (in.field()) {
-                case 1 -> type = varint(in);
-                case 2 -> number = (int) varint(in);
+        while (!in.isAtEnd()) {
+            switch (in.readTag()) {
+                case 1 -> type = readVarint(in);
+                case 2 -> number = (int) readVarint(in);
                 case 3 -> {
                     expect(in, WireReader.BYTES);
-                    text = in.text();
+                    text = in.readString();
                 }
                 default -> in.skip();
             }
@@ -239,11 +241,11 @@ final class MessageReader {
     }
 
     /** Decodes a raw extension, which holds either JSON or an object in a protobuf envelope. */
-    private @Nullable JsonNode raw(WireReader in) throws MalformedException {
+    private @Nullable JsonNode readRaw(WireReader in) throws MalformedException {
         byte[] bytes = new byte[0];
-        while (!in.done()) {
-            if (in.field() == 1) {
-                bytes = bytes(in);
+        while (!in.isAtEnd()) {
+            if (in.readTag() == 1) {
+                bytes = readBytes(in);
             } else {
                 in.skip();
             }
@@ -251,13 +253,13 @@ final class MessageReader {
         if (bytes.length == 0) {
             return null;
         }
-        if (Envelope.has(bytes)) {
+        if (Envelope.hasPrefix(bytes)) {
             Envelope envelope = Envelope.read(bytes);
             StructType type = TypeTable.get().kind(envelope.kind());
             if (type == null) {
                 throw new MalformedException("unknown kind " + envelope.kind());
             }
-            return envelope.object(this, type);
+            return envelope.decodeObject(this, type);
         }
         try {
             return Json.parse(bytes);
@@ -266,37 +268,37 @@ final class MessageReader {
         }
     }
 
-    private @Nullable JsonNode schemaOrList(GoType.Form form, WireReader in) throws MalformedException {
-        StructType schema = TypeTable.get().required(SCHEMA);
+    private @Nullable JsonNode readSchemaOrList(GoType.CustomEncoding form, WireReader in) throws MalformedException {
+        StructType schema = TypeTable.get().requireStruct(SCHEMA);
         JsonNode single = null;
         ArrayNode several = null;
-        while (!in.done()) {
-            int number = in.field();
+        while (!in.isAtEnd()) {
+            int number = in.readTag();
             if (number == 1) {
                 single = read(schema, readNested(in));
             } else if (number == 2) {
                 several = several == null ? Json.array() : several;
-                if (form == GoType.Form.SCHEMA_OR_ARRAY) {
+                if (form == GoType.CustomEncoding.SCHEMA_OR_ARRAY) {
                     several.add(read(schema, readNested(in)));
                 } else {
                     expect(in, WireReader.BYTES);
-                    several.add(in.text());
+                    several.add(in.readString());
                 }
             } else {
                 in.skip();
             }
         }
-        boolean listFirst = form == GoType.Form.SCHEMA_OR_ARRAY || single == null;
+        boolean listFirst = form == GoType.CustomEncoding.SCHEMA_OR_ARRAY || single == null;
         return several != null && listFirst ? several : single;
     }
 
-    private JsonNode schemaOrBool(WireReader in) throws MalformedException {
+    private JsonNode readSchemaOrBool(WireReader in) throws MalformedException {
         boolean allows = false;
         JsonNode schema = null;
-        while (!in.done()) {
-            switch (in.field()) {
-                case 1 -> allows = varint(in) != 0;
-                case 2 -> schema = read(TypeTable.get().required(SCHEMA), readNested(in));
+        while (!in.isAtEnd()) {
+            switch (in.readTag()) {
+                case 1 -> allows = readVarint(in) != 0;
+                case 2 -> schema = read(TypeTable.get().requireStruct(SCHEMA), readNested(in));
                 default -> in.skip();
             }
         }
@@ -308,13 +310,13 @@ final class MessageReader {
         return in.readNested();
     }
 
-    private static byte[] bytes(WireReader in) throws MalformedException {
+    private static byte[] readBytes(WireReader in) throws MalformedException {
         expect(in, WireReader.BYTES);
         return in.bytes();
     }
 
-    private static long varint(WireReader in) throws MalformedException {
-        return in.varint();
+    private static long readVarint(WireReader in) throws MalformedException {
+        return in.readVarint();
     }
 
     private static void expect(WireReader in, int wireType) throws MalformedException {

@@ -39,7 +39,7 @@ final class MessageWriter {
             if (field.inline() && field.type() instanceof StructType inlined) {
                 int before = out.size();
                 writeMessage(object, inlined);
-                out.enclose(field.number(), before);
+                out.writeLengthAndTag(field.number(), before);
             } else {
                 int value = json.member(object, field.name());
                 if (value != JsonIndex.ABSENT && !json.isNull(value)) {
@@ -54,7 +54,7 @@ final class MessageWriter {
             writeField(number, pointer.target(), value);
         } else if (type instanceof GoType.Basic basic) {
             writeBasic(number, basic.primitive(), value);
-        } else if (type instanceof GoType.ListOf list && !list.message()) {
+        } else if (type instanceof GoType.ListOf list && !list.isWrappedInMessage()) {
             int[] elements = json.children(value);
             for (int i = elements.length - 1; i >= 0; i--) {
                 writeField(number, list.element(), elements[i]);
@@ -64,7 +64,7 @@ final class MessageWriter {
         } else {
             int before = out.size();
             writeBody(type, value);
-            out.enclose(number, before);
+            out.writeLengthAndTag(number, before);
         }
     }
 
@@ -72,15 +72,15 @@ final class MessageWriter {
     private void writeBody(GoType type, int value) {
         switch (type) {
             case StructType struct -> writeMessage(value, struct);
-            case GoType.Custom custom -> writeCustom(custom.form(), value);
-            case GoType.Bytes ignored -> out.raw(Base64.getDecoder().decode(json.text(value)));
+            case GoType.Custom custom -> writeCustom(custom.encoding(), value);
+            case GoType.Bytes ignored -> out.writeRaw(Base64.getDecoder().decode(json.text(value)));
             case GoType.ListOf ignored -> {
                 int[] elements = json.children(value);
                 for (int i = elements.length - 1; i >= 0; i--) {
                     writeText(1, elements[i]);
                 }
             }
-            default -> throw new IllegalArgumentException("protobuf has no " + type.display());
+            default -> throw new IllegalArgumentException("protobuf has no " + type.displayName());
         }
     }
 
@@ -90,8 +90,8 @@ final class MessageWriter {
             case BOOL -> writeVarint(number, json.isTrue(value) ? 1 : 0);
             case INT32, INT64 -> writeVarint(number, json.asLong(value));
             case FLOAT64 -> {
-                out.fixed64(Double.doubleToRawLongBits(json.asDouble(value)));
-                out.tag(number, WireReader.FIXED64);
+                out.writeFixed64(Double.doubleToRawLongBits(json.asDouble(value)));
+                out.writeTag(number, WireReader.FIXED64);
             }
         }
     }
@@ -104,11 +104,11 @@ final class MessageWriter {
                 writeField(2, type.value(), namesAndValues[i]);
             }
             writeText(1, namesAndValues[i - 1]);
-            out.enclose(number, before);
+            out.writeLengthAndTag(number, before);
         }
     }
 
-    private void writeCustom(GoType.Form form, int value) {
+    private void writeCustom(GoType.CustomEncoding form, int value) {
         if (json.isNull(value)) {
             return;
         }
@@ -128,7 +128,7 @@ final class MessageWriter {
         if (string) {
             writeText(3, value);
         } else {
-            out.enclose(3, out.size());
+            out.writeLengthAndTag(3, out.size());
         }
         writeVarint(2, string ? 0 : json.asLong(value));
         writeVarint(1, string ? 1 : 0);
@@ -137,7 +137,7 @@ final class MessageWriter {
     private void writeRaw(int value) {
         int before = out.size();
         json.writeJson(value, out);
-        out.enclose(1, before);
+        out.writeLengthAndTag(1, before);
     }
 
     private void writeSchemaOrList(int value) {
@@ -164,18 +164,18 @@ final class MessageWriter {
 
     private void writeSchema(int number, int value) {
         int before = out.size();
-        writeMessage(value, TypeTable.get().required(SCHEMA));
-        out.enclose(number, before);
+        writeMessage(value, TypeTable.get().requireStruct(SCHEMA));
+        out.writeLengthAndTag(number, before);
     }
 
     private void writeText(int number, int value) {
         int before = out.size();
         json.writeText(value, out);
-        out.enclose(number, before);
+        out.writeLengthAndTag(number, before);
     }
 
     private void writeVarint(int number, long value) {
-        out.varint(value);
-        out.tag(number, WireReader.VARINT);
+        out.writeVarint(value);
+        out.writeTag(number, WireReader.VARINT);
     }
 }

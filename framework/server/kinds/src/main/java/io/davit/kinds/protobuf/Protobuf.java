@@ -23,7 +23,7 @@ public final class Protobuf {
 
     public static final String MEDIA_TYPE = "application/vnd.kubernetes.protobuf";
 
-    private static final String NO_PREFIX =
+    private static final String NO_PREFIX_MESSAGE =
             "provided data does not appear to be a protobuf message, expected prefix [107 56 115 0]";
 
     private Protobuf() {}
@@ -54,9 +54,9 @@ public final class Protobuf {
         index.read(json);
         String apiVersion = text(index, "apiVersion");
         String kind = text(index, "kind");
-        Envelope.open(out);
+        Envelope.writeTrailer(out);
         new MessageWriter(index, out).write(type(GroupVersion.parse(apiVersion).kind(kind)));
-        Envelope.close(out, apiVersion, kind);
+        Envelope.finish(out, apiVersion, kind);
     }
 
     private static String text(JsonIndex index, String field) {
@@ -68,18 +68,18 @@ public final class Protobuf {
     public static byte[] watchFrame(String type, byte[] json) {
         WireWriter out = new WireWriter();
         write(json, out);
-        out.enclose(1, 0);
-        out.enclose(2, 0);
+        out.writeLengthAndTag(1, 0);
+        out.writeLengthAndTag(2, 0);
         int before = out.size();
-        out.text(type);
-        out.enclose(1, before);
-        out.raw(ByteBuffer.allocate(Integer.BYTES).putInt(out.size()).array());
+        out.writeString(type);
+        out.writeLengthAndTag(1, before);
+        out.writeRaw(ByteBuffer.allocate(Integer.BYTES).putInt(out.size()).array());
         return out.toBytes();
     }
 
     /** Returns whether the bytes start with a protobuf envelope. */
-    public static boolean is(byte[] bytes) {
-        return Envelope.has(bytes);
+    public static boolean isProtobuf(byte[] bytes) {
+        return Envelope.hasPrefix(bytes);
     }
 
     /** Decodes an object as kube-apiserver stores it in etcd. A kind that is not built in is a bad request. */
@@ -103,8 +103,8 @@ public final class Protobuf {
      * dropped.
      */
     public static Decoded decode(byte[] body, KindCodec codec) {
-        if (!Envelope.has(body)) {
-            throw codec.unrecognized(NO_PREFIX, body);
+        if (!Envelope.hasPrefix(body)) {
+            throw codec.unrecognized(NO_PREFIX_MESSAGE, body);
         }
         try {
             Envelope envelope = Envelope.read(body);
@@ -114,9 +114,9 @@ public final class Protobuf {
                 names.put("kind", envelope.kindName()).put("apiVersion", envelope.apiVersion());
                 return codec.decode(names);
             }
-            return codec.decode(envelope.object(new MessageReader(), type));
+            return codec.decode(envelope.decodeObject(new MessageReader(), type));
         } catch (MalformedException e) {
-            throw codec.rejected(e.message());
+            throw codec.decodeError(e.message());
         }
     }
 

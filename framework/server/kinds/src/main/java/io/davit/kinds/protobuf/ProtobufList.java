@@ -32,9 +32,9 @@ public final class ProtobufList {
     private final StructType itemType;
 
     /** The index of each chunk's first item, followed by the total number of items. */
-    private final List<Integer> starts = new ArrayList<>();
+    private final List<Integer> chunkStarts = new ArrayList<>();
 
-    private final List<byte[]> cached;
+    private final List<byte[]> cachedChunks;
 
     /**
      * @param list the list without its items
@@ -48,29 +48,29 @@ public final class ProtobufList {
         long filled = CHUNK_BYTES;
         for (int item = 0; item < items.size(); item++) {
             if (filled >= CHUNK_BYTES) {
-                starts.add(item);
+                chunkStarts.add(item);
                 filled = 0;
             }
             filled += itemLength.applyAsInt(item);
         }
-        starts.add(items.size());
-        this.cached = IntStream.range(0, Math.min(CACHED_CHUNKS, parts()))
+        chunkStarts.add(items.size());
+        this.cachedChunks = IntStream.range(0, Math.min(CACHED_CHUNKS, chunkCount()))
                 .mapToObj(this::encode)
                 .toList();
     }
 
     /** Returns whether all chunks are already encoded. */
     public boolean isEncoded() {
-        return cached.size() == parts();
+        return cachedChunks.size() == chunkCount();
     }
 
-    public int parts() {
-        return starts.size() - 1;
+    public int chunkCount() {
+        return chunkStarts.size() - 1;
     }
 
     /** Returns one encoded chunk of items. */
-    public byte[] part(int number) {
-        return number < cached.size() ? cached.get(number) : encode(number);
+    public byte[] chunk(int number) {
+        return number < cachedChunks.size() ? cachedChunks.get(number) : encode(number);
     }
 
     /** Returns the bytes that precede the chunks, given the chunks' total size. */
@@ -89,7 +89,7 @@ public final class ProtobufList {
     /** Returns the bytes that follow the chunks. */
     public byte[] tail() {
         WireWriter out = new WireWriter();
-        Envelope.open(out);
+        Envelope.writeTrailer(out);
         return out.toBytes();
     }
 
@@ -98,11 +98,11 @@ public final class ProtobufList {
         WireWriter out = new WireWriter();
         MessageWriter writer = new MessageWriter(index, out);
         ByteArrayOutputStream all = new ByteArrayOutputStream();
-        for (int item = starts.get(part); item < starts.get(part + 1); item++) {
+        for (int item = chunkStarts.get(part); item < chunkStarts.get(part + 1); item++) {
             out.clear();
             index.read(items.get(item));
             writer.write(itemType);
-            out.enclose(ITEMS_FIELD, 0);
+            out.writeLengthAndTag(ITEMS_FIELD, 0);
             out.copyTo(all);
         }
         return all.toByteArray();

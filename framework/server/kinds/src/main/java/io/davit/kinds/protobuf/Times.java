@@ -13,8 +13,9 @@ import tools.jackson.databind.node.StringNode;
 /** Converts protobuf timestamps, which are seconds and nanoseconds since 1970. An empty message is the zero time. */
 final class Times {
 
-    private static final DateTimeFormatter SECONDS = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss'Z'");
-    private static final DateTimeFormatter MICROS = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'");
+    private static final DateTimeFormatter SECONDS_FORMAT = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss'Z'");
+    private static final DateTimeFormatter MICROS_FORMAT =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'");
     private static final long ZERO = Instant.parse("0001-01-01T00:00:00Z").getEpochSecond();
     private static final long MAX_SECONDS =
             Instant.parse("9999-12-31T23:59:59Z").getEpochSecond();
@@ -22,15 +23,15 @@ final class Times {
     private Times() {}
 
     static @Nullable JsonNode read(WireReader in, boolean micro) throws MalformedException {
-        if (in.done()) {
+        if (in.isAtEnd()) {
             return null;
         }
         long seconds = 0;
         int nanos = 0;
-        while (!in.done()) {
-            switch (in.field()) {
-                case 1 -> seconds = in.varint();
-                case 2 -> nanos = (int) in.varint();
+        while (!in.isAtEnd()) {
+            switch (in.readTag()) {
+                case 1 -> seconds = in.readVarint();
+                case 2 -> nanos = (int) in.readVarint();
                 default -> in.skip();
             }
         }
@@ -41,7 +42,7 @@ final class Times {
             throw new MalformedException("Time.MarshalJSON: year outside of range [0,9999]");
         }
         OffsetDateTime time = Instant.ofEpochSecond(seconds, micro ? nanos : 0).atOffset(ZoneOffset.UTC);
-        return StringNode.valueOf((micro ? MICROS : SECONDS).format(time));
+        return StringNode.valueOf((micro ? MICROS_FORMAT : SECONDS_FORMAT).format(time));
     }
 
     static void write(String text, boolean micro, WireWriter out) {
@@ -51,9 +52,9 @@ final class Times {
         } catch (DateTimeException e) {
             throw new IllegalArgumentException("\"" + text + "\" is not a valid timestamp", e);
         }
-        out.varint(micro ? time.getNano() / 1000 * 1000 : 0);
-        out.tag(2, WireReader.VARINT);
-        out.varint(time.getEpochSecond());
-        out.tag(1, WireReader.VARINT);
+        out.writeVarint(micro ? time.getNano() / 1000 * 1000 : 0);
+        out.writeTag(2, WireReader.VARINT);
+        out.writeVarint(time.getEpochSecond());
+        out.writeTag(1, WireReader.VARINT);
     }
 }

@@ -19,23 +19,23 @@ final class WireReader {
     private static final int END_GROUP = 4;
 
     private final byte[] bytes;
-    private int at;
+    private int position;
     private final int end;
     private int wireType;
 
     WireReader(byte[] bytes, int from, int end) {
         this.bytes = bytes;
-        this.at = from;
+        this.position = from;
         this.end = end;
     }
 
-    boolean done() {
-        return at >= end;
+    boolean isAtEnd() {
+        return position >= end;
     }
 
     /** Reads the next tag, and returns its field number. The wire type is then available from {@link #wireType}. */
-    int field() throws MalformedException {
-        long tag = varint();
+    int readTag() throws MalformedException {
+        long tag = readVarint();
         wireType = (int) (tag & 7);
         int number = (int) (tag >>> 3);
         if (wireType == END_GROUP) {
@@ -51,10 +51,10 @@ final class WireReader {
         return wireType;
     }
 
-    long varint() throws MalformedException {
+    long readVarint() throws MalformedException {
         long value = 0;
         for (int shift = 0; shift < 64; shift += 7) {
-            byte next = next();
+            byte next = readByte();
             value |= (long) (next & 0x7f) << shift;
             if (next >= 0) {
                 return value;
@@ -63,74 +63,74 @@ final class WireReader {
         throw new MalformedException("proto: integer overflow");
     }
 
-    long fixed64() throws MalformedException {
-        if (end - at < 8) {
+    long readFixed64() throws MalformedException {
+        if (end - position < 8) {
             throw new MalformedException(MalformedException.UNEXPECTED_EOF);
         }
         long value = 0;
         for (int i = 0; i < 8; i++) {
-            value |= (bytes[at + i] & 0xffL) << (8 * i);
+            value |= (bytes[position + i] & 0xffL) << (8 * i);
         }
-        at += 8;
+        position += 8;
         return value;
     }
 
     /** Returns a reader for a length-delimited value, and advances past it. */
     WireReader readNested() throws MalformedException {
-        int length = length();
-        WireReader inner = new WireReader(bytes, at, at + length);
-        at += length;
+        int length = readLength();
+        WireReader inner = new WireReader(bytes, position, position + length);
+        position += length;
         return inner;
     }
 
     byte[] bytes() throws MalformedException {
-        int length = length();
-        byte[] copy = Arrays.copyOfRange(bytes, at, at + length);
-        at += length;
+        int length = readLength();
+        byte[] copy = Arrays.copyOfRange(bytes, position, position + length);
+        position += length;
         return copy;
     }
 
-    String text() throws MalformedException {
-        int length = length();
-        String text = new String(bytes, at, length, StandardCharsets.UTF_8);
-        at += length;
+    String readString() throws MalformedException {
+        int length = readLength();
+        String text = new String(bytes, position, length, StandardCharsets.UTF_8);
+        position += length;
         return text;
     }
 
     /** Skips the value of an unknown field. */
     void skip() throws MalformedException {
         switch (wireType) {
-            case VARINT -> varint();
-            case FIXED64 -> pass(8);
-            case BYTES -> pass(length());
-            case FIXED32 -> pass(4);
+            case VARINT -> readVarint();
+            case FIXED64 -> skipBytes(8);
+            case BYTES -> skipBytes(readLength());
+            case FIXED32 -> skipBytes(4);
             case START_GROUP -> throw new MalformedException("proto: groups are not supported");
             default -> throw new MalformedException("proto: illegal wireType " + wireType);
         }
     }
 
-    private int length() throws MalformedException {
-        long length = varint();
+    private int readLength() throws MalformedException {
+        long length = readVarint();
         if (length < 0) {
             throw new MalformedException("proto: negative length found during unmarshaling");
         }
-        if (length > end - at) {
+        if (length > end - position) {
             throw new MalformedException(MalformedException.UNEXPECTED_EOF);
         }
         return (int) length;
     }
 
-    private void pass(int count) throws MalformedException {
-        if (count > end - at) {
+    private void skipBytes(int count) throws MalformedException {
+        if (count > end - position) {
             throw new MalformedException(MalformedException.UNEXPECTED_EOF);
         }
-        at += count;
+        position += count;
     }
 
-    private byte next() throws MalformedException {
-        if (at >= end) {
+    private byte readByte() throws MalformedException {
+        if (position >= end) {
             throw new MalformedException(MalformedException.UNEXPECTED_EOF);
         }
-        return bytes[at++];
+        return bytes[position++];
     }
 }

@@ -30,26 +30,26 @@ public final class WireWriter {
         target.write(bytes, start, size());
     }
 
-    public void raw(byte[] value) {
-        raw(value, 0, value.length);
+    public void writeRaw(byte[] value) {
+        writeRaw(value, 0, value.length);
     }
 
-    void raw(byte[] source, int from, int to) {
-        reserve(to - from);
+    void writeRaw(byte[] source, int from, int to) {
+        ensureCapacity(to - from);
         start -= to - from;
         System.arraycopy(source, from, bytes, start, to - from);
     }
 
-    public void text(String value) {
-        raw(value.getBytes(StandardCharsets.UTF_8));
+    public void writeString(String value) {
+        writeRaw(value.getBytes(StandardCharsets.UTF_8));
     }
 
-    public void varint(long value) {
+    public void writeVarint(long value) {
         int length = 1;
         for (long rest = value >>> 7; rest != 0; rest >>>= 7) {
             length++;
         }
-        reserve(length);
+        ensureCapacity(length);
         start -= length;
         int at = start;
         long rest = value;
@@ -60,8 +60,8 @@ public final class WireWriter {
         bytes[at] = (byte) rest;
     }
 
-    public void fixed64(long value) {
-        reserve(8);
+    public void writeFixed64(long value) {
+        ensureCapacity(8);
         start -= 8;
         for (int i = 0; i < 8; i++) {
             bytes[start + i] = (byte) (value >>> (8 * i));
@@ -69,17 +69,17 @@ public final class WireWriter {
     }
 
     /** Prepends the tag to the value that was just written. */
-    public void tag(int number, int wireType) {
-        varint((long) number << 3 | wireType);
+    public void writeTag(int number, int wireType) {
+        writeVarint((long) number << 3 | wireType);
     }
 
     /** Prepends the length and tag to everything written since {@code before}. */
-    public void enclose(int number, int before) {
-        varint(size() - before);
-        tag(number, WireReader.BYTES);
+    public void writeLengthAndTag(int number, int before) {
+        writeVarint(size() - before);
+        writeTag(number, WireReader.BYTES);
     }
 
-    private void reserve(int more) {
+    private void ensureCapacity(int more) {
         if (more > start) {
             int used = size();
             byte[] larger = new byte[Math.max(bytes.length * 2, used + more)];

@@ -15,9 +15,9 @@ public final class Ages {
     public static final String UNKNOWN = "<unknown>";
     public static final String INVALID = "<invalid>";
 
-    private static final long HOUR = 60;
-    private static final long DAY = 24;
-    private static final long YEAR = 365;
+    private static final long MINUTES_PER_HOUR = 60;
+    private static final long HOURS_PER_DAY = 24;
+    private static final long DAYS_PER_YEAR = 365;
 
     private Ages() {}
 
@@ -28,7 +28,7 @@ public final class Ages {
 
     /** Returns the object's creation time in UTC, or the year 1 if it has none. */
     public static String createdAt(ObjectNode object) {
-        Instant at = instant(Cells.text(object, "metadata", "creationTimestamp"));
+        Instant at = parseInstant(Cells.text(object, "metadata", "creationTimestamp"));
         return at == null
                 ? "0001-01-01T00:00:00Z"
                 : DateTimeFormatter.ISO_INSTANT.format(at.truncatedTo(ChronoUnit.SECONDS));
@@ -36,12 +36,12 @@ public final class Ages {
 
     /** Returns the time since a timestamp, or {@code <unknown>} if there is none. */
     public static String since(String time, Instant now) {
-        Instant at = instant(time);
-        return at == null ? UNKNOWN : human(Duration.between(at, now));
+        Instant at = parseInstant(time);
+        return at == null ? UNKNOWN : humanDuration(Duration.between(at, now));
     }
 
     /** Parses an RFC 3339 timestamp; returns null if there is none. */
-    public static @Nullable Instant instant(String time) {
+    public static @Nullable Instant parseInstant(String time) {
         if (time.isEmpty()) {
             return null;
         }
@@ -57,7 +57,7 @@ public final class Ages {
      * ten minutes, and so on up to years. Up to two seconds of clock skew into the future count as zero; more is {@code
      * <invalid>}.
      */
-    public static String human(Duration duration) {
+    public static String humanDuration(Duration duration) {
         long seconds = duration.toMillis() / 1000;
         if (seconds < -1) {
             return INVALID;
@@ -70,32 +70,32 @@ public final class Ages {
         }
         long minutes = seconds / 60;
         if (minutes < 10) {
-            return two(minutes, "m", seconds % 60, "s");
+            return formatTwoUnits(minutes, "m", seconds % 60, "s");
         }
-        if (minutes < 3 * HOUR) {
+        if (minutes < 3 * MINUTES_PER_HOUR) {
             return minutes + "m";
         }
-        long hours = minutes / HOUR;
+        long hours = minutes / MINUTES_PER_HOUR;
         if (hours < 8) {
-            return two(hours, "h", minutes % HOUR, "m");
+            return formatTwoUnits(hours, "h", minutes % MINUTES_PER_HOUR, "m");
         }
-        if (hours < 2 * DAY) {
+        if (hours < 2 * HOURS_PER_DAY) {
             return hours + "h";
         }
-        long days = hours / DAY;
+        long days = hours / HOURS_PER_DAY;
         if (days < 8) {
-            return two(days, "d", hours % DAY, "h");
+            return formatTwoUnits(days, "d", hours % HOURS_PER_DAY, "h");
         }
-        if (days < 2 * YEAR) {
+        if (days < 2 * DAYS_PER_YEAR) {
             return days + "d";
         }
-        if (days < 8 * YEAR) {
-            return two(days / YEAR, "y", days % YEAR, "d");
+        if (days < 8 * DAYS_PER_YEAR) {
+            return formatTwoUnits(days / DAYS_PER_YEAR, "y", days % DAYS_PER_YEAR, "d");
         }
-        return days / YEAR + "y";
+        return days / DAYS_PER_YEAR + "y";
     }
 
-    private static String two(long big, String bigUnit, long small, String smallUnit) {
+    private static String formatTwoUnits(long big, String bigUnit, long small, String smallUnit) {
         return small == 0 ? big + bigUnit : big + bigUnit + small + smallUnit;
     }
 }

@@ -19,8 +19,8 @@ import tools.jackson.databind.node.StringNode;
  */
 final class CustomPrinter {
 
-    private static final PrinterColumn AGE =
-            new PrinterColumn("Age", "date", "", TablePrinterBuilder.CREATED, 0, ".metadata.creationTimestamp");
+    private static final PrinterColumn AGE = new PrinterColumn(
+            "Age", "date", "", TablePrinterBuilder.CREATED_DESCRIPTION, 0, ".metadata.creationTimestamp");
 
     private CustomPrinter() {}
 
@@ -79,7 +79,7 @@ final class CustomPrinter {
             return Ages.UNKNOWN;
         }
         try {
-            return Ages.human(Duration.between(
+            return Ages.humanDuration(Duration.between(
                     Timestamp.parse(text, Timestamp.Form.SECONDS).instant(), now));
         } catch (UnreadableException e) {
             return Ages.INVALID;

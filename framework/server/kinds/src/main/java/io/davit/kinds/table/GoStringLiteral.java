@@ -8,7 +8,7 @@ final class GoStringLiteral {
 
     private final String text;
     private final char quote;
-    private int at;
+    private int position;
 
     private GoStringLiteral(String text, char quote) {
         this.text = text;
@@ -24,10 +24,10 @@ final class GoStringLiteral {
 
     private String read() throws JsonPathException {
         StringBuilder out = new StringBuilder();
-        while (at < text.length()) {
-            char c = text.charAt(at++);
+        while (position < text.length()) {
+            char c = text.charAt(position++);
             if (c == '\\') {
-                out.appendCodePoint(escape());
+                out.appendCodePoint(readEscape());
             } else {
                 out.append(c);
             }
@@ -35,8 +35,8 @@ final class GoStringLiteral {
         return out.toString();
     }
 
-    private int escape() throws JsonPathException {
-        char c = at < text.length() ? text.charAt(at++) : 0;
+    private int readEscape() throws JsonPathException {
+        char c = position < text.length() ? text.charAt(position++) : 0;
         if (ESCAPE_LETTERS.indexOf(c) >= 0) {
             return ESCAPE_VALUES.charAt(ESCAPE_LETTERS.indexOf(c));
         }
@@ -44,21 +44,21 @@ final class GoStringLiteral {
             return c;
         }
         return switch (c) {
-            case 'x' -> digits(2, 16, 0xff);
-            case 'u' -> digits(4, 16, Character.MAX_CODE_POINT);
-            case 'U' -> digits(8, 16, Character.MAX_CODE_POINT);
+            case 'x' -> readDigits(2, 16, 0xff);
+            case 'u' -> readDigits(4, 16, Character.MAX_CODE_POINT);
+            case 'U' -> readDigits(8, 16, Character.MAX_CODE_POINT);
             case '0', '1', '2', '3', '4', '5', '6', '7' -> {
-                at--;
-                yield digits(3, 8, 0xff);
+                position--;
+                yield readDigits(3, 8, 0xff);
             }
             default -> throw new JsonPathException("invalid syntax");
         };
     }
 
-    private int digits(int count, int radix, int max) throws JsonPathException {
+    private int readDigits(int count, int radix, int max) throws JsonPathException {
         long value = 0;
         for (int i = 0; i < count; i++) {
-            int digit = at < text.length() ? Character.digit(text.charAt(at++), radix) : -1;
+            int digit = position < text.length() ? Character.digit(text.charAt(position++), radix) : -1;
             if (digit < 0) {
                 throw new JsonPathException("invalid syntax");
             }

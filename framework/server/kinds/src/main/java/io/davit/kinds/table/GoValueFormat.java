@@ -16,7 +16,9 @@ final class GoValueFormat {
         if (value.isString()) {
             return value.stringValue();
         }
-        return value.isNumber() && !value.isIntegralNumber() ? number(value.doubleValue(), -4) : value.asString("");
+        return value.isNumber() && !value.isIntegralNumber()
+                ? formatNumber(value.doubleValue(), -4)
+                : value.asString("");
     }
 
     /** Returns compact JSON with sorted keys. */
@@ -47,7 +49,7 @@ final class GoValueFormat {
         } else if (value.isString()) {
             text.append(quote(value.stringValue()));
         } else if (value.isNumber() && !value.isIntegralNumber()) {
-            text.append(number(value.doubleValue(), -6));
+            text.append(formatNumber(value.doubleValue(), -6));
         } else {
             text.append(Json.text(value));
         }
@@ -57,7 +59,7 @@ final class GoValueFormat {
         return Json.quote(text).replace("<", "\\u003c").replace(">", "\\u003e").replace("&", "\\u0026");
     }
 
-    private static String number(double value, int smallest) {
+    private static String formatNumber(double value, int smallest) {
         if (value == 0) {
             return "0";
         }

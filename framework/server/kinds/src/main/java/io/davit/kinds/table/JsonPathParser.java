@@ -3,11 +3,11 @@ package io.davit.kinds.table;
 import io.davit.kinds.table.JsonPathStep.Descendants;
 import io.davit.kinds.table.JsonPathStep.Field;
 import io.davit.kinds.table.JsonPathStep.Filter;
+import io.davit.kinds.table.JsonPathStep.Identifier;
 import io.davit.kinds.table.JsonPathStep.Literal;
 import io.davit.kinds.table.JsonPathStep.Slice;
 import io.davit.kinds.table.JsonPathStep.Union;
 import io.davit.kinds.table.JsonPathStep.Wildcard;
-import io.davit.kinds.table.JsonPathStep.Word;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -27,12 +27,12 @@ final class JsonPathParser {
     private static final Pattern SLICE = Pattern.compile("(-?[0-9]*)(:-?[0-9]*)?(:-?[0-9]*)?");
     private static final Pattern QUOTED = Pattern.compile("'([^']*)'");
     private static final Pattern FILTER = Pattern.compile("([^!<>=]+)([!<>=]+)(.+?)");
-    private static final String ENDS_NAME = " \t\r\n.,[]$@{}";
+    private static final String NAME_TERMINATORS = " \t\r\n.,[]$@{}";
     private static final char END = '}';
 
     private final String text;
     private final List<JsonPathStep> steps = new ArrayList<>();
-    private int at;
+    private int position;
 
     private JsonPathParser(String path) {
         // Anything after a closing brace is not part of the path.
@@ -44,13 +44,13 @@ final class JsonPathParser {
     }
 
     private List<JsonPathStep> steps() throws JsonPathException {
-        while (text.charAt(at) != END) {
-            if (text.startsWith("[?(", at)) {
-                steps.add(filter());
-            } else if (text.startsWith("..", at)) {
-                descendants();
+        while (text.charAt(position) != END) {
+            if (text.startsWith("[?(", position)) {
+                steps.add(parseFilter());
+            } else if (text.startsWith("..", position)) {
+                parseDescendants();
             } else {
-                parseStep(text.charAt(at));
+                parseStep(text.charAt(position));
             }
         }
         return steps;
@@ -58,17 +58,17 @@ final class JsonPathParser {
 
     private void parseStep(char c) throws JsonPathException {
         switch (c) {
-            case ' ', '@', '$' -> at++;
+            case ' ', '@', '$' -> position++;
             case '[' -> parseBracket();
-            case '"', '\'' -> steps.add(quote(c));
+            case '"', '\'' -> steps.add(parseQuoted(c));
             case '.' -> {
-                at++;
+                position++;
                 steps.add(name());
             }
             default -> {
                 if (c == '+' || c == '-' || Character.isDigit(c)) {
-                    steps.add(number());
-                } else if (isWordStart(text.codePointAt(at))) {
+                    steps.add(parseNumber());
+                } else if (isWordStart(text.codePointAt(position))) {
                     steps.add(parseIdentifier());
                 } else {
                     throw new JsonPathException("unrecognized character in action");
@@ -81,53 +81,53 @@ final class JsonPathParser {
         return c == '_' || Character.isLetter(c) || Character.isDigit(c);
     }
 
-    private void descendants() throws JsonPathException {
+    private void parseDescendants() throws JsonPathException {
         if (!steps.isEmpty() && steps.getLast() instanceof Descendants) {
             throw new JsonPathException("invalid multiple recursive descent");
         }
-        at += 2;
+        position += 2;
         steps.add(new Descendants());
-        if (isWordStart(text.codePointAt(at))) {
+        if (isWordStart(text.codePointAt(position))) {
             steps.add(name());
         }
     }
 
     private JsonPathStep name() {
         StringBuilder name = new StringBuilder();
-        while (at < text.length() && ENDS_NAME.indexOf(text.charAt(at)) < 0) {
-            if (text.charAt(at) == '\\') {
-                at++;
+        while (position < text.length() && NAME_TERMINATORS.indexOf(text.charAt(position)) < 0) {
+            if (text.charAt(position) == '\\') {
+                position++;
             }
-            if (at < text.length() && text.charAt(at) != '\\') {
-                name.append(text.charAt(at));
+            if (position < text.length() && text.charAt(position) != '\\') {
+                name.append(text.charAt(position));
             }
-            at++;
+            position++;
         }
-        at = Math.min(at, text.length() - 1);
+        position = Math.min(position, text.length() - 1);
         return name.toString().equals("*") ? new Wildcard() : new Field(name.toString());
     }
 
     private String readName() {
-        int start = at;
-        while (ENDS_NAME.indexOf(text.charAt(at)) < 0) {
-            at++;
+        int start = position;
+        while (NAME_TERMINATORS.indexOf(text.charAt(position)) < 0) {
+            position++;
         }
-        return text.substring(start, at);
+        return text.substring(start, position);
     }
 
     private JsonPathStep parseIdentifier() {
         String word = readName();
         return word.equals("true") || word.equals("false")
                 ? new Literal(BooleanNode.valueOf(word.equals("true")))
-                : new Word(word);
+                : new Identifier(word);
     }
 
-    private JsonPathStep number() throws JsonPathException {
-        int start = at++;
-        while (text.charAt(at) == '.' || Character.isDigit(text.charAt(at))) {
-            at++;
+    private JsonPathStep parseNumber() throws JsonPathException {
+        int start = position++;
+        while (text.charAt(position) == '.' || Character.isDigit(text.charAt(position))) {
+            position++;
         }
-        String digits = text.substring(start, at);
+        String digits = text.substring(start, position);
         try {
             return new Literal(
                     digits.indexOf('.') < 0
@@ -138,25 +138,25 @@ final class JsonPathParser {
         }
     }
 
-    private JsonPathStep quote(char quote) throws JsonPathException {
-        int start = ++at;
-        while (text.charAt(at) != quote || text.charAt(at - 1) == '\\') {
-            at++;
-            if (at >= text.length() || text.charAt(at) == '\n') {
+    private JsonPathStep parseQuoted(char quote) throws JsonPathException {
+        int start = ++position;
+        while (text.charAt(position) != quote || text.charAt(position - 1) == '\\') {
+            position++;
+            if (position >= text.length() || text.charAt(position) == '\n') {
                 throw new JsonPathException("unterminated quoted string");
             }
         }
-        return new Literal(StringNode.valueOf(GoStringLiteral.of(text.substring(start, at++), quote)));
+        return new Literal(StringNode.valueOf(GoStringLiteral.of(text.substring(start, position++), quote)));
     }
 
     private void parseBracket() throws JsonPathException {
-        int end = text.indexOf(']', at);
-        int line = text.indexOf('\n', at);
+        int end = text.indexOf(']', position);
+        int line = text.indexOf('\n', position);
         if (end < 0 || line >= 0 && line < end) {
             throw new JsonPathException("unterminated array");
         }
-        String inside = text.substring(at + 1, end);
-        at = end + 1;
+        String inside = text.substring(position + 1, end);
+        position = end + 1;
         String[] parts = inside.split(",", -1);
         if (parts.length > 1) {
             List<List<JsonPathStep>> all = new ArrayList<>();
@@ -170,24 +170,27 @@ final class JsonPathParser {
         if (quoted.matches()) {
             steps.addAll(parse("." + quoted.group(1)));
         } else {
-            steps.add(slice(inside.equals("*") ? ":" : inside));
+            steps.add(parseSlice(inside.equals("*") ? ":" : inside));
         }
     }
 
     /** Parses an index or slice. Empty brackets select the first element. */
-    private static JsonPathStep slice(String inside) throws JsonPathException {
+    private static JsonPathStep parseSlice(String inside) throws JsonPathException {
         Matcher numbers = SLICE.matcher(inside);
         if (!numbers.matches()) {
             throw new JsonPathException("invalid array index " + inside);
         }
-        Long start = index(numbers.group(1));
+        Long start = parseIndex(numbers.group(1));
         boolean single = numbers.group(2) == null;
         long first = start == null ? 0 : start;
         return new Slice(
-                first, single ? Long.valueOf(first + 1) : index(numbers.group(2)), single, index(numbers.group(3)));
+                first,
+                single ? Long.valueOf(first + 1) : parseIndex(numbers.group(2)),
+                single,
+                parseIndex(numbers.group(3)));
     }
 
-    private static @Nullable Long index(@Nullable String text) throws JsonPathException {
+    private static @Nullable Long parseIndex(@Nullable String text) throws JsonPathException {
         String digits = text == null ? "" : text.replace(":", "");
         if (digits.isEmpty()) {
             return null;
@@ -199,13 +202,13 @@ final class JsonPathParser {
         }
     }
 
-    private JsonPathStep filter() throws JsonPathException {
-        int start = at + 3;
+    private JsonPathStep parseFilter() throws JsonPathException {
+        int start = position + 3;
         int end = filterEnd(start);
         if (!text.startsWith("]", end + 1)) {
             throw new JsonPathException("unclosed array expect ]");
         }
-        at = end + 2;
+        position = end + 2;
         String inside = text.substring(start, end);
         Matcher comparison = FILTER.matcher(inside);
         return comparison.matches()

@@ -14,12 +14,12 @@ sealed interface JsonPathStep {
     /** The maximum number of results of a step, since each {@code ..} multiplies them. */
     int MAX_VALUES = 100_000;
 
-    List<JsonNode> from(List<JsonNode> values) throws JsonPathException;
+    List<JsonNode> apply(List<JsonNode> values) throws JsonPathException;
 
     static List<JsonNode> walk(List<JsonPathStep> steps, List<JsonNode> from) throws JsonPathException {
         List<JsonNode> at = from;
         for (JsonPathStep step : steps) {
-            at = step.from(at);
+            at = step.apply(at);
             if (at.size() > MAX_VALUES) {
                 throw new JsonPathException("too many values");
             }
@@ -47,7 +47,7 @@ sealed interface JsonPathStep {
     /** A string, number or boolean literal. A string yields one result; the others yield one per input value. */
     record Literal(JsonNode value) implements JsonPathStep {
         @Override
-        public List<JsonNode> from(List<JsonNode> values) {
+        public List<JsonNode> apply(List<JsonNode> values) {
             return value.isString()
                     ? List.of(value)
                     : values.stream().map(each -> value).toList();
@@ -55,16 +55,16 @@ sealed interface JsonPathStep {
     }
 
     /** An identifier such as {@code range} or {@code end}, which is meaningful only in kubectl templates. */
-    record Word(String word) implements JsonPathStep {
+    record Identifier(String word) implements JsonPathStep {
         @Override
-        public List<JsonNode> from(List<JsonNode> values) throws JsonPathException {
+        public List<JsonNode> apply(List<JsonNode> values) throws JsonPathException {
             throw new JsonPathException("unrecognized identifier " + word);
         }
     }
 
     record Field(String name) implements JsonPathStep {
         @Override
-        public List<JsonNode> from(List<JsonNode> values) {
+        public List<JsonNode> apply(List<JsonNode> values) {
             List<JsonNode> found = new ArrayList<>();
             for (JsonNode value : values) {
                 JsonNode field = value.isObject() ? value.get(name) : null;
@@ -78,7 +78,7 @@ sealed interface JsonPathStep {
 
     record Wildcard() implements JsonPathStep {
         @Override
-        public List<JsonNode> from(List<JsonNode> values) {
+        public List<JsonNode> apply(List<JsonNode> values) {
             List<JsonNode> found = new ArrayList<>();
             values.forEach(value -> found.addAll(children(value)));
             return found;
@@ -88,7 +88,7 @@ sealed interface JsonPathStep {
     /** Recursive descent, which selects the values and all of their descendants that have children. */
     record Descendants() implements JsonPathStep {
         @Override
-        public List<JsonNode> from(List<JsonNode> values) throws JsonPathException {
+        public List<JsonNode> apply(List<JsonNode> values) throws JsonPathException {
             List<JsonNode> found = new ArrayList<>();
             for (JsonNode value : values) {
                 collect(value, found);
@@ -123,7 +123,7 @@ sealed interface JsonPathStep {
             boolean single,
             @Nullable Long step) implements JsonPathStep {
         @Override
-        public List<JsonNode> from(List<JsonNode> values) throws JsonPathException {
+        public List<JsonNode> apply(List<JsonNode> values) throws JsonPathException {
             List<JsonNode> found = new ArrayList<>();
             for (JsonNode value : values) {
                 if (value.isNull()) {
@@ -152,7 +152,7 @@ sealed interface JsonPathStep {
 
     record Union(List<List<JsonPathStep>> parts) implements JsonPathStep {
         @Override
-        public List<JsonNode> from(List<JsonNode> values) throws JsonPathException {
+        public List<JsonNode> apply(List<JsonNode> values) throws JsonPathException {
             List<JsonNode> found = new ArrayList<>();
             for (List<JsonPathStep> each : parts) {
                 found.addAll(walk(each, values));
@@ -167,14 +167,14 @@ sealed interface JsonPathStep {
     /** Selects the elements that satisfy a comparison or, without an operator, those in which the left path exists. */
     record Filter(List<JsonPathStep> left, String operator, List<JsonPathStep> right) implements JsonPathStep {
         @Override
-        public List<JsonNode> from(List<JsonNode> values) throws JsonPathException {
+        public List<JsonNode> apply(List<JsonNode> values) throws JsonPathException {
             List<JsonNode> found = new ArrayList<>();
             for (JsonNode value : values) {
                 if (!value.isArray()) {
                     throw new JsonPathException("not an array or slice and cannot be filtered");
                 }
                 for (JsonNode element : value) {
-                    if (operator.isEmpty() ? exists(element) : holds(element)) {
+                    if (operator.isEmpty() ? exists(element) : matches(element)) {
                         found.add(element);
                     }
                 }
@@ -190,7 +190,7 @@ sealed interface JsonPathStep {
             }
         }
 
-        private boolean holds(JsonNode element) throws JsonPathException {
+        private boolean matches(JsonNode element) throws JsonPathException {
             JsonNode one = single(left, element);
             JsonNode other = one == null ? null : single(right, element);
             return one != null && other != null && compare(one, other);

@@ -12,7 +12,7 @@ public final class Selectors {
     private Selectors() {}
 
     /** Formats the selector; returns {@code <none>} if it is empty, and {@code <error>} if it is invalid. */
-    public static String orNone(JsonNode selector) {
+    public static String formatOrNone(JsonNode selector) {
         List<Requirement> all = requirements(selector);
         if (all.stream().anyMatch(each -> each.text.isEmpty())) {
             return "<error>";
@@ -21,7 +21,7 @@ public final class Selectors {
     }
 
     /** Formats the selector; returns an empty string if it is empty or invalid. */
-    public static String orEmpty(JsonNode selector) {
+    public static String formatOrEmpty(JsonNode selector) {
         List<Requirement> all = requirements(selector);
         return all.stream().anyMatch(each -> each.text.isEmpty()) ? "" : join(all);
     }
@@ -39,7 +39,7 @@ public final class Selectors {
 
     private static Requirement expression(JsonNode expression) {
         String key = Cells.text(expression, "key");
-        String values = "(" + String.join(",", new TreeSet<>(Cells.texts(expression.path("values")))) + ")";
+        String values = "(" + String.join(",", new TreeSet<>(Cells.strings(expression.path("values")))) + ")";
         return new Requirement(
                 key,
                 switch (Cells.text(expression, "operator")) {

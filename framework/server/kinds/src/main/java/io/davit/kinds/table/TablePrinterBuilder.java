@@ -20,9 +20,9 @@ import tools.jackson.databind.node.StringNode;
 /** Builds a {@link TablePrinter} from columns, each with a heading and a function that computes its cell. */
 public final class TablePrinterBuilder {
 
-    public static final String NAME =
+    public static final String NAME_DESCRIPTION =
             "Name must be unique within a namespace. Is required when creating resources, although some resources may allow a client to request the generation of an appropriate name automatically. Name is primarily intended for creation idempotence and configuration definition. Cannot be updated. More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names#names";
-    public static final String CREATED =
+    public static final String CREATED_DESCRIPTION =
             "CreationTimestamp is a timestamp representing the server time when this object was created. It is not guaranteed to be set in happens-before order across separate operations. Clients may not set this value. It is represented in RFC3339 form and is in UTC.\n\nPopulated by the system. Read-only. Null for lists. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata";
 
     private final List<TableColumn> headings = new ArrayList<>();
@@ -48,7 +48,7 @@ public final class TablePrinterBuilder {
     }
 
     public TablePrinterBuilder name(Function<ObjectNode, String> name) {
-        return column("Name", "string", "name", NAME, (o, now) -> StringNode.valueOf(name.apply(o)));
+        return column("Name", "string", "name", NAME_DESCRIPTION, (o, now) -> StringNode.valueOf(name.apply(o)));
     }
 
     public TablePrinterBuilder text(String name, String description, Function<ObjectNode, String> cell) {
@@ -75,11 +75,11 @@ public final class TablePrinterBuilder {
     }
 
     public TablePrinterBuilder age() {
-        return timeColumn("Age", CREATED, Ages::ageOf);
+        return timeColumn("Age", CREATED_DESCRIPTION, Ages::ageOf);
     }
 
     public TablePrinterBuilder createdAt() {
-        return column("Created At", "date", "", CREATED, (o, now) -> StringNode.valueOf(Ages.createdAt(o)));
+        return column("Created At", "date", "", CREATED_DESCRIPTION, (o, now) -> StringNode.valueOf(Ages.createdAt(o)));
     }
 
     /** Shows the following columns only in wide output. */

@@ -70,7 +70,7 @@ public final class BuiltInSchemas {
         Schema.Builder schema = builderFor(field.type());
         JsonNode attributes = field.attributes();
         switch (attributes.path("listType").asString("")) {
-            case "map" -> schema.listType(ListType.MAP).listMapKeys(field.factTexts("listMapKeys"));
+            case "map" -> schema.listType(ListType.MAP).listMapKeys(field.stringListAttribute("listMapKeys"));
             case "set" -> schema.listType(ListType.SET);
             default -> schema.listType(ListType.ATOMIC);
         }
@@ -109,7 +109,7 @@ public final class BuiltInSchemas {
             case GoType.Any ignored -> Schema.builder();
             case StructType struct -> Schema.builder().reference(struct.name(), () -> definition(struct));
             case GoType.Custom custom -> {
-                Schema customSchema = customSchema(custom.form());
+                Schema customSchema = customSchema(custom.encoding());
                 yield Schema.builder().reference(custom.name(), () -> customSchema);
             }
         };
@@ -125,7 +125,7 @@ public final class BuiltInSchemas {
         };
     }
 
-    private static Schema customSchema(GoType.Form form) {
+    private static Schema customSchema(GoType.CustomEncoding form) {
         return switch (form) {
             case TIME, MICRO_TIME ->
                 Schema.builder().type("string").format("date-time").build();

@@ -28,16 +28,16 @@ final class DeclaredTypes {
 
     static List<StructType> of(GroupVersionKind kind, Map<String, String> fields, TypeReader types) {
         DeclaredTypes declared = new DeclaredTypes(kind, fields, types);
-        List<Field> content = new ArrayList<>(declared.head("ObjectMeta"));
+        List<Field> content = new ArrayList<>(declared.metadataFields("ObjectMeta"));
         content.addAll(declared.members("", kind.kind()));
         StructType object = declared.kind(kind.kind(), content);
-        List<Field> list = new ArrayList<>(declared.head("ListMeta"));
-        list.add(field("items", new GoType.ListOf(object, "[]" + object.display()), 2));
+        List<Field> list = new ArrayList<>(declared.metadataFields("ListMeta"));
+        list.add(field("items", new GoType.ListOf(object, "[]" + object.displayName()), 2));
         declared.kind(kind.kind() + "List", list);
         return declared.structs;
     }
 
-    private List<Field> head(String metadata) {
+    private List<Field> metadataFields(String metadata) {
         return List.of(field("-", types.type(META + "TypeMeta"), 0), field("metadata", types.type(META + metadata), 1));
     }
 
@@ -78,8 +78,8 @@ final class DeclaredTypes {
         return type;
     }
 
-    private static Supplier<TypeReader.Raw> content(List<Field> fields, String attributes) {
-        TypeReader.Raw raw = new TypeReader.Raw(List.copyOf(fields), attributes);
+    private static Supplier<TypeReader.RawStruct> content(List<Field> fields, String attributes) {
+        TypeReader.RawStruct raw = new TypeReader.RawStruct(List.copyOf(fields), attributes);
         return () -> raw;
     }
 

@@ -33,7 +33,7 @@ public final class Descriptions {
 
     private Descriptions(byte[] bytes) throws IOException {
         this.bytes = bytes;
-        DataInputStream in = at(0);
+        DataInputStream in = streamAt(0);
         int count = in.readInt();
         for (int i = 0; i < count; i++) {
             offsets.put(in.readUTF(), in.readInt());
@@ -43,7 +43,7 @@ public final class Descriptions {
 
     /** Returns the shared instance, which is loaded on first use. */
     public static Descriptions get() {
-        return Holder.TEXTS;
+        return Holder.INSTANCE;
     }
 
     public Description of(String definition) {
@@ -52,7 +52,7 @@ public final class Descriptions {
             return NONE;
         }
         try {
-            DataInputStream in = at(bodyStart + offset);
+            DataInputStream in = streamAt(bodyStart + offset);
             String description = text(in);
             int count = in.readUnsignedShort();
             Map<String, String> fields = HashMap.newHashMap(count);
@@ -69,7 +69,7 @@ public final class Descriptions {
         return new String(in.readNBytes(in.readInt()), StandardCharsets.UTF_8);
     }
 
-    private DataInputStream at(int position) {
+    private DataInputStream streamAt(int position) {
         return new DataInputStream(new ByteArrayInputStream(bytes, position, bytes.length - position));
     }
 
@@ -86,6 +86,6 @@ public final class Descriptions {
     }
 
     private static final class Holder {
-        private static final Descriptions TEXTS = open();
+        private static final Descriptions INSTANCE = open();
     }
 }

@@ -33,7 +33,7 @@ public final class Field {
         this.omitZero = omitZero;
         // Go's omitempty never leaves out a struct; only omitzero does.
         boolean struct = type instanceof StructType
-                || (type instanceof GoType.Custom custom && custom.form() != GoType.Form.JSON);
+                || (type instanceof GoType.Custom custom && custom.encoding() != GoType.CustomEncoding.JSON);
         this.alwaysWritten = struct ? !omitZero : !omitEmpty;
         this.required = required;
         this.number = number;
@@ -95,7 +95,7 @@ public final class Field {
     }
 
     /** Returns an attribute that is a list of strings; empty if it is absent. */
-    public List<String> factTexts(String fact) {
+    public List<String> stringListAttribute(String fact) {
         List<String> texts = new ArrayList<>();
         attributes().path(fact).forEach(element -> texts.add(element.asString()));
         return texts;
@@ -103,6 +103,6 @@ public final class Field {
 
     @Override
     public String toString() {
-        return name + " " + type.display();
+        return name + " " + type.displayName();
     }
 }

@@ -14,7 +14,7 @@ public sealed interface GoType
                 StructType {
 
     /** Returns the type's name in error messages, such as {@code []v1.Container}. */
-    String display();
+    String displayName();
 
     /** The types of JSON numbers, strings and booleans. */
     enum Primitive {
@@ -26,7 +26,7 @@ public sealed interface GoType
     }
 
     /** The types with a custom JSON encoding. */
-    enum Form {
+    enum CustomEncoding {
         TIME,
         MICRO_TIME,
         QUANTITY,
@@ -41,38 +41,38 @@ public sealed interface GoType
         SCHEMA_OR_STRINGS
     }
 
-    record Basic(Primitive primitive, String display) implements GoType {}
+    record Basic(Primitive primitive, String displayName) implements GoType {}
 
     /** A byte slice, which is Base64-encoded in JSON. */
-    record Bytes(String display) implements GoType {}
+    record Bytes(String displayName) implements GoType {}
 
-    record ListOf(GoType element, String display) implements GoType {
+    record ListOf(GoType element, String displayName) implements GoType {
 
         /**
          * Returns whether protobuf wraps the list in a message, as it does for named string lists such as {@code
          * ExtraValue}.
          */
-        public boolean message() {
-            return element instanceof Basic && !display.startsWith("[]");
+        public boolean isWrappedInMessage() {
+            return element instanceof Basic && !displayName.startsWith("[]");
         }
     }
 
-    record MapOf(GoType key, GoType value, String display) implements GoType {}
+    record MapOf(GoType key, GoType value, String displayName) implements GoType {}
 
     record Pointer(GoType target) implements GoType {
 
         @Override
-        public String display() {
-            return "*" + target.display();
+        public String displayName() {
+            return "*" + target.displayName();
         }
     }
 
-    record Custom(Form form, String name, String display) implements GoType {}
+    record Custom(CustomEncoding encoding, String name, String displayName) implements GoType {}
 
     record Any() implements GoType {
 
         @Override
-        public String display() {
+        public String displayName() {
             return "interface {}";
         }
     }

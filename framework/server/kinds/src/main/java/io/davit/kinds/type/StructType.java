@@ -16,7 +16,7 @@ public final class StructType implements GoType {
     private final String name;
     private final String group;
     private final String version;
-    private final Supplier<TypeReader.Raw> content;
+    private final Supplier<TypeReader.RawStruct> content;
     private volatile @Nullable Body body;
 
     /** The loaded content of a struct, with inlined structs flattened. */
@@ -30,7 +30,7 @@ public final class StructType implements GoType {
     /**
      * @param content loads the fields on first use
      */
-    StructType(String name, String group, String version, Supplier<TypeReader.Raw> content) {
+    StructType(String name, String group, String version, Supplier<TypeReader.RawStruct> content) {
         this.name = name;
         this.group = group;
         this.version = version;
@@ -59,8 +59,8 @@ public final class StructType implements GoType {
 
     /** Returns the name as Go prints it, such as {@code v1.PodSpec}. */
     @Override
-    public String display() {
-        return TypeReader.display(name);
+    public String displayName() {
+        return TypeReader.displayName(name);
     }
 
     /** Returns the JSON fields in struct order, with inlined structs flattened. */
@@ -110,7 +110,7 @@ public final class StructType implements GoType {
     }
 
     private Body read() {
-        TypeReader.Raw raw = content.get();
+        TypeReader.RawStruct raw = content.get();
         List<Field> all = new ArrayList<>();
         List<List<String>> embeddings = new ArrayList<>();
         for (Field field : raw.fields()) {

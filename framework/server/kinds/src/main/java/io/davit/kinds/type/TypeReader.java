@@ -21,10 +21,10 @@ final class TypeReader {
     private static final int STRUCT = 2;
 
     /** A struct as it is stored in the table. */
-    record Raw(List<Field> fields, String attributes) {}
+    record RawStruct(List<Field> fields, String attributes) {}
 
     private final byte[] bytes;
-    private final String[] texts;
+    private final String[] stringPool;
     private final int bodyStart;
     private final Map<String, StructType> structs = new ConcurrentHashMap<>();
     private final Map<String, Integer> otherOffsets = new HashMap<>();
@@ -32,10 +32,10 @@ final class TypeReader {
 
     private TypeReader(byte[] bytes) throws IOException {
         this.bytes = bytes;
-        DataInputStream in = at(0);
-        texts = new String[in.readInt()];
-        for (int i = 0; i < texts.length; i++) {
-            texts[i] = in.readUTF();
+        DataInputStream in = streamAt(0);
+        stringPool = new String[in.readInt()];
+        for (int i = 0; i < stringPool.length; i++) {
+            stringPool[i] = in.readUTF();
         }
         int count = in.readInt();
         int[] index = new int[4 * count];
@@ -44,7 +44,7 @@ final class TypeReader {
         }
         bodyStart = bytes.length - in.available();
         for (int i = 0; i < index.length; i += 4) {
-            register(texts[index[i]], texts[index[i + 1]], texts[index[i + 2]], index[i + 3]);
+            register(stringPool[index[i]], stringPool[index[i + 1]], stringPool[index[i + 2]], index[i + 3]);
         }
     }
 
@@ -72,27 +72,27 @@ final class TypeReader {
         return structs;
     }
 
-    private Raw struct(int offset) {
+    private RawStruct struct(int offset) {
         try {
-            DataInputStream in = at(bodyStart + offset + 3);
-            String attributes = text(in);
+            DataInputStream in = streamAt(bodyStart + offset + 3);
+            String attributes = readString(in);
             int count = in.readUnsignedShort();
             List<Field> fields = new ArrayList<>(count);
             for (int i = 0; i < count; i++) {
-                fields.add(field(in));
+                fields.add(readField(in));
             }
-            return new Raw(List.copyOf(fields), attributes);
+            return new RawStruct(List.copyOf(fields), attributes);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private Field field(DataInputStream in) throws IOException {
-        String name = text(in);
-        GoType type = type(text(in));
+    private Field readField(DataInputStream in) throws IOException {
+        String name = readString(in);
+        GoType type = type(readString(in));
         int flags = in.readByte();
         int number = in.readUnsignedShort();
-        return new Field(name, type, (flags & 1) != 0, (flags & 2) != 0, (flags & 4) != 0, number, text(in));
+        return new Field(name, type, (flags & 1) != 0, (flags & 2) != 0, (flags & 4) != 0, number, readString(in));
     }
 
     /**
@@ -112,7 +112,7 @@ final class TypeReader {
      * @param alias the named type whose underlying type this is; empty if there is none
      */
     private GoType parse(String expression, String alias) {
-        String display = alias.isEmpty() ? display(expression) : display(alias);
+        String display = alias.isEmpty() ? displayName(expression) : displayName(alias);
         if (expression.startsWith("*")) {
             return new GoType.Pointer(type(expression.substring(1)));
         }
@@ -121,14 +121,14 @@ final class TypeReader {
         }
         if (expression.startsWith("[]")) {
             GoType element = type(expression.substring(2));
-            return new GoType.ListOf(element, alias.isEmpty() ? "[]" + element.display() : display);
+            return new GoType.ListOf(element, alias.isEmpty() ? "[]" + element.displayName() : display);
         }
         if (expression.startsWith("map[")) {
             int end = expression.indexOf(']');
             GoType key = type(expression.substring(4, end));
             GoType value = type(expression.substring(end + 1));
             return new GoType.MapOf(
-                    key, value, alias.isEmpty() ? "map[" + key.display() + "]" + value.display() : display);
+                    key, value, alias.isEmpty() ? "map[" + key.displayName() + "]" + value.displayName() : display);
         }
         return switch (expression) {
             case "bool" -> new GoType.Basic(GoType.Primitive.BOOL, display);
@@ -151,7 +151,7 @@ final class TypeReader {
             throw new IllegalStateException("unknown type " + name);
         }
         if (bytes[bodyStart + offset] == CUSTOM) {
-            return new GoType.Custom(form(name), name, display(name));
+            return new GoType.Custom(customEncoding(name), name, displayName(name));
         }
         return parse(underlying(offset), name);
     }
@@ -161,39 +161,39 @@ final class TypeReader {
             throw new IllegalStateException("no alias at " + offset);
         }
         try {
-            return text(at(bodyStart + offset + 1));
+            return readString(streamAt(bodyStart + offset + 1));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static GoType.Form form(String name) {
+    private static GoType.CustomEncoding customEncoding(String name) {
         return switch (name.substring(name.lastIndexOf('.') + 1)) {
-            case "Time" -> GoType.Form.TIME;
-            case "MicroTime" -> GoType.Form.MICRO_TIME;
-            case "Quantity" -> GoType.Form.QUANTITY;
-            case "IntOrString" -> GoType.Form.INT_OR_STRING;
-            case "RawExtension" -> GoType.Form.RAW_EXTENSION;
-            case "FieldsV1" -> GoType.Form.FIELDS_V1;
-            case "JSON" -> GoType.Form.JSON;
-            case "JSONSchemaPropsOrArray" -> GoType.Form.SCHEMA_OR_ARRAY;
-            case "JSONSchemaPropsOrBool" -> GoType.Form.SCHEMA_OR_BOOL;
-            case "JSONSchemaPropsOrStringArray" -> GoType.Form.SCHEMA_OR_STRINGS;
+            case "Time" -> GoType.CustomEncoding.TIME;
+            case "MicroTime" -> GoType.CustomEncoding.MICRO_TIME;
+            case "Quantity" -> GoType.CustomEncoding.QUANTITY;
+            case "IntOrString" -> GoType.CustomEncoding.INT_OR_STRING;
+            case "RawExtension" -> GoType.CustomEncoding.RAW_EXTENSION;
+            case "FieldsV1" -> GoType.CustomEncoding.FIELDS_V1;
+            case "JSON" -> GoType.CustomEncoding.JSON;
+            case "JSONSchemaPropsOrArray" -> GoType.CustomEncoding.SCHEMA_OR_ARRAY;
+            case "JSONSchemaPropsOrBool" -> GoType.CustomEncoding.SCHEMA_OR_BOOL;
+            case "JSONSchemaPropsOrStringArray" -> GoType.CustomEncoding.SCHEMA_OR_STRINGS;
             default -> throw new IllegalStateException("unknown JSON encoding for " + name.toLowerCase(Locale.ROOT));
         };
     }
 
     /** Returns the last package segment and the name, as Go prints types. */
-    static String display(String fullName) {
+    static String displayName(String fullName) {
         int name = fullName.lastIndexOf('.');
         return name < 0 ? fullName : fullName.substring(fullName.lastIndexOf('.', name - 1) + 1);
     }
 
-    private String text(DataInputStream in) throws IOException {
-        return texts[in.readUnsignedShort()];
+    private String readString(DataInputStream in) throws IOException {
+        return stringPool[in.readUnsignedShort()];
     }
 
-    private DataInputStream at(int position) {
+    private DataInputStream streamAt(int position) {
         return new DataInputStream(new ByteArrayInputStream(bytes, position, bytes.length - position));
     }
 

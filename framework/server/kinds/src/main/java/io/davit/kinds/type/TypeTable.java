@@ -49,7 +49,7 @@ public final class TypeTable {
     }
 
     /** Returns the struct of a definition that must exist. */
-    public StructType required(String definition) {
+    public StructType requireStruct(String definition) {
         StructType type = reader.struct(definition);
         if (type == null) {
             throw new IllegalArgumentException("unknown struct " + definition);
@@ -58,8 +58,8 @@ public final class TypeTable {
     }
 
     /** Returns a {@code meta/v1} struct that must exist, such as {@code Status}. */
-    public StructType meta(String simpleName) {
-        return required(META + simpleName);
+    public StructType metaStruct(String simpleName) {
+        return requireStruct(META + simpleName);
     }
 
     /**

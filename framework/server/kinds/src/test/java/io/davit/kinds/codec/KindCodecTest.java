@@ -22,7 +22,7 @@ class KindCodecTest {
 
     @Test
     void defaultsKindAndVersion() {
-        Decoded decoded = json(CONFIG_MAPS, "{'metadata':{'name':'a'},'data':{'k':'v'}}");
+        Decoded decoded = decodeJson(CONFIG_MAPS, "{'metadata':{'name':'a'},'data':{'k':'v'}}");
         assertThat(decoded.object())
                 .isEqualTo(tree("{'kind':'ConfigMap','apiVersion':'v1','metadata':{'name':'a'},'data':{'k':'v'}}"));
         assertThat(decoded.problems()).isEmpty();
@@ -30,12 +30,12 @@ class KindCodecTest {
 
     @Test
     void omitsEmptyValuesExceptRequiredOnes() {
-        ObjectNode object = json(
+        ObjectNode object = decodeJson(
                         DEPLOYMENTS,
                         "{'metadata':{'labels':null,'name':'d'},'spec':{'paused':false,'minReadySeconds':0,'selector':null,"
                                 + "'template':{'spec':{'containers':[{'name':'c','env':[],'stdin':null}],'nodeSelector':{}}}}}")
                 .object();
-        DEPLOYMENTS.complete(object);
+        DEPLOYMENTS.normalize(object);
         assertThat(object)
                 .isEqualTo(tree(
                         "{'kind':'Deployment','apiVersion':'apps/v1','metadata':{'name':'d'},'spec':{'selector':null,"
@@ -45,41 +45,42 @@ class KindCodecTest {
 
     @Test
     void keepsEmptyCollectionsUntilStorage() {
-        ObjectNode object = json(DEPLOYMENTS, "{'spec':{'template':{'metadata':{'labels':{}}}}}")
+        ObjectNode object = decodeJson(DEPLOYMENTS, "{'spec':{'template':{'metadata':{'labels':{}}}}}")
                 .object();
         assertThat(object.at("/spec/template/metadata")).isEqualTo(tree("{'labels':{}}"));
-        DEPLOYMENTS.complete(object);
+        DEPLOYMENTS.normalize(object);
         assertThat(object.at("/spec/template/metadata")).isEqualTo(tree("{}"));
     }
 
     @Test
     void typeErrorsIncludeInlinedStructs() {
         KindCodec volumes = codec("v1", "PersistentVolume");
-        assertThatThrownBy(() -> json(volumes, "{'spec':{'azureDisk':{'diskName':true}}}"))
+        assertThatThrownBy(() -> decodeJson(volumes, "{'spec':{'azureDisk':{'diskName':true}}}"))
                 .hasMessageEndingWith("json: cannot unmarshal bool into Go struct field"
                         + " AzureDiskVolumeSource.spec.PersistentVolumeSource.azureDisk.diskName of type string");
     }
 
     @Test
     void strategicMergeResultsUseConverterErrorMessages() {
-        assertThat(DEPLOYMENTS.fit((ObjectNode) tree("{'spec':{'replicas':'5'}}")))
+        assertThat(DEPLOYMENTS.coerce((ObjectNode) tree("{'spec':{'replicas':'5'}}")))
                 .isEqualTo("unrecognized type: int32");
-        assertThat(DEPLOYMENTS.fit((ObjectNode) tree("{'spec':{'replicas':1.5}}")))
+        assertThat(DEPLOYMENTS.coerce((ObjectNode) tree("{'spec':{'replicas':1.5}}")))
                 .isEqualTo("cannot convert float64 to int32");
-        assertThat(DEPLOYMENTS.fit((ObjectNode) tree("{'spec':{'paused':{}}}"))).isEqualTo("unrecognized type: bool");
-        assertThat(DEPLOYMENTS.fit((ObjectNode) tree("{'spec':5}"))).isEqualTo("cannot restore struct from: int64");
-        assertThat(DEPLOYMENTS.fit((ObjectNode) tree("{'metadata':{'labels':[]}}")))
+        assertThat(DEPLOYMENTS.coerce((ObjectNode) tree("{'spec':{'paused':{}}}")))
+                .isEqualTo("unrecognized type: bool");
+        assertThat(DEPLOYMENTS.coerce((ObjectNode) tree("{'spec':5}"))).isEqualTo("cannot restore struct from: int64");
+        assertThat(DEPLOYMENTS.coerce((ObjectNode) tree("{'metadata':{'labels':[]}}")))
                 .isEqualTo("cannot restore map from slice");
-        assertThat(DEPLOYMENTS.fit((ObjectNode) tree("{'metadata':{'finalizers':'x'}}")))
+        assertThat(DEPLOYMENTS.coerce((ObjectNode) tree("{'metadata':{'finalizers':'x'}}")))
                 .isEqualTo("cannot restore slice from string");
         ObjectNode large = (ObjectNode) tree("{'spec':{'replicas':4294967297}}");
-        assertThat(DEPLOYMENTS.fit(large)).isEmpty();
+        assertThat(DEPLOYMENTS.coerce(large)).isEmpty();
         assertThat(large.at("/spec/replicas").intValue()).isEqualTo(1);
     }
 
     @Test
     void keepsPointersToEmptyValues() {
-        JsonNode spec = json(
+        JsonNode spec = decodeJson(
                         DEPLOYMENTS,
                         "{'spec':{'replicas':0,'template':{'spec':{'containers':[],'hostUsers':false,"
                                 + "'securityContext':{}}}}}")
@@ -95,18 +96,18 @@ class KindCodecTest {
     @Test
     void storesAnEmptyRequiredListAsNull() {
         KindCodec roles = codec("rbac.authorization.k8s.io/v1", "Role");
-        ObjectNode role = json(roles, "{'rules':[],'metadata':{'managedFields':[],'labels':{}}}")
+        ObjectNode role = decodeJson(roles, "{'rules':[],'metadata':{'managedFields':[],'labels':{}}}")
                 .object();
         assertThat(role.path("rules")).isEqualTo(Json.array());
         assertThat(role.path("metadata")).isEqualTo(tree("{'labels':{},'managedFields':[]}"));
-        roles.complete(role);
+        roles.normalize(role);
         assertThat(role.path("rules").isNull()).isTrue();
         assertThat(role.path("metadata")).isEqualTo(tree("{}"));
     }
 
     @Test
     void nullsInStringCollectionsBecomeEmptyStrings() {
-        ObjectNode object = json(CONFIG_MAPS, "{'data':{'b':null,'a':'1'},'metadata':{'finalizers':[null]}}")
+        ObjectNode object = decodeJson(CONFIG_MAPS, "{'data':{'b':null,'a':'1'},'metadata':{'finalizers':[null]}}")
                 .object();
         assertThat(object.path("data")).isEqualTo(tree("{'a':'1','b':''}"));
         assertThat(object.path("data").propertyNames()).containsExactly("a", "b");
@@ -115,8 +116,8 @@ class KindCodecTest {
     }
 
     @Test
-    void namesUnknownAndRepeatedFieldsWithTheirPaths() {
-        Decoded decoded = json(
+    void reportsUnknownAndDuplicateFieldsWithTheirPaths() {
+        Decoded decoded = decodeJson(
                 DEPLOYMENTS,
                 "{'metadata':{'nam':'x'},'spec':{'Replicas':1,'template':{'spec':{'containers':[{},{'colour':1}]}}},"
                         + "'metadata':{'labels':{'a':'1','a':'2'}}}");
@@ -134,12 +135,12 @@ class KindCodecTest {
     }
 
     @Test
-    void namesNoMoreThanAHundredProblems() {
+    void reportsAtMost100StrictErrors() {
         StringBuilder body = new StringBuilder("{");
         for (int i = 0; i < 500; i++) {
             body.append(i == 0 ? "" : ",").append("'f").append(i).append("':0");
         }
-        assertThat(json(CONFIG_MAPS, body + "}").problems()).hasSize(100);
+        assertThat(decodeJson(CONFIG_MAPS, body + "}").problems()).hasSize(100);
     }
 
     @ParameterizedTest
@@ -156,13 +157,13 @@ class KindCodecTest {
             {'spec':{'strategy':{'rollingUpdate':{'maxSurge':1.5}}}} | cannot unmarshal number 1.5 into Go struct field RollingUpdateDeployment.spec.strategy.rollingUpdate.maxSurge of type int32
             """)
     void rejectsWrongTypesWithGoMessages(String body, String message) {
-        rejected(() -> json(DEPLOYMENTS, body))
+        assertRejected(() -> decodeJson(DEPLOYMENTS, body))
                 .hasMessage("Deployment in version \"v1\" cannot be handled as a Deployment: json: " + message);
     }
 
     @Test
     void reportsTheFirstTypeError() {
-        rejected(() -> json(CONFIG_MAPS, "{'data':{'a':1},'immutable':'x'}"))
+        assertRejected(() -> decodeJson(CONFIG_MAPS, "{'data':{'a':1},'immutable':'x'}"))
                 .hasMessageEndingWith("Go struct field ConfigMap.data of type string");
     }
 
@@ -175,7 +176,7 @@ class KindCodecTest {
             9999-12-31T23:59:59Z           | 9999-12-31T23:59:59Z
             """)
     void writesTimesInUtcAndWholeSeconds(String given, String written) {
-        ObjectNode object = json(CONFIG_MAPS, "{'metadata':{'creationTimestamp':'" + given + "'}}")
+        ObjectNode object = decodeJson(CONFIG_MAPS, "{'metadata':{'creationTimestamp':'" + given + "'}}")
                 .object();
         assertThat(object.path("metadata").path("creationTimestamp").asString()).isEqualTo(written);
     }
@@ -189,27 +190,27 @@ class KindCodecTest {
             2016-12-31T23:59:60Z | parsing time "2016-12-31T23:59:60Z": second out of range
             """)
     void rejectsTimesWithoutDateTimeOrZone(String given, String message) {
-        rejected(() -> json(CONFIG_MAPS, "{'metadata':{'creationTimestamp':'" + given + "'}}"))
+        assertRejected(() -> decodeJson(CONFIG_MAPS, "{'metadata':{'creationTimestamp':'" + given + "'}}"))
                 .hasMessageEndingWith(": " + message);
     }
 
     @Test
     void microTimesHaveSixDigits() {
         KindCodec leases = codec("coordination.k8s.io/v1", "Lease");
-        ObjectNode lease = json(leases, "{'spec':{'renewTime':'2024-05-01T12:00:00.120000+02:00'}}")
+        ObjectNode lease = decodeJson(leases, "{'spec':{'renewTime':'2024-05-01T12:00:00.120000+02:00'}}")
                 .object();
         assertThat(lease.path("spec").path("renewTime").asString()).isEqualTo("2024-05-01T10:00:00.120000Z");
-        rejected(() -> json(leases, "{'spec':{'renewTime':'2024-05-01T12:00:00Z'}}"))
+        assertRejected(() -> decodeJson(leases, "{'spec':{'renewTime':'2024-05-01T12:00:00Z'}}"))
                 .hasMessageContaining("cannot parse");
     }
 
     @Test
     void writesQuantitiesAndBytesInCanonicalForm() {
-        ObjectNode quota = json(
+        ObjectNode quota = decodeJson(
                         codec("v1", "ResourceQuota"), "{'spec':{'hard':{'cpu':'1000m','memory':1.5,'pods':'+1'}}}")
                 .object();
         assertThat(quota.path("spec").path("hard")).isEqualTo(tree("{'cpu':'1','memory':'1500m','pods':'+1'}"));
-        ObjectNode secret = json(codec("v1", "Secret"), "{'data':{'bits':'YR==','list':[97,98],'nothing':null}}")
+        ObjectNode secret = decodeJson(codec("v1", "Secret"), "{'data':{'bits':'YR==','list':[97,98],'nothing':null}}")
                 .object();
         assertThat(secret.path("data")).isEqualTo(tree("{'bits':'YQ==','list':'YWI=','nothing':''}"));
     }
@@ -217,13 +218,13 @@ class KindCodecTest {
     @ParameterizedTest
     @CsvSource({"%%%, 0", "YQ, 0", "AP8Q-_-_, 4", "YW Jj, 2"})
     void rejectsInvalidBase64(String text, int at) {
-        rejected(() -> json(codec("v1", "Secret"), "{'data':{'a':'" + text + "'}}"))
+        assertRejected(() -> decodeJson(codec("v1", "Secret"), "{'data':{'a':'" + text + "'}}"))
                 .hasMessageEndingWith(": illegal base64 data at input byte " + at);
     }
 
     @Test
-    void quantitiesThatCannotBeReadAreRejected() {
-        rejected(() -> json(codec("v1", "ResourceQuota"), "{'spec':{'hard':{'cpu':'one'}}}"))
+    void rejectsMalformedQuantities() {
+        assertRejected(() -> decodeJson(codec("v1", "ResourceQuota"), "{'spec':{'hard':{'cpu':'one'}}}"))
                 .hasMessageContaining("quantities must match the regular expression");
     }
 
@@ -237,13 +238,13 @@ class KindCodecTest {
             {'a':1} x | the object provided is unrecognized (must be of type ConfigMap): couldn't get version/kind; json parse error: invalid character 'x' after top-level value ({"a":1} x)
             {'kind':'ConfigMap' | the object provided is unrecognized (must be of type ConfigMap): couldn't get version/kind; json parse error: unexpected end of JSON input ({"kind":"ConfigMap")
             """)
-    void rejectsBodiesOfAnotherKindAndNoBodiesAtAll(String body, String message) {
-        rejected(() -> json(CONFIG_MAPS, body)).hasMessage(message.replace("\\\\", "\\"));
+    void rejectsOtherKindsAndMalformedBodies(String body, String message) {
+        assertRejected(() -> decodeJson(CONFIG_MAPS, body)).hasMessage(message.replace("\\\\", "\\"));
     }
 
     @Test
     void rejectsAnotherVersionOfTheSameKind() {
-        rejected(() -> json(
+        assertRejected(() -> decodeJson(
                         codec("autoscaling/v2", "HorizontalPodAutoscaler"),
                         "{'kind':'HorizontalPodAutoscaler','apiVersion':'autoscaling/v1'}"))
                 .hasMessage(
@@ -252,51 +253,52 @@ class KindCodecTest {
 
     @Test
     void rejectsAnEmptyBodyButReadsNullAsEmpty() {
-        rejected(() -> CONFIG_MAPS.decodeJson(new byte[0]))
+        assertRejected(() -> CONFIG_MAPS.decodeJson(new byte[0]))
                 .hasMessageEndingWith("unexpected end of JSON input (<empty>)");
-        assertThat(json(CONFIG_MAPS, "null").object())
+        assertThat(decodeJson(CONFIG_MAPS, "null").object())
                 .isEqualTo(tree("{'kind':'ConfigMap','apiVersion':'v1','metadata':{}}"));
     }
 
     @Test
-    void rejectsByteOrderMarksAndEndlessNesting() {
+    void rejectsByteOrderMarksAndExcessiveNesting() {
         byte[] marked = "\uFEFF{}".getBytes(StandardCharsets.UTF_8);
-        rejected(() -> CONFIG_MAPS.decodeJson(marked)).hasMessageContaining("invalid character 'ï'");
+        assertRejected(() -> CONFIG_MAPS.decodeJson(marked)).hasMessageContaining("invalid character 'ï'");
         String deep = "{'x':" + "[".repeat(100_000);
-        rejected(() -> json(CONFIG_MAPS, deep)).hasMessageContaining("json parse error");
+        assertRejected(() -> decodeJson(CONFIG_MAPS, deep)).hasMessageContaining("json parse error");
     }
 
     @Test
     void replacesLoneSurrogatesSoThatTheObjectCanBeWritten() {
-        ObjectNode object = json(CONFIG_MAPS, "{'data':{'a':'\\ud800x'}}").object();
+        ObjectNode object = decodeJson(CONFIG_MAPS, "{'data':{'a':'\\ud800x'}}").object();
         assertThat(object.path("data").path("a").asString()).isEqualTo("\uFFFDx");
         assertThat(Json.bytes(object)).isNotEmpty();
     }
 
     @Test
     void normalizesAModifiedObject() {
-        ObjectNode object = json(DEPLOYMENTS, "{'spec':{'replicas':1}}").object();
+        ObjectNode object = decodeJson(DEPLOYMENTS, "{'spec':{'replicas':1}}").object();
         ObjectNode before = object.deepCopy();
-        DEPLOYMENTS.complete(object);
+        DEPLOYMENTS.normalize(object);
         assertThat(object).isEqualTo(before);
         object.remove("status");
         object.withObject("spec").put("paused", false).set("template", Json.object());
-        DEPLOYMENTS.complete(object);
+        DEPLOYMENTS.normalize(object);
         assertThat(object).isEqualTo(before);
     }
 
     @Test
-    void readsTheOutcomeOfAPatchLikeABody() {
+    void decodesAPatchedObjectLikeARequestBody() {
         Decoded decoded = DEPLOYMENTS.decode(tree("{'spec':{'replicas':3,'colour':'red'}}"));
         assertThat(decoded.problems()).containsExactly("unknown field \"spec.colour\"");
         assertThat(decoded.object().path("spec").path("replicas").intValue()).isEqualTo(3);
-        rejected(() -> DEPLOYMENTS.decode(tree("{'spec':{'replicas':'x'}}"))).hasMessageContaining("of type int32");
+        assertRejected(() -> DEPLOYMENTS.decode(tree("{'spec':{'replicas':'x'}}")))
+                .hasMessageContaining("of type int32");
     }
 
     @Test
     void readsOptionsOfEveryGroup() {
         KindCodec options = codec("v1", "DeleteOptions");
-        assertThat(json(options, "{'kind':'DeleteOptions','apiVersion':'policy/v1','gracePeriodSeconds':0}")
+        assertThat(decodeJson(options, "{'kind':'DeleteOptions','apiVersion':'policy/v1','gracePeriodSeconds':0}")
                         .object()
                         .path("gracePeriodSeconds")
                         .isInt())
@@ -305,7 +307,7 @@ class KindCodecTest {
 
     @Test
     void readsYamlAsYaml11AndOnlyTheFirstDocument() {
-        Decoded decoded = yaml("""
+        Decoded decoded = decodeYaml("""
                 metadata: {name: anchors, labels: &l {a: b}, annotations: *l}
                 data: {<<: *l, c: "yes"}
                 ---
@@ -314,14 +316,14 @@ class KindCodecTest {
         assertThat(decoded.object())
                 .isEqualTo(tree("{'kind':'ConfigMap','apiVersion':'v1','metadata':{'name':'anchors','labels':{'a':'b'},"
                         + "'annotations':{'a':'b'}},'data':{'a':'b','c':'yes'}}"));
-        rejected(() -> yaml("metadata: {name: y}")).hasMessageContaining("cannot unmarshal bool into");
-        rejected(() -> yaml("data: {a: 012}")).hasMessageContaining("cannot unmarshal number into");
-        assertThat(yaml("").object().path("kind").asString()).isEqualTo("ConfigMap");
+        assertRejected(() -> decodeYaml("metadata: {name: y}")).hasMessageContaining("cannot unmarshal bool into");
+        assertRejected(() -> decodeYaml("data: {a: 012}")).hasMessageContaining("cannot unmarshal number into");
+        assertThat(decodeYaml("").object().path("kind").asString()).isEqualTo("ConfigMap");
     }
 
     @Test
     void reportsDuplicateYamlKeys() {
-        Decoded decoded = yaml("""
+        Decoded decoded = decodeYaml("""
                 metadata: {name: i}
                 unknown: 1
                 data:
@@ -343,11 +345,11 @@ class KindCodecTest {
             String alias = "*a" + (i - 1);
             bomb.append("a%d: &a%d [%s]\n".formatted(i, i, String.join(",", java.util.Collections.nCopies(10, alias))));
         }
-        rejected(() -> yaml(bomb.toString())).hasMessageContaining("excessive aliasing");
-        rejected(() -> yaml("[".repeat(5000))).hasMessageContaining("yaml: ");
+        assertRejected(() -> decodeYaml(bomb.toString())).hasMessageContaining("excessive aliasing");
+        assertRejected(() -> decodeYaml("[".repeat(5000))).hasMessageContaining("yaml: ");
     }
 
-    private static AbstractThrowableAssert<?, ? extends Throwable> rejected(
+    private static AbstractThrowableAssert<?, ? extends Throwable> assertRejected(
             org.assertj.core.api.ThrowableAssert.ThrowingCallable call) {
         return assertThatThrownBy(call)
                 .isInstanceOfSatisfying(
@@ -359,11 +361,11 @@ class KindCodecTest {
                 KindCodec.of(GroupVersion.parse(apiVersion).kind(kind)));
     }
 
-    private static Decoded json(KindCodec codec, String body) {
+    private static Decoded decodeJson(KindCodec codec, String body) {
         return codec.decodeJson(body.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
     }
 
-    private static Decoded yaml(String body) {
+    private static Decoded decodeYaml(String body) {
         return CONFIG_MAPS.decodeYaml(body.getBytes(StandardCharsets.UTF_8));
     }
 

@@ -24,7 +24,7 @@ class MetadataCodecTest {
     }
 
     @Test
-    void namesFieldsFromTheMetadata() {
+    void typeErrorPathsAreRelativeToMetadata() {
         assertThatThrownBy(() -> MetadataCodec.decode(Json.parse("{\"ownerReferences\":[{\"kind\":{}}]}")))
                 .isInstanceOf(ApiException.class)
                 .hasMessageContaining(

@@ -18,7 +18,7 @@ class StoredTimesTest {
                 "2026-03-04T05:06:07.123456Z",
                 "2026-03-04T05:06:07+02:00"
             })
-    void readsAsTheJdkDoes(String time) {
+    void matchesTheJdkParser(String time) {
         assertThat(StoredTimes.parse(time)).isEqualTo(OffsetDateTime.parse(time).toInstant());
     }
 

@@ -105,7 +105,7 @@ class YamlSyntaxErrorsTest {
     @ValueSource(strings = {"[", "{a: ", "- ", "? ", "[\n", "{a: [", "[&a ", "{[a]: b, c: ", "!!int x, [", "- [a, "})
     void rejectsExcessiveNestingQuickly(String unit) {
         String text = unit.repeat(3_000_000 / unit.length());
-        assertThat(seconds(() -> readOrReject(text.getBytes(StandardCharsets.UTF_8))))
+        assertThat(measureSeconds(() -> readOrReject(text.getBytes(StandardCharsets.UTF_8))))
                 .isLessThan(20);
         assertThatThrownBy(() -> YamlBody.read(("[" + text).getBytes(StandardCharsets.UTF_8)))
                 .isInstanceOf(YamlBody.InvalidYamlException.class);
@@ -116,7 +116,7 @@ class YamlSyntaxErrorsTest {
     void rejectsTooManyNestedLists(int depth) {
         String one = "[".repeat(depth - 1) + "]".repeat(depth - 1) + ",";
         byte[] text = ("[" + one.repeat(3_000_000 / one.length()) + "]").getBytes(StandardCharsets.UTF_8);
-        assertThat(seconds(() -> assertThatThrownBy(() -> YamlBody.read(text))
+        assertThat(measureSeconds(() -> assertThatThrownBy(() -> YamlBody.read(text))
                         .hasMessage("yaml: too many nested lists and maps")))
                 .isLessThan(30);
     }
@@ -126,7 +126,7 @@ class YamlSyntaxErrorsTest {
         assertThat(YamlBody.read(("[".repeat(1000) + "]".repeat(1000)).getBytes(StandardCharsets.UTF_8))
                         .root())
                 .hasSize(1);
-        rejected(
+        assertRejected(
                 ("[".repeat(1001) + "]".repeat(1001)).getBytes(StandardCharsets.UTF_8),
                 "yaml: exceeded max depth of 1000");
     }
@@ -148,7 +148,7 @@ class YamlSyntaxErrorsTest {
                 .isTrue();
     }
 
-    private static double seconds(Runnable work) {
+    private static double measureSeconds(Runnable work) {
         long start = System.nanoTime();
         work.run();
         return (System.nanoTime() - start) / 1e9;
@@ -217,12 +217,12 @@ class YamlSyntaxErrorsTest {
 
     @Test
     void rejectsBinaryInput() {
-        rejected(new byte[] {'a', ':', ' ', (byte) 0xe9, '}', 'x'}, "yaml: invalid trailing UTF-8 octet");
-        rejected(new byte[] {'a', ':', ' ', (byte) 0xe9}, "yaml: incomplete UTF-8 octet sequence");
-        rejected(new byte[] {(byte) 0x80}, "yaml: invalid leading UTF-8 octet");
-        rejected(new byte[] {(byte) 0xc0, (byte) 0x80}, "yaml: invalid length of a UTF-8 sequence");
-        rejected(new byte[] {(byte) 0xed, (byte) 0xa0, (byte) 0x80}, "yaml: invalid Unicode character");
-        rejected(new byte[] {'a', ':', ' ', 0x7f}, "yaml: control characters are not allowed");
+        assertRejected(new byte[] {'a', ':', ' ', (byte) 0xe9, '}', 'x'}, "yaml: invalid trailing UTF-8 octet");
+        assertRejected(new byte[] {'a', ':', ' ', (byte) 0xe9}, "yaml: incomplete UTF-8 octet sequence");
+        assertRejected(new byte[] {(byte) 0x80}, "yaml: invalid leading UTF-8 octet");
+        assertRejected(new byte[] {(byte) 0xc0, (byte) 0x80}, "yaml: invalid length of a UTF-8 sequence");
+        assertRejected(new byte[] {(byte) 0xed, (byte) 0xa0, (byte) 0x80}, "yaml: invalid Unicode character");
+        assertRejected(new byte[] {'a', ':', ' ', 0x7f}, "yaml: control characters are not allowed");
     }
 
     @ParameterizedTest
@@ -236,12 +236,12 @@ class YamlSyntaxErrorsTest {
 
     @Test
     void rejectsMalformedUtf16() {
-        rejected(utf16("a: \uD83C"), "yaml: incomplete UTF-16 surrogate pair");
-        rejected(Arrays.copyOf(utf16("a: \uD83C\uDF89"), 11), "yaml: incomplete UTF-16 surrogate pair");
-        rejected(Arrays.copyOf(utf16("a: b"), 9), "yaml: incomplete UTF-16 character");
-        rejected(utf16("a: \uDF89"), "yaml: unexpected low surrogate area");
-        rejected(utf16("a: \uD83Cbc"), "yaml: expected low surrogate area");
-        rejected(utf16("a: \u0007"), "yaml: control characters are not allowed");
+        assertRejected(utf16("a: \uD83C"), "yaml: incomplete UTF-16 surrogate pair");
+        assertRejected(Arrays.copyOf(utf16("a: \uD83C\uDF89"), 11), "yaml: incomplete UTF-16 surrogate pair");
+        assertRejected(Arrays.copyOf(utf16("a: b"), 9), "yaml: incomplete UTF-16 character");
+        assertRejected(utf16("a: \uDF89"), "yaml: unexpected low surrogate area");
+        assertRejected(utf16("a: \uD83Cbc"), "yaml: expected low surrogate area");
+        assertRejected(utf16("a: \u0007"), "yaml: control characters are not allowed");
     }
 
     private static byte[] utf16(String text) {
@@ -265,7 +265,7 @@ class YamlSyntaxErrorsTest {
                 .hasToString("{\"\uFFFD\":\"x\uD83C\uDF89 \uFFFD!\"}");
     }
 
-    private static void rejected(byte[] bytes, String error) {
+    private static void assertRejected(byte[] bytes, String error) {
         assertThatThrownBy(() -> YamlBody.read(bytes)).hasMessage(error);
     }
 }

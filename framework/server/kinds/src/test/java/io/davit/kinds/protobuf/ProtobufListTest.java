@@ -19,17 +19,18 @@ class ProtobufListTest {
     void itemWiseEncodingMatchesWholeListEncoding(int size) {
         ObjectNode list = Json.object().put("kind", "ConfigMapList").put("apiVersion", "v1");
         list.putObject("metadata").put("resourceVersion", "7");
-        List<ObjectNode> items =
-                IntStream.range(0, size).mapToObj(i -> map("b".repeat(300) + i)).toList();
+        List<ObjectNode> items = IntStream.range(0, size)
+                .mapToObj(i -> configMap("b".repeat(300) + i))
+                .toList();
         ByteArrayOutputStream parts = new ByteArrayOutputStream();
 
         List<byte[]> json = items.stream().map(Json::bytes).toList();
         ProtobufList encoded = new ProtobufList(
                 list, new GroupVersion("", "v1").kind("ConfigMap"), json, item -> json.get(item).length);
         assertThat(encoded.isEncoded()).isEqualTo(size < 30_000);
-        List<byte[]> all = IntStream.range(0, encoded.parts())
+        List<byte[]> all = IntStream.range(0, encoded.chunkCount())
                 .parallel()
-                .mapToObj(encoded::part)
+                .mapToObj(encoded::chunk)
                 .toList();
         parts.writeBytes(
                 encoded.head(all.stream().mapToLong(part -> part.length).sum()));
@@ -43,14 +44,14 @@ class ProtobufListTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "a\nb\r\t\b\f", "\"},{\\", "\\", "\\n", "\u0001\n", "grüß 🎉 </a>"})
-    void textsKeepEveryCharacter(String text) {
-        ObjectNode map = map("a").put("kind", "ConfigMap").put("apiVersion", "v1");
+    void stringsPreserveAllCharacters(String text) {
+        ObjectNode map = configMap("a").put("kind", "ConfigMap").put("apiVersion", "v1");
         map.withObjectProperty("data").put("key", text).put(text, "as a name");
 
         assertThat(Protobuf.decode(Protobuf.encode(map)).get("data")).isEqualTo(map.get("data"));
     }
 
-    private static ObjectNode map(String name) {
+    private static ObjectNode configMap(String name) {
         ObjectNode map = Json.object();
         map.putObject("metadata").put("name", name);
         map.putObject("data").put("key", "value of " + name);

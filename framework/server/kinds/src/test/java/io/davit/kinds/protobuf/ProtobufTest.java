@@ -3,7 +3,7 @@ package io.davit.kinds.protobuf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.davit.kinds.FullObjects;
+import io.davit.kinds.PopulatedObjects;
 import io.davit.kinds.codec.Decoded;
 import io.davit.kinds.codec.KindCodec;
 import io.davit.kinds.type.StructType;
@@ -33,7 +33,7 @@ class ProtobufTest {
 
     private static final KindCodec CONFIG_MAPS = codec(new GroupVersionKind("", "v1", "ConfigMap"));
 
-    static List<String> recorded() throws IOException, URISyntaxException {
+    static List<String> recordedCases() throws IOException, URISyntaxException {
         Path folder = Path.of(Objects.requireNonNull(ProtobufTest.class.getResource("pod-v1-1.json"))
                         .toURI())
                 .getParent();
@@ -46,16 +46,16 @@ class ProtobufTest {
     }
 
     @ParameterizedTest
-    @MethodSource("recorded")
-    void readsAndWritesWhatUpstreamWrote(String file) {
+    @MethodSource("recordedCases")
+    void roundTripsRecordedUpstreamMessages(String file) {
         JsonNode both = Json.mapper().readTree(ProtobufTest.class.getResourceAsStream(file));
         ObjectNode json = (ObjectNode) both.path("json");
         KindCodec codec = codec(kind(json));
         byte[] protobuf = Base64.getDecoder().decode(both.path("protobuf").asString());
         ObjectNode decoded = Protobuf.decode(protobuf, codec).object();
         assertThat(Protobuf.decode(protobuf)).isEqualTo(decoded);
-        codec.complete(decoded);
-        assertThat(settled(decoded)).isEqualTo(settled(json));
+        codec.normalize(decoded);
+        assertThat(withoutUnstableFields(decoded)).isEqualTo(withoutUnstableFields(json));
         assertThat(Protobuf.decode(Protobuf.encode(json), codec).object()).isEqualTo(json);
         Decoded fromJson = codec.decodeJson(Json.bytes(json));
         assertThat(fromJson.object()).isEqualTo(json);
@@ -63,7 +63,7 @@ class ProtobufTest {
     }
 
     /** A definition of custom resources was recorded twice while its status still changed. */
-    private static ObjectNode settled(ObjectNode object) {
+    private static ObjectNode withoutUnstableFields(ObjectNode object) {
         ObjectNode settled = object.deepCopy();
         if (object.path("kind").asString("").equals("CustomResourceDefinition")) {
             settled.withObject("metadata").remove("resourceVersion");
@@ -82,7 +82,7 @@ class ProtobufTest {
     @ParameterizedTest
     @MethodSource("kinds")
     void everyFieldOfEveryKindRoundTrips(StructType type) {
-        ObjectNode full = FullObjects.of(type);
+        ObjectNode full = PopulatedObjects.of(type);
         KindCodec codec = codec(type.kind());
         Decoded decoded = codec.decode(full);
         assertThat(decoded.problems()).isEmpty();
@@ -91,7 +91,7 @@ class ProtobufTest {
     }
 
     @Test
-    void listsCarryTheirItemsWithoutKinds() {
+    void listItemsOmitTypeMeta() {
         ObjectNode list = (ObjectNode) Json.parse("""
                 {"kind":"ConfigMapList","apiVersion":"v1","metadata":{"resourceVersion":"5"},
                  "items":[{"metadata":{"name":"a"},"data":{"k":""}},{"metadata":{"name":"b"}}]}""");
@@ -117,13 +117,13 @@ class ProtobufTest {
         byte[] frame = Protobuf.watchFrame("ADDED", Json.bytes(object));
         assertThat(ByteBuffer.wrap(frame).getInt()).isEqualTo(frame.length - 4);
         WireReader event = new WireReader(frame, 4, frame.length);
-        assertThat(event.field()).isEqualTo(1);
-        assertThat(event.text()).isEqualTo("ADDED");
-        assertThat(event.field()).isEqualTo(2);
+        assertThat(event.readTag()).isEqualTo(1);
+        assertThat(event.readString()).isEqualTo("ADDED");
+        assertThat(event.readTag()).isEqualTo(2);
         WireReader raw = event.readNested();
-        assertThat(raw.field()).isEqualTo(1);
+        assertThat(raw.readTag()).isEqualTo(1);
         assertThat(Protobuf.decode(raw.bytes(), CONFIG_MAPS).object()).isEqualTo(object);
-        assertThat(event.done()).isTrue();
+        assertThat(event.isAtEnd()).isTrue();
     }
 
     @Test
@@ -143,7 +143,7 @@ class ProtobufTest {
     @Test
     void everyTruncatedBodyParsesOrIsABadRequest() {
         StructType pod = Objects.requireNonNull(TypeTable.get().kind(new GroupVersionKind("", "v1", "Pod")));
-        byte[] whole = Protobuf.encode(FullObjects.of(pod));
+        byte[] whole = Protobuf.encode(PopulatedObjects.of(pod));
         KindCodec codec = codec(pod.kind());
         for (int length = 0; length < whole.length; length += 7) {
             readOrReject(Arrays.copyOf(whole, length), codec);
@@ -154,7 +154,7 @@ class ProtobufTest {
     void damagedBodiesAreReadOrRejectedAsBadRequests() {
         Random random = new Random(1);
         StructType pod = Objects.requireNonNull(TypeTable.get().kind(new GroupVersionKind("", "v1", "Pod")));
-        byte[] whole = Protobuf.encode(FullObjects.of(pod));
+        byte[] whole = Protobuf.encode(PopulatedObjects.of(pod));
         KindCodec codec = codec(pod.kind());
         for (int i = 0; i < 2000; i++) {
             byte[] damaged = whole.clone();
@@ -172,16 +172,16 @@ class ProtobufTest {
     }
 
     @Test
-    void rejectsEndlessNesting() {
+    void rejectsExcessiveNesting() {
         WireWriter out = new WireWriter();
         for (int i = 0; i < 100_000; i++) {
             // JSONSchemaProps.not is field 28, a schema in a schema
-            out.enclose(28, 0);
+            out.writeLengthAndTag(28, 0);
         }
-        out.enclose(1, 0);
+        out.writeLengthAndTag(1, 0);
         byte[] schema = out.toBytes();
         StructType type = TypeTable.get()
-                .required("io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceValidation");
+                .requireStruct("io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceValidation");
         assertThatThrownBy(() -> new MessageReader().read(type, new WireReader(schema, 0, schema.length)))
                 .hasMessage("proto: message is nested too deep");
     }

@@ -33,12 +33,12 @@ class AgesTest {
         "P3000D, 8y"
     })
     void printsHumanReadableDurations(Duration duration, String text) {
-        assertThat(Ages.human(duration)).isEqualTo(text);
+        assertThat(Ages.humanDuration(duration)).isEqualTo(text);
     }
 
     @ParameterizedTest
     @CsvSource({"2026-03-01T11:00:00Z, 60m", "2026-03-01T11:00:00.123456+01:00, 119m", "'', <unknown>"})
-    void countsFromAnyRfc3339Time(String time, String age) {
+    void acceptsAnyRfc3339Timestamp(String time, String age) {
         assertThat(Ages.since(time, Instant.parse("2026-03-01T12:00:00Z"))).isEqualTo(age);
     }
 }

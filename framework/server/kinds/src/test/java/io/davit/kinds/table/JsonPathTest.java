@@ -20,17 +20,17 @@ class JsonPathTest {
     private static final Instant NOW = Instant.parse("2026-03-01T12:00:00Z");
 
     @TestFactory
-    List<DynamicTest> showsWhatUpstreamShows() throws IOException {
-        List<String> lines = recorded();
+    List<DynamicTest> matchesRecordedUpstreamOutput() throws IOException {
+        List<String> lines = recordedCases();
         ObjectNode object = (ObjectNode) Json.parse(lines.getFirst());
         return lines.stream()
                 .skip(1)
                 .map(line -> line.split("\t"))
-                .map(parts -> DynamicTest.dynamicTest(parts[0] + " " + parts[1], () -> shows(object, parts)))
+                .map(parts -> DynamicTest.dynamicTest(parts[0] + " " + parts[1], () -> assertOutput(object, parts)))
                 .toList();
     }
 
-    private static void shows(ObjectNode object, String[] parts) {
+    private static void assertOutput(ObjectNode object, String[] parts) {
         String path = Json.parse(parts[1]).stringValue();
         TablePrinter printer = CustomPrinter.of(List.of(new PrinterColumn("C", parts[0], "", "", 0, path)));
         if (parts.length < 3) {
@@ -42,14 +42,14 @@ class JsonPathTest {
     }
 
     @Test
-    void staysBoundedWhereEveryStepMultipliesTheValues() {
+    void limitsExponentialResultGrowth() {
         String deep = "{\"a\":".repeat(300) + "1" + "}".repeat(300);
 
         assertThat(JsonPath.parse("...*".repeat(9)).orElseThrow().find(Json.parse(deep)))
                 .isEmpty();
     }
 
-    private static List<String> recorded() throws IOException {
+    private static List<String> recordedCases() throws IOException {
         try (InputStream file =
                 Objects.requireNonNull(JsonPathTest.class.getResourceAsStream("/columns.tsv"), "columns.tsv")) {
             return new String(file.readAllBytes(), StandardCharsets.UTF_8)

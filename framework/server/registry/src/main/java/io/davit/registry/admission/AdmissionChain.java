@@ -17,15 +17,15 @@ public final class AdmissionChain {
     private static final String ADMIT = "admit";
     private static final String VALIDATE = "validate";
 
-    private final List<AdmissionPlugin> all;
-    private volatile Enabled enabled;
+    private final List<AdmissionPlugin> allPlugins;
+    private volatile EnabledPlugins enabled;
 
     /** The enabled plugins, and those that take part in each phase. */
-    private record Enabled(
+    private record EnabledPlugins(
             List<AdmissionPlugin> plugins, List<AdmissionPlugin> mutating, List<AdmissionPlugin> validating) {
 
-        static Enabled of(List<AdmissionPlugin> plugins) {
-            return new Enabled(plugins, implementing(ADMIT, plugins), implementing(VALIDATE, plugins));
+        static EnabledPlugins of(List<AdmissionPlugin> plugins) {
+            return new EnabledPlugins(plugins, implementing(ADMIT, plugins), implementing(VALIDATE, plugins));
         }
 
         private static List<AdmissionPlugin> implementing(String step, List<AdmissionPlugin> plugins) {
@@ -38,9 +38,9 @@ public final class AdmissionChain {
     }
 
     public AdmissionChain(List<AdmissionPlugin> plugins) {
-        this.all = List.copyOf(plugins);
-        this.enabled =
-                Enabled.of(all.stream().filter(AdmissionPlugin::isOnByDefault).toList());
+        this.allPlugins = List.copyOf(plugins);
+        this.enabled = EnabledPlugins.of(
+                allPlugins.stream().filter(AdmissionPlugin::isOnByDefault).toList());
     }
 
     /** Enables a plugin for all later requests. */
@@ -54,16 +54,16 @@ public final class AdmissionChain {
     }
 
     private synchronized void setEnabled(String name, boolean on) {
-        if (all.stream().noneMatch(plugin -> plugin.name().equals(name) && plugin.isOptional())) {
+        if (allPlugins.stream().noneMatch(plugin -> plugin.name().equals(name) && plugin.isOptional())) {
             throw new UnknownPluginException(
                     name,
-                    all.stream()
+                    allPlugins.stream()
                             .filter(AdmissionPlugin::isOptional)
                             .map(AdmissionPlugin::name)
                             .toList());
         }
         List<AdmissionPlugin> before = enabled.plugins;
-        enabled = Enabled.of(all.stream()
+        enabled = EnabledPlugins.of(allPlugins.stream()
                 .filter(plugin -> plugin.name().equals(name) ? on : before.contains(plugin))
                 .toList());
     }
@@ -71,7 +71,7 @@ public final class AdmissionChain {
     /** Runs mutating admission, a second time if a plugin requests reinvocation. */
     public void admit(Attributes attributes) {
         List<AdmissionPlugin> mutating = enabled.mutating;
-        time(attributes, ADMIT, "", () -> {
+        runTimed(attributes, ADMIT, "", () -> {
             run(attributes, ADMIT, mutating, AdmissionPlugin::admit);
             if (attributes.reinvocation().beginReinvocation()) {
                 run(attributes, ADMIT, mutating, AdmissionPlugin::admit);
@@ -81,7 +81,7 @@ public final class AdmissionChain {
 
     public void validate(Attributes attributes) {
         List<AdmissionPlugin> validating = enabled.validating;
-        time(attributes, VALIDATE, "", () -> run(attributes, VALIDATE, validating, AdmissionPlugin::validate));
+        runTimed(attributes, VALIDATE, "", () -> run(attributes, VALIDATE, validating, AdmissionPlugin::validate));
     }
 
     private static void run(
@@ -89,13 +89,13 @@ public final class AdmissionChain {
             String step,
             List<AdmissionPlugin> plugins,
             BiConsumer<AdmissionPlugin, Attributes> call) {
-        plugins.forEach(plugin -> time(attributes, step, plugin.name(), () -> call.accept(plugin, attributes)));
+        plugins.forEach(plugin -> runTimed(attributes, step, plugin.name(), () -> call.accept(plugin, attributes)));
     }
 
     /**
      * @param plugin empty for the whole phase
      */
-    private static void time(Attributes attributes, String step, String plugin, Runnable work) {
+    private static void runTimed(Attributes attributes, String step, String plugin, Runnable work) {
         long startTime = System.nanoTime();
         String rejected = "true";
         try {
@@ -105,10 +105,12 @@ public final class AdmissionChain {
             long elapsed = System.nanoTime() - startTime;
             String operation = attributes.operation().name();
             if (plugin.isEmpty()) {
-                Metrics.ADMISSION_STEP_DURATION.with(operation, rejected, step).add(elapsed);
+                Metrics.ADMISSION_STEP_DURATION
+                        .withLabels(operation, rejected, step)
+                        .add(elapsed);
             } else {
                 Metrics.ADMISSION_PLUGIN_DURATION
-                        .with(plugin, operation, rejected, step)
+                        .withLabels(plugin, operation, rejected, step)
                         .add(elapsed);
             }
         }

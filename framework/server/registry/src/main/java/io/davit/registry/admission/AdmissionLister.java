@@ -35,7 +35,7 @@ public record AdmissionLister(Catalog catalog) {
         return cached == null ? null : cached.labels();
     }
 
-    List<ObjectNode> all(GroupVersionResource resource) {
+    List<ObjectNode> list(GroupVersionResource resource) {
         ServedVersion servedVersion = catalog.find(resource);
         return servedVersion == null
                 ? List.of()
@@ -45,7 +45,7 @@ public record AdmissionLister(Catalog catalog) {
     }
 
     /** Returns the objects in a namespace. */
-    List<ObjectNode> in(GroupVersionResource resource, String namespace) {
+    List<ObjectNode> listInNamespace(GroupVersionResource resource, String namespace) {
         ServedVersion servedVersion = catalog.find(resource);
         return servedVersion == null
                 ? List.of()
@@ -66,8 +66,8 @@ public record AdmissionLister(Catalog catalog) {
 
     /** Returns the newest object that is marked as default, breaking ties by name. */
     @Nullable
-    ObjectNode newest(GroupVersionResource resource, Predicate<ObjectNode> isDefault) {
-        return all(resource).stream()
+    ObjectNode newestDefault(GroupVersionResource resource, Predicate<ObjectNode> isDefault) {
+        return list(resource).stream()
                 .filter(isDefault)
                 .min(Comparator.comparing((ObjectNode each) ->
                                 each.path("metadata").path("creationTimestamp").asString(""))

@@ -80,10 +80,10 @@ public record Attributes(
 
     /** Returns a Forbidden error for this request. */
     public ApiException forbidden(String reason) {
-        return ApiException.forbidden(target.groupResource(), shownName(), reason);
+        return ApiException.forbidden(target.groupResource(), displayName(), reason);
     }
 
-    private String shownName() {
+    private String displayName() {
         if (!name.isEmpty()) {
             return name;
         }

@@ -14,8 +14,8 @@ public final class DefaultIngressClass implements AdmissionPlugin {
 
     private static final GroupVersionResource CLASSES =
             new GroupVersionResource("networking.k8s.io", "v1", "ingressclasses");
-    private static final String IS_DEFAULT = "ingressclass.kubernetes.io/is-default-class";
-    private static final String OLD_NAME = "kubernetes.io/ingress.class";
+    private static final String IS_DEFAULT_ANNOTATION = "ingressclass.kubernetes.io/is-default-class";
+    private static final String LEGACY_CLASS_ANNOTATION = "kubernetes.io/ingress.class";
 
     private final AdmissionLister admissionLister;
 
@@ -34,12 +34,13 @@ public final class DefaultIngressClass implements AdmissionPlugin {
         if (attributes.operation() != Operation.CREATE
                 || ingress == null
                 || !attributes.matchesResource("networking.k8s.io", "ingresses")
-                || Meta.of(ingress).annotations().containsKey(OLD_NAME)
+                || Meta.of(ingress).annotations().containsKey(LEGACY_CLASS_ANNOTATION)
                 || !(ingress.get("spec") instanceof ObjectNode spec)
                 || spec.has("ingressClassName")) {
             return;
         }
-        ObjectNode found = admissionLister.newest(CLASSES, AdmissionLister.hasTrueAnnotation(IS_DEFAULT));
+        ObjectNode found =
+                admissionLister.newestDefault(CLASSES, AdmissionLister.hasTrueAnnotation(IS_DEFAULT_ANNOTATION));
         if (found != null) {
             spec.put("ingressClassName", Meta.of(found).name());
         }

@@ -13,8 +13,8 @@ import tools.jackson.databind.node.ObjectNode;
 public final class DefaultStorageClass implements AdmissionPlugin {
 
     static final GroupVersionResource CLASSES = new GroupVersionResource("storage.k8s.io", "v1", "storageclasses");
-    private static final String IS_DEFAULT = "storageclass.kubernetes.io/is-default-class";
-    private static final String OLD_NAME = "volume.beta.kubernetes.io/storage-class";
+    private static final String IS_DEFAULT_ANNOTATION = "storageclass.kubernetes.io/is-default-class";
+    private static final String LEGACY_CLASS_ANNOTATION = "volume.beta.kubernetes.io/storage-class";
 
     private final AdmissionLister admissionLister;
 
@@ -33,12 +33,13 @@ public final class DefaultStorageClass implements AdmissionPlugin {
         if (attributes.operation() != Operation.CREATE
                 || claim == null
                 || !attributes.matchesResource("", "persistentvolumeclaims")
-                || Meta.of(claim).annotations().containsKey(OLD_NAME)
+                || Meta.of(claim).annotations().containsKey(LEGACY_CLASS_ANNOTATION)
                 || !(claim.get("spec") instanceof ObjectNode spec)
                 || spec.has("storageClassName")) {
             return;
         }
-        ObjectNode found = admissionLister.newest(CLASSES, AdmissionLister.hasTrueAnnotation(IS_DEFAULT));
+        ObjectNode found =
+                admissionLister.newestDefault(CLASSES, AdmissionLister.hasTrueAnnotation(IS_DEFAULT_ANNOTATION));
         if (found != null) {
             spec.put("storageClassName", Meta.of(found).name());
         }

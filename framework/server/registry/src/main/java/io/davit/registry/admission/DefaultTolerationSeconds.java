@@ -15,7 +15,7 @@ public final class DefaultTolerationSeconds implements AdmissionPlugin {
 
     private static final List<String> TAINTS =
             List.of("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable");
-    private static final int SECONDS = 300;
+    private static final int TOLERATION_SECONDS = 300;
 
     @Override
     public String name() {
@@ -37,7 +37,7 @@ public final class DefaultTolerationSeconds implements AdmissionPlugin {
                         .put("key", taint)
                         .put("operator", "Exists")
                         .put("effect", "NoExecute")
-                        .put("tolerationSeconds", SECONDS);
+                        .put("tolerationSeconds", TOLERATION_SECONDS);
             }
         }
     }

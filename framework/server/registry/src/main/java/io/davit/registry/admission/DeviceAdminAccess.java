@@ -22,7 +22,7 @@ public final class DeviceAdminAccess implements AdmissionPlugin {
     private static final String GROUP = "resource.k8s.io";
     private static final String LABEL = "resource.kubernetes.io/admin-access";
     private static final GroupResource CLAIMS = new GroupResource(GROUP, "resourceclaims");
-    private static final String UNLABELED =
+    private static final String MISSING_LABEL_MESSAGE =
             "admin access to devices requires the `" + LABEL + ": true` label on the containing namespace";
 
     private final AdmissionLister admissionLister;
@@ -66,7 +66,8 @@ public final class DeviceAdminAccess implements AdmissionPlugin {
         for (int i = 0; i < requests.size(); i++) {
             if (requests.path(i).path("exactly").path("adminAccess").asBoolean(false)) {
                 errors.forbidden(
-                        FieldPath.of("spec", "devices", "requests").index(i).child("adminAccess"), UNLABELED);
+                        FieldPath.of("spec", "devices", "requests").index(i).child("adminAccess"),
+                        MISSING_LABEL_MESSAGE);
             }
         }
         requireLabel(attributes, kind, object, errors);
@@ -86,19 +87,19 @@ public final class DeviceAdminAccess implements AdmissionPlugin {
                         FieldPath.of("status", "allocation", "devices", "results")
                                 .index(i)
                                 .child("adminAccess"),
-                        UNLABELED);
+                        MISSING_LABEL_MESSAGE);
             }
         }
         requireLabel(attributes, "ResourceClaim", claim, errors);
     }
 
     private void requireLabel(Attributes attributes, String kind, ObjectNode object, FieldErrors errors) {
-        if (!errors.isEmpty() && !allowed(attributes.target().namespace())) {
+        if (!errors.isEmpty() && !allowsAdminAccess(attributes.target().namespace())) {
             throw ApiException.invalid(GROUP, kind, Meta.of(object).name(), errors.causes());
         }
     }
 
-    private boolean allowed(String namespace) {
+    private boolean allowsAdminAccess(String namespace) {
         ObjectNode found = admissionLister.find(NAMESPACES, namespace);
         return found != null && "true".equals(Meta.of(found).labels().get(LABEL));
     }

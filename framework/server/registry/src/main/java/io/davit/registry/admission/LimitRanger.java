@@ -26,7 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class LimitRanger implements AdmissionPlugin {
 
     private static final String ANNOTATION = "kubernetes.io/limit-ranger";
-    private static final GroupVersionResource RANGES = new GroupVersionResource("", "v1", "limitranges");
+    private static final GroupVersionResource LIMIT_RANGES = new GroupVersionResource("", "v1", "limitranges");
     private static final GroupResource PODS = new GroupResource("", "pods");
 
     private final AdmissionLister admissionLister;
@@ -46,8 +46,8 @@ public final class LimitRanger implements AdmissionPlugin {
         if (pod == null || attributes.operation() != Operation.CREATE || !attributes.matchesResource("", "pods")) {
             return;
         }
-        for (ObjectNode range : ranges(attributes)) {
-            List<String> notes = fill(pod, range);
+        for (ObjectNode range : limitRanges(attributes)) {
+            List<String> notes = applyDefaults(pod, range);
             if (!notes.isEmpty()) {
                 Meta.of(pod).annotation(ANNOTATION, "LimitRanger plugin set: " + String.join("; ", notes));
             }
@@ -60,7 +60,7 @@ public final class LimitRanger implements AdmissionPlugin {
         if (object == null || !appliesTo(attributes)) {
             return;
         }
-        for (ObjectNode range : ranges(attributes)) {
+        for (ObjectNode range : limitRanges(attributes)) {
             Set<String> problems = new LinkedHashSet<>();
             for (JsonNode limit : range.path("spec").path("limits")) {
                 check(object, attributes.target().groupResource().equals(PODS), limit, problems);
@@ -83,15 +83,15 @@ public final class LimitRanger implements AdmissionPlugin {
         return resize || attributes.operation() == Operation.CREATE && attributes.matchesResource("", "pods");
     }
 
-    private List<ObjectNode> ranges(Attributes attributes) {
-        return admissionLister.in(RANGES, attributes.target().namespace()).stream()
+    private List<ObjectNode> limitRanges(Attributes attributes) {
+        return admissionLister.listInNamespace(LIMIT_RANGES, attributes.target().namespace()).stream()
                 .sorted(Comparator.comparing(each -> Meta.of(each).name()))
                 .toList();
     }
 
     // ------------------------------------------------------------------ defaults
 
-    private static List<String> fill(ObjectNode pod, ObjectNode range) {
+    private static List<String> applyDefaults(ObjectNode pod, ObjectNode range) {
         ObjectNode limits = Json.object();
         ObjectNode requests = Json.object();
         for (JsonNode limit : range.path("spec").path("limits")) {
@@ -105,8 +105,8 @@ public final class LimitRanger implements AdmissionPlugin {
             String word = field.equals("containers") ? "container " : "init container ";
             for (JsonNode container : pod.path("spec").path(field)) {
                 String name = word + container.path("name").asString("");
-                addNote(notes, set((ObjectNode) container, "requests", requests), " request for " + name);
-                addNote(notes, set((ObjectNode) container, "limits", limits), " limit for " + name);
+                addNote(notes, setMissing((ObjectNode) container, "requests", requests), " request for " + name);
+                addNote(notes, setMissing((ObjectNode) container, "limits", limits), " limit for " + name);
             }
         }
         return notes;
@@ -119,7 +119,7 @@ public final class LimitRanger implements AdmissionPlugin {
     }
 
     /** Sets missing values and returns their names. */
-    private static Set<String> set(ObjectNode container, String field, ObjectNode defaults) {
+    private static Set<String> setMissing(ObjectNode container, String field, ObjectNode defaults) {
         Set<String> created = new TreeSet<>();
         defaults.properties().forEach(e -> {
             if (!container.path("resources").path(field).has(e.getKey())) {
@@ -183,7 +183,7 @@ public final class LimitRanger implements AdmissionPlugin {
 
         void run() {
             String type = item.path("type").asString("");
-            ResourceList.of(item.path("min")).each((resource, bound) -> {
+            ResourceList.of(item.path("min")).forEach((resource, bound) -> {
                 String rule = "minimum " + resource + " usage per " + type + " is " + bound;
                 if (!requests.has(resource)) {
                     problems.add(rule + ".  No request is specified");
@@ -195,7 +195,7 @@ public final class LimitRanger implements AdmissionPlugin {
                     problems.add(rule + ", but limit is " + limits.of(resource));
                 }
             });
-            ResourceList.of(item.path("max")).each((resource, bound) -> {
+            ResourceList.of(item.path("max")).forEach((resource, bound) -> {
                 String rule = "maximum " + resource + " usage per " + type + " is " + bound;
                 if (limits != null && !limits.has(resource)) {
                     problems.add(rule + ".  No limit is specified");
@@ -209,11 +209,11 @@ public final class LimitRanger implements AdmissionPlugin {
             });
             if (limits != null) {
                 ResourceList.of(item.path("maxLimitRequestRatio"))
-                        .each((resource, bound) -> ratio(type, resource, bound, limits));
+                        .forEach((resource, bound) -> checkRatio(type, resource, bound, limits));
             }
         }
 
-        private void ratio(String type, String resource, Quantity bound, ResourceList existing) {
+        private void checkRatio(String type, String resource, Quantity bound, ResourceList existing) {
             String rule = resource + " max limit to request ratio per " + type + " is " + bound;
             if (requests.of(resource).isZero()) {
                 problems.add(rule + ", but no request is specified or request is 0");

@@ -8,7 +8,7 @@ final class MirrorPods {
 
     private MirrorPods() {}
 
-    static void require(Attributes attributes, JsonNode spec) {
+    static void validate(Attributes attributes, JsonNode spec) {
         if (!spec.path("serviceAccountName").asString("").isEmpty()) {
             throw attributes.forbidden("a mirror pod may not reference service accounts");
         }

@@ -22,7 +22,7 @@ record MountableSecrets(String account, Set<String> secrets, Set<String> pullSec
                 .collect(Collectors.toSet());
     }
 
-    void require(Attributes attributes, JsonNode spec) {
+    void enforce(Attributes attributes, JsonNode spec) {
         PodSecrets.of(spec)
                 .filter(each -> !secrets.contains(each.secret()))
                 .findFirst()

@@ -23,11 +23,12 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class NamespaceLifecycle implements AdmissionPlugin {
 
-    private static final Set<String> IMMORTAL = Set.of("default", "kube-system", "kube-public");
+    private static final Set<String> IMMORTAL_NAMESPACES = Set.of("default", "kube-system", "kube-public");
     private static final GroupResource NAMESPACES = new GroupResource("", "namespaces");
 
     /** Access reviews are allowed in namespaces that do not exist. */
-    private static final GroupResource REVIEWS = new GroupResource("authorization.k8s.io", "localsubjectaccessreviews");
+    private static final GroupResource ACCESS_REVIEWS =
+            new GroupResource("authorization.k8s.io", "localsubjectaccessreviews");
 
     private static final Function<ObjectNode, Boolean> IS_TERMINATING =
             namespace -> namespace.path("status").path("phase").asString("").equals("Terminating");
@@ -56,7 +57,7 @@ public final class NamespaceLifecycle implements AdmissionPlugin {
         String namespace = attributes.target().namespace();
         if (namespace.isEmpty()
                 || !attributes.target().servedVersion().definition().namespaced()
-                || attributes.target().groupResource().equals(REVIEWS)) {
+                || attributes.target().groupResource().equals(ACCESS_REVIEWS)) {
             return;
         }
         CachedObject cached = namespaces.cache().get(namespaces.key("", namespace));
@@ -72,7 +73,7 @@ public final class NamespaceLifecycle implements AdmissionPlugin {
     }
 
     private static void rejectImmortal(Attributes attributes) {
-        if (IMMORTAL.contains(attributes.target().name())) {
+        if (IMMORTAL_NAMESPACES.contains(attributes.target().name())) {
             throw ApiException.forbidden(NAMESPACES, attributes.target().name(), "this namespace may not be deleted");
         }
     }

@@ -19,8 +19,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class NodeRestriction implements AdmissionPlugin {
 
-    private static final String MIRROR = "kubernetes.io/config.mirror";
-    private static final String LEASES = "kube-node-lease";
+    private static final String MIRROR_ANNOTATION = "kubernetes.io/config.mirror";
+    private static final String NODE_LEASE_NAMESPACE = "kube-node-lease";
     private static final GroupVersionResource PODS = new GroupVersionResource("", "v1", "pods");
 
     /** The Kubernetes labels that a node may set on itself. */
@@ -59,14 +59,14 @@ public final class NodeRestriction implements AdmissionPlugin {
         }
         GroupResource resource = attributes.target().groupResource();
         switch (resource.group() + "/" + resource.resource()) {
-            case "/pods" -> pod(attributes, node);
-            case "/nodes" -> node(attributes, node);
+            case "/pods" -> admitPod(attributes, node);
+            case "/nodes" -> admitNode(attributes, node);
             case "/persistentvolumeclaims" -> {
                 if (!attributes.target().subresource().equals("status")) {
                     throw attributes.forbidden("may only update PVC status");
                 }
             }
-            case "coordination.k8s.io/leases" -> lease(attributes, node);
+            case "coordination.k8s.io/leases" -> admitLease(attributes, node);
             case "storage.k8s.io/csinodes" -> {
                 if (!objectName(attributes).equals(node)) {
                     throw attributes.forbidden("can only access CSINode with the same name as the requesting node");
@@ -78,11 +78,11 @@ public final class NodeRestriction implements AdmissionPlugin {
         }
     }
 
-    private void pod(Attributes attributes, String node) {
+    private void admitPod(Attributes attributes, String node) {
         switch (attributes.target().subresource()) {
             case "" -> {
                 if (attributes.operation() == Operation.CREATE) {
-                    create(attributes, node);
+                    admitPodCreate(attributes, node);
                 } else if (attributes.operation() != Operation.DELETE) {
                     throw attributes.forbidden(
                             "unexpected operation \"%s\", node \"%s\" can only create and delete mirror pods"
@@ -114,11 +114,11 @@ public final class NodeRestriction implements AdmissionPlugin {
         }
     }
 
-    private static void create(Attributes attributes, String node) {
+    private static void admitPodCreate(Attributes attributes, String node) {
         JsonNode pod = orMissing(attributes.object());
-        if (!pod.path("metadata").path("annotations").has(MIRROR)) {
+        if (!pod.path("metadata").path("annotations").has(MIRROR_ANNOTATION)) {
             throw attributes.forbidden("pod does not have \"%s\" annotation, node \"%s\" can only create mirror pods"
-                    .formatted(MIRROR, node));
+                    .formatted(MIRROR_ANNOTATION, node));
         }
         if (!isBoundTo(node, attributes.object())) {
             throw attributes.forbidden(
@@ -130,7 +130,7 @@ public final class NodeRestriction implements AdmissionPlugin {
         return orMissing(pod).path("spec").path("nodeName").asString("").equals(node);
     }
 
-    private static void node(Attributes attributes, String node) {
+    private static void admitNode(Attributes attributes, String node) {
         String objectName = objectName(attributes);
         if (!objectName.equals(node)) {
             throw attributes.forbidden("node \"%s\" is not allowed to modify node \"%s\"".formatted(node, objectName));
@@ -173,9 +173,10 @@ public final class NodeRestriction implements AdmissionPlugin {
                         .anyMatch(theirs -> domain.equals(theirs) || domain.endsWith("." + theirs));
     }
 
-    private static void lease(Attributes attributes, String node) {
-        if (!attributes.namespace().equals(LEASES)) {
-            throw attributes.forbidden("can only access leases in the \"%s\" system namespace".formatted(LEASES));
+    private static void admitLease(Attributes attributes, String node) {
+        if (!attributes.namespace().equals(NODE_LEASE_NAMESPACE)) {
+            throw attributes.forbidden(
+                    "can only access leases in the \"%s\" system namespace".formatted(NODE_LEASE_NAMESPACE));
         }
         if (!objectName(attributes).equals(node)) {
             throw attributes.forbidden("can only access node lease with the same name as the requesting node");

@@ -32,7 +32,7 @@ public final class PersistentVolumeClaimResize implements AdmissionPlugin {
                 || claim == null
                 || old == null
                 || !attributes.matchesResource("", "persistentvolumeclaims")
-                || !grows(old, claim)) {
+                || !isExpansion(old, claim)) {
             return;
         }
         if (!old.path("status").path("phase").asString("").equals("Bound")) {
@@ -49,13 +49,13 @@ public final class PersistentVolumeClaimResize implements AdmissionPlugin {
         }
     }
 
-    private static boolean grows(ObjectNode old, ObjectNode claim) {
-        String before = storage(old).asString("");
-        String now = storage(claim).asString("");
+    private static boolean isExpansion(ObjectNode old, ObjectNode claim) {
+        String before = requestedStorage(old).asString("");
+        String now = requestedStorage(claim).asString("");
         return !before.isEmpty() && !now.isEmpty() && Quantity.parse(now).compareTo(Quantity.parse(before)) > 0;
     }
 
-    private static JsonNode storage(ObjectNode claim) {
+    private static JsonNode requestedStorage(ObjectNode claim) {
         return claim.path("spec").path("resources").path("requests").path("storage");
     }
 

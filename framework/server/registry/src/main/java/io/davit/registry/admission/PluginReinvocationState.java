@@ -15,11 +15,11 @@ public class PluginReinvocationState<C> {
 
     private final Set<C> invoked = new HashSet<>();
     private final Set<C> toReinvoke = new HashSet<>();
-    private @Nullable ObjectNode left;
+    private @Nullable ObjectNode lastOutput;
 
     /** Begins a pass. Changes by other plugins since the first pass count as changes by this one. */
     public void beginPass(Attributes attributes) {
-        if (attributes.reinvocation().isReinvocation() && !Objects.equals(left, attributes.object())) {
+        if (attributes.reinvocation().isReinvocation() && !Objects.equals(lastOutput, attributes.object())) {
             markChanged();
         }
     }
@@ -27,7 +27,7 @@ public class PluginReinvocationState<C> {
     /** Ends a pass. */
     public void endPass(Attributes attributes) {
         ObjectNode object = attributes.object();
-        left = object == null ? null : object.deepCopy();
+        lastOutput = object == null ? null : object.deepCopy();
     }
 
     /** Returns whether the second pass must repeat this call. */

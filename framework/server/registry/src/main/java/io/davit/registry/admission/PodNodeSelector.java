@@ -63,7 +63,7 @@ public final class PodNodeSelector implements AdmissionPlugin {
         if (pod == null || !(pod.get("spec") instanceof ObjectNode spec)) {
             return;
         }
-        Map<String, String> merged = new TreeMap<>(ofNamespace(attributes));
+        Map<String, String> merged = new TreeMap<>(namespaceSelector(attributes));
         podSelector(spec).forEach((label, value) -> {
             String before = merged.put(label, value);
             if (before != null && !before.equals(value)) {
@@ -103,7 +103,7 @@ public final class PodNodeSelector implements AdmissionPlugin {
         return labels;
     }
 
-    private Map<String, String> ofNamespace(Attributes attributes) {
+    private Map<String, String> namespaceSelector(Attributes attributes) {
         ObjectNode namespace =
                 admissionLister.find(NAMESPACES, attributes.target().namespace());
         String annotation =
@@ -111,7 +111,7 @@ public final class PodNodeSelector implements AdmissionPlugin {
         if (annotation == null) {
             return settings.usual();
         }
-        Map<String, String> labels = labels(annotation);
+        Map<String, String> labels = parseLabels(annotation);
         if (labels == null) {
             throw attributes.forbidden("the annotation " + ANNOTATION + " of its namespace is " + Json.quote(annotation)
                     + ": it must have the form a=b,c=d");
@@ -120,7 +120,7 @@ public final class PodNodeSelector implements AdmissionPlugin {
     }
 
     /** Parses labels of the form {@code a=b,c=d}. Returns null if they are malformed. */
-    public static @Nullable Map<String, String> labels(String text) {
+    public static @Nullable Map<String, String> parseLabels(String text) {
         Map<String, String> labels = new TreeMap<>();
         for (String part : text.isBlank() ? new String[0] : text.split(",", -1)) {
             String[] label = part.split("=", -1);

@@ -32,10 +32,10 @@ public final class PodSecurity implements AdmissionPlugin {
     private static final GroupVersionResource NAMESPACES_V1 = new GroupVersionResource("", "v1", "namespaces");
     private static final GroupVersionResource PODS_V1 = new GroupVersionResource("", "v1", "pods");
 
-    private static final String EXEMPT = NamespacePolicy.PREFIX + "exempt";
+    private static final String EXEMPT_ANNOTATION = NamespacePolicy.PREFIX + "exempt";
 
     /** The subresources that do not change a pod's spec. */
-    private static final Set<String> HARMLESS_SUBRESOURCES =
+    private static final Set<String> IGNORED_SUBRESOURCES =
             Set.of("exec", "attach", "binding", "eviction", "log", "portforward", "proxy", "status");
 
     private final AdmissionLister admissionLister;
@@ -61,12 +61,12 @@ public final class PodSecurity implements AdmissionPlugin {
         GroupResource resource = attributes.target().groupResource();
         String subresource = attributes.target().subresource();
         if (resource.equals(PODS)) {
-            if (!HARMLESS_SUBRESOURCES.contains(subresource)) {
+            if (!IGNORED_SUBRESOURCES.contains(subresource)) {
                 validatePod(attributes, object);
             }
         } else if (subresource.isEmpty() && resource.equals(NAMESPACES)) {
             validateLabels(attributes, object);
-        } else if (subresource.isEmpty() && PodTemplates.has(resource)) {
+        } else if (subresource.isEmpty() && PodTemplates.hasTemplate(resource)) {
             validateTemplate(attributes, object);
         }
     }
@@ -107,14 +107,14 @@ public final class PodSecurity implements AdmissionPlugin {
         String reason = settings.exemption(
                 attributes.target().namespace(), attributes.caller().name());
         if (!reason.isEmpty()) {
-            attributes.annotate().accept(EXEMPT, reason);
+            attributes.annotate().accept(EXEMPT_ANNOTATION, reason);
         }
         return !reason.isEmpty();
     }
 
     private void evaluate(Attributes attributes, EvaluatedPod pod, Supplier<PodSecurityResult> judgement) {
         if (settings.exempts(pod)) {
-            attributes.annotate().accept(EXEMPT, "runtimeClass");
+            attributes.annotate().accept(EXEMPT_ANNOTATION, "runtimeClass");
         } else {
             report(attributes, judgement.get());
         }
@@ -130,7 +130,8 @@ public final class PodSecurity implements AdmissionPlugin {
     }
 
     private static void report(Attributes attributes, PodSecurityResult result) {
-        result.notes().forEach((key, text) -> attributes.annotate().accept(NamespacePolicy.PREFIX + key, text));
+        result.auditAnnotations()
+                .forEach((key, text) -> attributes.annotate().accept(NamespacePolicy.PREFIX + key, text));
         if (!result.rejection().isEmpty()) {
             throw ApiException.forbidden(PODS, attributes.target().name(), result.rejection());
         }

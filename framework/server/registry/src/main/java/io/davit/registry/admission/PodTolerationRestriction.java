@@ -24,7 +24,7 @@ public final class PodTolerationRestriction implements AdmissionPlugin {
 
     private static final GroupVersionResource NAMESPACES = new GroupVersionResource("", "v1", "namespaces");
     private static final String DEFAULT_TOLERATIONS = "scheduler.alpha.kubernetes.io/defaultTolerations";
-    private static final String ALLOWED = "scheduler.alpha.kubernetes.io/tolerationsWhitelist";
+    private static final String ALLOWLIST_ANNOTATION = "scheduler.alpha.kubernetes.io/tolerationsWhitelist";
     private static final String TOLERATIONS = "tolerations";
 
     /** Pods that are not BestEffort tolerate memory pressure, because they are not evicted first. */
@@ -66,7 +66,7 @@ public final class PodTolerationRestriction implements AdmissionPlugin {
         }
         JsonNode tolerations = spec.path(TOLERATIONS);
         if (attributes.operation() == Operation.CREATE) {
-            ArrayNode namespaceTolerations = ofNamespace(attributes, DEFAULT_TOLERATIONS);
+            ArrayNode namespaceTolerations = namespaceTolerations(attributes, DEFAULT_TOLERATIONS);
             tolerations = Tolerations.merge(
                     tolerations, namespaceTolerations == null ? settings.usual() : namespaceTolerations);
         }
@@ -84,7 +84,7 @@ public final class PodTolerationRestriction implements AdmissionPlugin {
         if (pod == null || !attributes.matchesResource("", "pods")) {
             return;
         }
-        ArrayNode namespaceTolerations = ofNamespace(attributes, ALLOWED);
+        ArrayNode namespaceTolerations = namespaceTolerations(attributes, ALLOWLIST_ANNOTATION);
         ArrayNode allowed = namespaceTolerations == null ? settings.allowed() : namespaceTolerations;
         for (JsonNode each : pod.path("spec").path(TOLERATIONS)) {
             if (!allowed.isEmpty() && !Tolerations.covers(allowed, each)) {
@@ -96,7 +96,7 @@ public final class PodTolerationRestriction implements AdmissionPlugin {
     }
 
     /** Returns null if the namespace does not have the annotation. */
-    private @Nullable ArrayNode ofNamespace(Attributes attributes, String annotation) {
+    private @Nullable ArrayNode namespaceTolerations(Attributes attributes, String annotation) {
         ObjectNode namespace =
                 admissionLister.find(NAMESPACES, attributes.target().namespace());
         String text =

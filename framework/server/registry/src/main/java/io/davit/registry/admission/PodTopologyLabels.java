@@ -35,7 +35,7 @@ public final class PodTopologyLabels implements AdmissionPlugin {
         if (object == null || attributes.operation() != Operation.CREATE) {
             return;
         }
-        String node = node(attributes, object);
+        String node = nodeName(attributes, object);
         @Nullable Map<String, String> existing = node.isEmpty() ? null : admissionLister.labels(NODES, node);
         if (existing == null) {
             return;
@@ -49,7 +49,7 @@ public final class PodTopologyLabels implements AdmissionPlugin {
     }
 
     /** Returns the node of a new pod or a Binding; empty for any other request. */
-    private static String node(Attributes attributes, ObjectNode object) {
+    private static String nodeName(Attributes attributes, ObjectNode object) {
         if (attributes.matchesResource("", "pods")) {
             return object.path("spec").path("nodeName").asString("");
         }

@@ -17,10 +17,10 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class Priority implements AdmissionPlugin {
 
-    private static final Set<String> SYSTEM = Set.of("system-cluster-critical", "system-node-critical");
+    private static final Set<String> SYSTEM_CLASSES = Set.of("system-cluster-critical", "system-node-critical");
     private static final GroupVersionResource CLASSES =
             new GroupVersionResource("scheduling.k8s.io", "v1", "priorityclasses");
-    private static final String PREEMPT = "PreemptLowerPriority";
+    private static final String PREEMPT_LOWER_PRIORITY = "PreemptLowerPriority";
 
     private final AdmissionLister admissionLister;
 
@@ -40,7 +40,7 @@ public final class Priority implements AdmissionPlugin {
                 && attributes.matchesResource("", "pods")
                 && pod != null
                 && pod.get("spec") instanceof ObjectNode spec) {
-            prioritize(attributes, spec);
+            resolvePriority(attributes, spec);
         }
         if (attributes.operation() == Operation.UPDATE
                 && attributes.matchesResource("", "pods")
@@ -63,7 +63,7 @@ public final class Priority implements AdmissionPlugin {
     public void validate(Attributes attributes) {
         if (attributes.operation() == Operation.DELETE
                 && attributes.matchesResource("scheduling.k8s.io", "priorityclasses")
-                && SYSTEM.contains(attributes.name())) {
+                && SYSTEM_CLASSES.contains(attributes.name())) {
             throw reject(attributes, "this is a system priority class and cannot be deleted");
         }
         ObjectNode object = attributes.object();
@@ -73,7 +73,7 @@ public final class Priority implements AdmissionPlugin {
             return;
         }
         String name = Meta.of(object).name();
-        for (ObjectNode other : defaults()) {
+        for (ObjectNode other : defaultClasses()) {
             if (!Meta.of(other).name().equals(name)) {
                 throw reject(
                         attributes,
@@ -83,7 +83,7 @@ public final class Priority implements AdmissionPlugin {
         }
     }
 
-    private void prioritize(Attributes attributes, ObjectNode spec) {
+    private void resolvePriority(Attributes attributes, ObjectNode spec) {
         String className = spec.path("priorityClassName").asString("");
         ObjectNode priorityClass = className.isEmpty() ? lowestDefault() : admissionLister.find(CLASSES, className);
         if (priorityClass == null && !className.isEmpty()) {
@@ -91,8 +91,8 @@ public final class Priority implements AdmissionPlugin {
         }
         int priority = priorityClass == null ? 0 : priorityClass.path("value").asInt(0);
         String policy = priorityClass == null
-                ? PREEMPT
-                : priorityClass.path("preemptionPolicy").asString(PREEMPT);
+                ? PREEMPT_LOWER_PRIORITY
+                : priorityClass.path("preemptionPolicy").asString(PREEMPT_LOWER_PRIORITY);
         if (priorityClass != null && className.isEmpty()) {
             spec.put("priorityClassName", Meta.of(priorityClass).name());
         }
@@ -118,7 +118,7 @@ public final class Priority implements AdmissionPlugin {
 
     private @Nullable ObjectNode lowestDefault() {
         ObjectNode lowest = null;
-        for (ObjectNode each : defaults()) {
+        for (ObjectNode each : defaultClasses()) {
             if (lowest == null
                     || each.path("value").asInt(0) < lowest.path("value").asInt(0)) {
                 lowest = each;
@@ -127,8 +127,8 @@ public final class Priority implements AdmissionPlugin {
         return lowest;
     }
 
-    private List<ObjectNode> defaults() {
-        return admissionLister.all(CLASSES).stream()
+    private List<ObjectNode> defaultClasses() {
+        return admissionLister.list(CLASSES).stream()
                 .filter(each -> each.path("globalDefault").asBoolean(false))
                 .toList();
     }

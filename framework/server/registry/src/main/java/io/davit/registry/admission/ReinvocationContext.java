@@ -13,7 +13,7 @@ import java.util.function.Supplier;
  */
 public final class ReinvocationContext {
 
-    private final Map<Class<?>, Object> memories = new HashMap<>();
+    private final Map<Class<?>, Object> pluginStates = new HashMap<>();
     private boolean requested;
     private boolean reinvoking;
 
@@ -29,7 +29,7 @@ public final class ReinvocationContext {
 
     /** Returns the state that a plugin keeps between passes, creating it on first use. */
     public <T> T pluginState(Class<T> type, Supplier<T> fresh) {
-        return type.cast(memories.computeIfAbsent(type, missing -> fresh.get()));
+        return type.cast(pluginStates.computeIfAbsent(type, missing -> fresh.get()));
     }
 
     /** Starts the second pass if it was requested and has not run yet. */

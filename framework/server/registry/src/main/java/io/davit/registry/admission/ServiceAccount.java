@@ -25,11 +25,11 @@ public final class ServiceAccount implements AdmissionPlugin {
 
     private static final GroupVersionResource ACCOUNTS = new GroupVersionResource("", "v1", "serviceaccounts");
     private static final String DEFAULT = "default";
-    private static final String MIRROR = "kubernetes.io/config.mirror";
-    private static final String ENFORCE = "kubernetes.io/enforce-mountable-secrets";
+    private static final String MIRROR_ANNOTATION = "kubernetes.io/config.mirror";
+    private static final String ENFORCE_MOUNTABLE_SECRETS = "kubernetes.io/enforce-mountable-secrets";
 
     private static final String MOUNT_PATH = "/var/run/secrets/kubernetes.io/serviceaccount";
-    private static final String VOLUME = "kube-api-access-";
+    private static final String VOLUME_NAME_PREFIX = "kube-api-access-";
     private static final int DEFAULT_MODE = 0644;
     private static final int TOKEN_SECONDS = 3607;
 
@@ -64,7 +64,7 @@ public final class ServiceAccount implements AdmissionPlugin {
             spec.put("serviceAccountName", DEFAULT);
         }
         ObjectNode account = account(attributes, spec);
-        if (mountsToken(spec, account)) {
+        if (shouldAutomount(spec, account)) {
             mountToken(spec);
         }
         if (spec.path("imagePullSecrets").isEmpty()
@@ -81,7 +81,7 @@ public final class ServiceAccount implements AdmissionPlugin {
         }
         JsonNode spec = pod.path("spec");
         if (isMirror(pod)) {
-            MirrorPods.require(attributes, spec);
+            MirrorPods.validate(attributes, spec);
             return;
         }
         if (spec.path("serviceAccountName").asString("").isEmpty()) {
@@ -89,8 +89,11 @@ public final class ServiceAccount implements AdmissionPlugin {
                     + Meta.of(pod).name());
         }
         ObjectNode account = account(attributes, spec);
-        if (Meta.of(account).annotations().getOrDefault(ENFORCE, "").equals("true")) {
-            new MountableSecrets(account).require(attributes, spec);
+        if (Meta.of(account)
+                .annotations()
+                .getOrDefault(ENFORCE_MOUNTABLE_SECRETS, "")
+                .equals("true")) {
+            new MountableSecrets(account).enforce(attributes, spec);
         }
     }
 
@@ -99,7 +102,7 @@ public final class ServiceAccount implements AdmissionPlugin {
     }
 
     private static boolean isMirror(ObjectNode pod) {
-        return Meta.of(pod).annotations().containsKey(MIRROR);
+        return Meta.of(pod).annotations().containsKey(MIRROR_ANNOTATION);
     }
 
     private ObjectNode account(Attributes attributes, JsonNode spec) {
@@ -128,7 +131,7 @@ public final class ServiceAccount implements AdmissionPlugin {
     }
 
     /** The pod's setting takes precedence over the service account's. */
-    private static boolean mountsToken(ObjectNode spec, ObjectNode account) {
+    private static boolean shouldAutomount(ObjectNode spec, ObjectNode account) {
         String field = "automountServiceAccountToken";
         return spec.hasNonNull(field)
                 ? spec.path(field).asBoolean(true)
@@ -139,12 +142,12 @@ public final class ServiceAccount implements AdmissionPlugin {
         Optional<String> existingVolume = spec.path("volumes")
                 .valueStream()
                 .map(volume -> volume.path("name").asString(""))
-                .filter(name -> name.startsWith(VOLUME))
+                .filter(name -> name.startsWith(VOLUME_NAME_PREFIX))
                 .findFirst();
-        String volume = existingVolume.orElseGet(() -> GeneratedName.from(VOLUME));
+        String volume = existingVolume.orElseGet(() -> GeneratedName.from(VOLUME_NAME_PREFIX));
         List<ObjectNode> without = Stream.of("initContainers", "containers")
                 .flatMap(field -> spec.path(field).valueStream())
-                .filter(ServiceAccount::hasPathFree)
+                .filter(ServiceAccount::needsTokenMount)
                 .map(ObjectNode.class::cast)
                 .toList();
         for (ObjectNode container : without) {
@@ -159,7 +162,7 @@ public final class ServiceAccount implements AdmissionPlugin {
         }
     }
 
-    private static boolean hasPathFree(JsonNode container) {
+    private static boolean needsTokenMount(JsonNode container) {
         return container.isObject()
                 && container
                         .path("volumeMounts")

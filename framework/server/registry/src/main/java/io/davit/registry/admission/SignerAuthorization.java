@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class SignerAuthorization implements AdmissionPlugin {
 
     private static final String GROUP = "certificates.k8s.io";
-    private static final GroupResource REQUESTS = new GroupResource(GROUP, "certificatesigningrequests");
+    private static final GroupResource CSRS = new GroupResource(GROUP, "certificatesigningrequests");
 
     private final Authorizer authorizer;
     private final String name;
@@ -31,11 +31,11 @@ public final class SignerAuthorization implements AdmissionPlugin {
         this.verb = verb;
     }
 
-    public static SignerAuthorization toApprove(Authorizer authorizer) {
+    public static SignerAuthorization forApproval(Authorizer authorizer) {
         return new SignerAuthorization(authorizer, "CertificateApproval", "approval", "approve");
     }
 
-    public static SignerAuthorization toSign(Authorizer authorizer) {
+    public static SignerAuthorization forSigning(Authorizer authorizer) {
         return new SignerAuthorization(authorizer, "CertificateSigning", "status", "sign");
     }
 
@@ -51,8 +51,8 @@ public final class SignerAuthorization implements AdmissionPlugin {
         if (request == null
                 || old == null
                 || !attributes.target().subresource().equals(subresource)
-                || !attributes.target().groupResource().equals(REQUESTS)
-                || (verb.equals("sign") && isSame(request.path("status"), old.path("status")))) {
+                || !attributes.target().groupResource().equals(CSRS)
+                || (verb.equals("sign") && isUnchanged(request.path("status"), old.path("status")))) {
             return;
         }
         String signer = old.path("spec").path("signerName").asString("");
@@ -68,7 +68,7 @@ public final class SignerAuthorization implements AdmissionPlugin {
                 .allowed();
     }
 
-    private static boolean isSame(JsonNode status, JsonNode old) {
+    private static boolean isUnchanged(JsonNode status, JsonNode old) {
         return status.path("certificate").equals(old.path("certificate"))
                 && status.path("conditions").equals(old.path("conditions"));
     }

@@ -26,15 +26,15 @@ public final class StorageObjectInUseProtection implements AdmissionPlugin {
             return;
         }
         if (attributes.matchesResource("", "persistentvolumeclaims")) {
-            protect(object, "kubernetes.io/pvc-protection");
+            addFinalizer(object, "kubernetes.io/pvc-protection");
         } else if (attributes.matchesResource("", "persistentvolumes")) {
-            protect(object, "kubernetes.io/pv-protection");
+            addFinalizer(object, "kubernetes.io/pv-protection");
         } else if (attributes.matchesResource("storage.k8s.io", "volumeattributesclasses")) {
-            protect(object, "kubernetes.io/vac-protection");
+            addFinalizer(object, "kubernetes.io/vac-protection");
         }
     }
 
-    private static void protect(ObjectNode object, String finalizer) {
+    private static void addFinalizer(ObjectNode object, String finalizer) {
         Meta meta = Meta.of(object);
         if (!meta.finalizers().contains(finalizer)) {
             List<String> finalizers = new ArrayList<>(meta.finalizers());

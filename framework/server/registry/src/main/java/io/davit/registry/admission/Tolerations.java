@@ -48,14 +48,14 @@ final class Tolerations {
         boolean anyEffect = text(wide, "effect").isEmpty();
         return (anyKey || text(wide, "key").equals(text(narrow, "key")))
                 && (anyEffect || text(wide, "effect").equals(text(narrow, "effect")))
-                && lastsAsLong(wide, narrow)
+                && coversTolerationSeconds(wide, narrow)
                 && (exists
                         || !text(narrow, "operator").equals("Exists")
                                 && text(wide, "value").equals(text(narrow, "value")));
     }
 
     /** A toleration without {@code tolerationSeconds} lasts forever. */
-    private static boolean lastsAsLong(JsonNode wide, JsonNode narrow) {
+    private static boolean coversTolerationSeconds(JsonNode wide, JsonNode narrow) {
         JsonNode max = wide.path("tolerationSeconds");
         JsonNode desired = narrow.path("tolerationSeconds");
         return !max.isNumber() || desired.isNumber() && desired.asLong() <= max.asLong();

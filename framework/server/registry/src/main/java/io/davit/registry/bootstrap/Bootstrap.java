@@ -57,11 +57,11 @@ public final class Bootstrap {
     public static final Cidr DEFAULT_SERVICE_RANGE = Cidr.of("10.0.0.0/16");
 
     private static final Logger LOG = System.getLogger(Bootstrap.class.getName());
-    private static final GroupVersionResource RANGES =
+    private static final GroupVersionResource SERVICE_CIDRS =
             new GroupVersionResource("networking.k8s.io", "v1", "servicecidrs");
 
     private static final GroupVersionResource SERVICES = new GroupVersionResource("", "v1", "services");
-    private static final GroupVersionResource ADDRESSES =
+    private static final GroupVersionResource IP_ADDRESSES =
             new GroupVersionResource("networking.k8s.io", "v1", "ipaddresses");
 
     /** How many attempts to allow while another starting server creates the same object. */
@@ -81,12 +81,12 @@ public final class Bootstrap {
 
     /** @param serviceRange the range of the default ServiceCIDR, unless that exists */
     public void run(Cidr serviceRange) {
-        NAMESPACES.forEach(this::namespace);
+        NAMESPACES.forEach(this::ensureNamespace);
         PRIORITY_CLASSES.forEach(this::ensurePriorityClass);
         ensureServiceRange(serviceRange);
         warnIfRejected(() -> ensureKubernetesService(
                 storedRange().orElse(serviceRange).addressAt(1).toString()));
-        startObjects();
+        ensureBootstrapObjects();
     }
 
     /** A user's object may be in the way, and only a running server lets them remove it. */
@@ -102,15 +102,15 @@ public final class Bootstrap {
     }
 
     private Optional<Cidr> storedRange() {
-        return Optional.ofNullable(catalog.get(RANGES, "", "kubernetes"))
+        return Optional.ofNullable(catalog.get(SERVICE_CIDRS, "", "kubernetes"))
                 .map(range -> Cidr.lenient(range.tree().at("/spec/cidrs/0").asString("")));
     }
 
     /** Creates the objects concurrently, because a durable store commits concurrent writes together. */
-    private void startObjects() {
+    private void ensureBootstrapObjects() {
         try (ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
             List<? extends Future<?>> created = BootstrapObjects.all().stream()
-                    .map(each -> writers.submit(() -> warnIfRejected(() -> startObject(each))))
+                    .map(each -> writers.submit(() -> warnIfRejected(() -> ensureBootstrapObject(each))))
                     .toList();
             for (Future<?> each : created) {
                 each.get();
@@ -123,7 +123,7 @@ public final class Bootstrap {
         }
     }
 
-    private void startObject(ObjectNode object) {
+    private void ensureBootstrapObject(ObjectNode object) {
         GroupVersion groupVersion = GroupVersion.parse(object.path("apiVersion").asString());
         String plural = object.path("kind").asString().toLowerCase(Locale.ROOT) + "s";
         Meta meta = Meta.of(object);
@@ -132,19 +132,19 @@ public final class Bootstrap {
         if (object.has("status") && (created || hasNoStatus(resource, meta.name()))) {
             writeStatus(resource, meta.name(), object.get("status"));
         }
-        if (!created && RbacReconciliation.include(object)) {
-            complete(ResourceTarget.of(catalog.require(resource), meta.namespace(), meta.name()), object);
+        if (!created && RbacReconciliation.appliesTo(object)) {
+            reconcileRbac(ResourceTarget.of(catalog.require(resource), meta.namespace(), meta.name()), object);
         }
     }
 
-    private void complete(ResourceTarget target, ObjectNode expected) {
+    private void reconcileRbac(ResourceTarget target, ObjectNode expected) {
         CachedObject cached = target.servedVersion().stored().cache().get(target.key());
-        if (cached == null || Json.same(RbacReconciliation.completed(cached.tree(), expected), cached.tree())) {
+        if (cached == null || Json.same(RbacReconciliation.reconcile(cached.tree(), expected), cached.tree())) {
             return;
         }
         writer.update(
                 target,
-                existing -> Decoded.clean(RbacReconciliation.completed(existing, expected)),
+                existing -> Decoded.withoutErrors(RbacReconciliation.reconcile(existing, expected)),
                 Precondition.NONE,
                 false,
                 WriteOptions.system());
@@ -153,13 +153,13 @@ public final class Bootstrap {
     private void writeStatus(GroupVersionResource resource, String name, JsonNode status) {
         ObjectUpdater now = existing -> {
             if (hasConditions(existing)) {
-                return Decoded.clean(existing);
+                return Decoded.withoutErrors(existing);
             }
             existing.set("status", status.deepCopy());
             for (JsonNode condition : existing.path("status").path("conditions")) {
                 ((ObjectNode) condition).put("lastTransitionTime", now());
             }
-            return Decoded.clean(existing);
+            return Decoded.withoutErrors(existing);
         };
         writer.update(
                 new ResourceTarget(catalog.require(resource), "", name, "status"),
@@ -195,16 +195,16 @@ public final class Bootstrap {
     private void ensureServiceRange(Cidr cidr) {
         ObjectNode range = object("networking.k8s.io/v1", "ServiceCIDR", "kubernetes");
         range.putObject("spec").putArray("cidrs").add(cidr.toString());
-        if (ensure(RANGES, "", "kubernetes", range) || hasNoStatus(RANGES, "kubernetes")) {
-            ServedVersion servedVersion = catalog.require(RANGES);
+        if (ensure(SERVICE_CIDRS, "", "kubernetes", range) || hasNoStatus(SERVICE_CIDRS, "kubernetes")) {
+            ServedVersion servedVersion = catalog.require(SERVICE_CIDRS);
             ResourceTarget status = new ResourceTarget(servedVersion, "", "kubernetes", "status");
-            writer.update(status, this::ready, Precondition.NONE, false, WriteOptions.system());
+            writer.update(status, this::withReadyCondition, Precondition.NONE, false, WriteOptions.system());
         }
     }
 
-    private Decoded ready(ObjectNode range) {
+    private Decoded withReadyCondition(ObjectNode range) {
         if (hasConditions(range)) {
-            return Decoded.clean(range);
+            return Decoded.withoutErrors(range);
         }
         range.putObject("status")
                 .putArray("conditions")
@@ -214,7 +214,7 @@ public final class Bootstrap {
                 .put("lastTransitionTime", now())
                 .put("reason", "")
                 .put("message", "Kubernetes default Service CIDR is ready");
-        return Decoded.clean(range);
+        return Decoded.withoutErrors(range);
     }
 
     private void ensureKubernetesService(String address) {
@@ -241,7 +241,7 @@ public final class Bootstrap {
             if (left > 0) {
                 awaitOtherServer();
             } else {
-                freeAddress(address);
+                releaseAddress(address);
             }
         }
     }
@@ -261,16 +261,15 @@ public final class Bootstrap {
      * Releases the address if the server that allocated it stopped before creating the Service. An address of another
      * Service is kept.
      */
-    private void freeAddress(String address) {
-        StoredResource addresses = catalog.require(ADDRESSES).stored();
+    private void releaseAddress(String address) {
+        StoredResource addresses = catalog.require(IP_ADDRESSES).stored();
         CachedObject existing = addresses.cache().get(addresses.key("", address));
-        if (existing != null
-                && isOfKubernetesService(existing.tree().path("spec").path("parentRef"))) {
+        if (existing != null && isKubernetesService(existing.tree().path("spec").path("parentRef"))) {
             addresses.store().compareAndSet(existing.key(), existing.revision(), null);
         }
     }
 
-    private static boolean isOfKubernetesService(JsonNode parent) {
+    private static boolean isKubernetesService(JsonNode parent) {
         return parent.path("resource").asString("").equals("services")
                 && parent.path("namespace").asString("").equals("default")
                 && parent.path("name").asString("").equals("kubernetes");
@@ -284,7 +283,7 @@ public final class Bootstrap {
 
     private record PriorityClass(String name, int value, String description) {}
 
-    private void namespace(String name) {
+    private void ensureNamespace(String name) {
         ensure(new GroupVersionResource("", "v1", "namespaces"), "", name, object("v1", "Namespace", name));
     }
 

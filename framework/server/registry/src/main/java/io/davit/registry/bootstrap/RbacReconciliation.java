@@ -24,12 +24,12 @@ final class RbacReconciliation {
     private RbacReconciliation() {}
 
     /** Returns whether a bootstrap object is a role or a binding. */
-    static boolean include(ObjectNode expected) {
+    static boolean appliesTo(ObjectNode expected) {
         return expected.path("apiVersion").asString("").startsWith(GROUP);
     }
 
     /** Returns the existing object with any missing parts added. */
-    static ObjectNode completed(ObjectNode existing, ObjectNode expected) {
+    static ObjectNode reconcile(ObjectNode existing, ObjectNode expected) {
         ObjectNode next = existing.deepCopy();
         if (existing.path("metadata")
                 .path("annotations")

@@ -47,7 +47,7 @@ public final class BuiltInResources {
 
     /** Returns the storage version of a resource. */
     private static ResourceDefinition storageVersion(BuiltInKind kind, BuiltInKinds kinds) {
-        ResourceDefinition stored = kinds.resource(kind.stored());
+        ResourceDefinition stored = kinds.resource(kind.storageVersion());
         return stored == null ? kind.definition() : stored;
     }
 

@@ -30,7 +30,7 @@ final class BuiltInVersionCodec implements VersionCodec {
     private final KindCodec codec;
     private final KindCodec storedCodec;
     private final ObjectView view;
-    private volatile @Nullable ObjectNode empty;
+    private volatile @Nullable ObjectNode emptyObject;
 
     /**
      * @param stored the version in which the kind is stored
@@ -52,9 +52,9 @@ final class BuiltInVersionCodec implements VersionCodec {
     @Override
     public Decoded decode(Body sent) {
         Decoded read = toDecoded(sent.read(codec));
-        String problem = strategy instanceof DecodingCheck body ? body.unreadable(read.object()) : "";
+        String problem = strategy instanceof DecodingCheck body ? body.decodingError(read.object()) : "";
         if (!problem.isEmpty()) {
-            throw codec.rejected(problem);
+            throw codec.decodeError(problem);
         }
         return read;
     }
@@ -78,11 +78,11 @@ final class BuiltInVersionCodec implements VersionCodec {
     }
 
     @Override
-    public ObjectNode empty() {
-        ObjectNode cached = empty;
+    public ObjectNode emptyObject() {
+        ObjectNode cached = emptyObject;
         if (cached == null) {
             cached = codec.decode(Json.object()).object();
-            empty = cached;
+            emptyObject = cached;
         }
         return cached.deepCopy();
     }
@@ -93,8 +93,8 @@ final class BuiltInVersionCodec implements VersionCodec {
     }
 
     @Override
-    public String fit(ObjectNode patched) {
-        return codec.fit(patched);
+    public String coerce(ObjectNode patched) {
+        return codec.coerce(patched);
     }
 
     @Override
@@ -105,14 +105,14 @@ final class BuiltInVersionCodec implements VersionCodec {
     @Override
     public ObjectNode workingToServed(ObjectNode working) {
         ObjectNode served = converter.toServed(working);
-        codec.completeSent(served);
+        codec.normalizeUnstored(served);
         return served;
     }
 
     @Override
     public ObjectNode toResponse(ObjectNode working, byte[] stored) {
         ObjectNode served = workingToServed(working.deepCopy());
-        codec.complete(served);
+        codec.normalize(served);
         if (strategy instanceof HiddenFields hidden) {
             hidden.hide(served);
         }
@@ -126,7 +126,7 @@ final class BuiltInVersionCodec implements VersionCodec {
 
     @Override
     public ObjectNode workingToStored(ObjectNode working) {
-        storedCodec.complete(working);
+        storedCodec.normalize(working);
         return working;
     }
 

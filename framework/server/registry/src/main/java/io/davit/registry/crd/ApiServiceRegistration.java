@@ -29,7 +29,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Maintains an APIService for each group version that a CRD serves, whether or not the CRD's names are accepted.
  *
- * <p>Only APIServices with the label {@value #LABEL}{@code =true} are updated or deleted. Removing the label leaves the
+ * <p>Only APIServices with the label {@value #AUTOMANAGED_LABEL}{@code =true} are updated or deleted. Removing the label leaves the
  * object unmanaged.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/extend-kubernetes/api-extension/apiserver-aggregation/">The
@@ -40,14 +40,14 @@ final class ApiServiceRegistration {
     private static final Logger LOG = System.getLogger(ApiServiceRegistration.class.getName());
     private static final GroupVersionResource API_SERVICES =
             new GroupVersionResource("apiregistration.k8s.io", "v1", "apiservices");
-    private static final String LABEL = "kube-aggregator.kubernetes.io/automanaged";
+    private static final String AUTOMANAGED_LABEL = "kube-aggregator.kubernetes.io/automanaged";
     private static final int GROUP_PRIORITY = 1000;
     private static final int VERSION_PRIORITY = 100;
 
     /** The write options, which name the field manager. */
     private static final WriteOptions OPTIONS = WriteOptions.system("kube-apiserver");
 
-    private static final Function<ObjectNode, ObjectNode> SPEC = object -> object.withObject("spec");
+    private static final Function<ObjectNode, ObjectNode> SPEC_READER = object -> object.withObject("spec");
 
     private final ServedVersion servedVersion;
     private final Writer writer;
@@ -78,11 +78,11 @@ final class ApiServiceRegistration {
                 .list(servedVersion.stored().prefix())
                 .objects()) {
             GroupVersion desired = missing.remove(existing.name());
-            if ("true".equals(existing.labels().get(LABEL))) {
+            if ("true".equals(existing.labels().get(AUTOMANAGED_LABEL))) {
                 left |= desired == null
                         ? needsRetry(existing.name(), () -> delete(existing))
-                        : !Json.same(existing.read(SPEC), spec(desired))
-                                && needsRetry(existing.name(), () -> correct(existing, desired));
+                        : !Json.same(existing.read(SPEC_READER), spec(desired))
+                                && needsRetry(existing.name(), () -> repair(existing, desired));
             }
         }
         for (GroupVersion version : missing.values()) {
@@ -118,18 +118,18 @@ final class ApiServiceRegistration {
                 .put("apiVersion", API_SERVICES.groupVersion().toString())
                 .put("kind", "APIService");
         object.putObject("metadata").put("name", name(version));
-        Meta.of(object).label(LABEL, "true");
+        Meta.of(object).label(AUTOMANAGED_LABEL, "true");
         object.set("spec", spec(version));
         writer.create(target(name(version)), Body.of(object), OPTIONS);
     }
 
-    private void correct(CachedObject existing, GroupVersion version) {
+    private void repair(CachedObject existing, GroupVersion version) {
         Precondition same = new Precondition(Meta.of(existing.tree()).uid(), "");
         writer.update(
                 target(existing.name()),
                 object -> {
                     object.set("spec", spec(version));
-                    return Decoded.clean(object);
+                    return Decoded.withoutErrors(object);
                 },
                 same,
                 false,

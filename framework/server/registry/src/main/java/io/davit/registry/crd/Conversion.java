@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 interface Conversion {
 
     /** The {@code None} strategy: only the apiVersion changes. */
-    Conversion SAME_CONTENT = new Conversion() {
+    Conversion API_VERSION_ONLY = new Conversion() {
         @Override
         public List<ObjectNode> convert(List<ObjectNode> objects, String apiVersion) {
             objects.forEach(object -> object.put("apiVersion", apiVersion));
@@ -21,7 +21,7 @@ interface Conversion {
         }
 
         @Override
-        public boolean waits() {
+        public boolean mayBlock() {
             return false;
         }
     };
@@ -34,7 +34,7 @@ interface Conversion {
         }
 
         @Override
-        public boolean waits() {
+        public boolean mayBlock() {
             return false;
         }
     };
@@ -43,5 +43,5 @@ interface Conversion {
     List<ObjectNode> convert(List<ObjectNode> objects, String apiVersion);
 
     /** Returns whether conversion may block on a webhook. */
-    boolean waits();
+    boolean mayBlock();
 }

@@ -110,17 +110,17 @@ final class Crd {
         ResourceDefinition.Builder definition = ResourceDefinition.builder(kind, plural())
                 .singular(names.path("singular").asString(""))
                 .listKind(names.path("listKind").asString(""))
-                .shortNames(texts(names.path("shortNames")))
-                .categories(texts(names.path("categories")))
+                .shortNames(strings(names.path("shortNames")))
+                .categories(strings(names.path("categories")))
                 .namespaced(namespaced())
                 .verbs(broken ? Set.of() : VERBS)
                 .custom(true)
                 .schema(() -> schema)
-                .describedSchema(describe(state, version.name()))
-                .selectableFields(selectable(version))
+                .describedSchema(describedSchema(state, version.name()))
+                .selectableFields(selectableFields(version))
                 .table(() -> TablePrinters.custom(columns))
-                .needsVersion(true)
-                .deprecationWarning(deprecation(version, kind));
+                .requiresResourceVersion(true)
+                .deprecationWarning(deprecationWarning(version, kind));
         if (hasStatus(version)) {
             definition.subresource(new Subresource("status", kind, false, SUBRESOURCE_VERBS));
         }
@@ -136,7 +136,7 @@ final class Crd {
     }
 
     /** Returns a supplier that parses the schema from the stored bytes on each call and caches nothing. */
-    private static Supplier<Schema> describe(CachedObject state, String version) {
+    private static Supplier<Schema> describedSchema(CachedObject state, String version) {
         return () -> Schema.read(new Crd(state)
                 .versions().stream()
                         .filter(each -> each.name().equals(version))
@@ -146,7 +146,7 @@ final class Crd {
     }
 
     /** Returns the converter between all versions. */
-    VersionConverter conversions(WebhookClient client) {
+    VersionConverter versionConverter(WebhookClient client) {
         Map<String, Schema> byVersion = new HashMap<>();
         versions().forEach(version -> byVersion.put(apiVersion(version.name()), schema(version)));
         JsonNode conversion = crd.path("spec").path("conversion");
@@ -155,7 +155,7 @@ final class Crd {
                 Map.copyOf(byVersion),
                 apiVersion(storageVersion()),
                 !preservesUnknownFields(),
-                usesWebhook ? new WebhookConversion(client, conversion.path("webhook")) : Conversion.SAME_CONTENT);
+                usesWebhook ? new WebhookConversion(client, conversion.path("webhook")) : Conversion.API_VERSION_ONLY);
     }
 
     /** Returns a version that serves objects as stored, without conversion, pruning or defaulting. */
@@ -205,7 +205,7 @@ final class Crd {
                 path(scale.path("labelSelectorPath").asString("")));
     }
 
-    private static List<SelectableField> selectable(Version version) {
+    private static List<SelectableField> selectableFields(Version version) {
         List<SelectableField> fields = new ArrayList<>();
         for (JsonNode field : version.json().path("selectableFields")) {
             List<String> path = path(field.path("jsonPath").asString(""));
@@ -229,7 +229,7 @@ final class Crd {
     }
 
     /** Returns the deprecation warning, which recommends a newer version if there is one. */
-    private String deprecation(Version version, GroupVersionKind kind) {
+    private String deprecationWarning(Version version, GroupVersionKind kind) {
         if (!isDeprecated(version)) {
             return "";
         }
@@ -257,7 +257,7 @@ final class Crd {
         return trimmed.isEmpty() ? List.of() : List.of(trimmed.split("\\."));
     }
 
-    private static List<String> texts(JsonNode list) {
+    private static List<String> strings(JsonNode list) {
         return list.values().stream().map(text -> text.asString("")).toList();
     }
 }

@@ -55,40 +55,40 @@ public final class CrdController implements AutoCloseable {
     private static final Logger LOG = System.getLogger(CrdController.class.getName());
     private static final Duration MIN_BACKOFF = Duration.ofMillis(100);
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
-    static final String CLEANUP = "customresourcecleanup.apiextensions.k8s.io";
-    static final GroupVersionResource DEFINITIONS =
+    static final String CLEANUP_FINALIZER = "customresourcecleanup.apiextensions.k8s.io";
+    static final GroupVersionResource CRDS =
             new GroupVersionResource("apiextensions.k8s.io", "v1", "customresourcedefinitions");
 
     /** The field manager for the status of CRDs. */
     private static final Manager MANAGER =
-            Manager.updater("kube-apiserver", DEFINITIONS.groupVersion().toString(), "status");
+            Manager.updater("kube-apiserver", CRDS.groupVersion().toString(), "status");
 
     private final Clock clock;
-    private final StoredResource definitions;
+    private final StoredResource crds;
     private final ServedCrds servedCrds;
-    private final CrdFinalizer instances;
-    private final RetryLoop loop = new RetryLoop("crd-life", this::step, MIN_BACKOFF, MAX_BACKOFF);
-    private final SingleVersion written;
+    private final CrdFinalizer finalizer;
+    private final RetryLoop loop = new RetryLoop("crd-life", this::runOnce, MIN_BACKOFF, MAX_BACKOFF);
+    private final SingleVersion crdVersion;
 
     /** The revision at which each CRD was last synced. Confined to the controller thread. */
-    private final Map<String, Long> done = new HashMap<>();
+    private final Map<String, Long> syncedRevisions = new HashMap<>();
 
     private final ChangeSignal changes;
     private final ApiServiceRegistration apiServices;
 
     public CrdController(
             Store store, Catalog catalog, Writer writer, Deleter deleter, WebhookClient webhooks, Clock clock) {
-        ServedVersion crdVersion = catalog.find(DEFINITIONS);
+        ServedVersion crdVersion = catalog.find(CRDS);
         if (crdVersion == null) {
             throw new IllegalStateException("CustomResourceDefinitions are not served");
         }
         this.clock = clock;
-        this.definitions = crdVersion.stored();
-        this.servedCrds = new ServedCrds(store, catalog, definitions, webhooks);
-        this.instances = new CrdFinalizer(deleter, servedCrds, loop::trigger);
-        this.changes = new ChangeSignal(definitions.cache(), loop::trigger);
+        this.crds = crdVersion.stored();
+        this.servedCrds = new ServedCrds(store, catalog, crds, webhooks);
+        this.finalizer = new CrdFinalizer(deleter, servedCrds, loop::trigger);
+        this.changes = new ChangeSignal(crds.cache(), loop::trigger);
         this.apiServices = new ApiServiceRegistration(catalog, writer, deleter, loop::trigger);
-        this.written =
+        this.crdVersion =
                 new SingleVersion(MANAGER.apiVersion(), crdVersion.codec().type(), FieldSet.ofFields("spec"));
     }
 
@@ -121,40 +121,40 @@ public final class CrdController implements AutoCloseable {
         servedCrds.close();
     }
 
-    private boolean step() {
-        instances.stopWaiting();
+    private boolean runOnce() {
+        finalizer.stopWaiting();
         changes.acknowledge();
         servedCrds.refresh();
-        boolean requeue = advanceAll();
+        boolean requeue = syncAll();
         servedCrds.refresh();
-        return requeue | keepApiServices();
+        return requeue | syncApiServices();
     }
 
-    private boolean keepApiServices() {
+    private boolean syncApiServices() {
         Set<GroupVersion> versions = new HashSet<>();
-        servedCrds.all().values().forEach(each -> versions.addAll(each.outline().servedVersions()));
+        servedCrds.all().values().forEach(each -> versions.addAll(each.summary().servedVersions()));
         return apiServices.sync(versions);
     }
 
-    private boolean advanceAll() {
+    private boolean syncAll() {
         Map<String, ServedCrd> all = servedCrds.all();
         boolean requeue = false;
         for (Map.Entry<String, ServedCrd> each : all.entrySet()) {
-            CrdSummary crdSummary = each.getValue().outline();
+            CrdSummary crdSummary = each.getValue().summary();
             long revision = crdSummary.state().revision();
-            if (!crdSummary.isSettled() || done.getOrDefault(each.getKey(), 0L) != revision) {
-                requeue |= tryToAdvance(each.getKey(), each.getValue(), all.values());
-                done.put(each.getKey(), revision);
+            if (!crdSummary.isSettled() || syncedRevisions.getOrDefault(each.getKey(), 0L) != revision) {
+                requeue |= trySync(each.getKey(), each.getValue(), all.values());
+                syncedRevisions.put(each.getKey(), revision);
             }
         }
-        done.keySet().retainAll(all.keySet());
+        syncedRevisions.keySet().retainAll(all.keySet());
         return requeue;
     }
 
     /** A failure for one CRD does not block the others. */
-    private boolean tryToAdvance(String name, ServedCrd one, Collection<ServedCrd> all) {
+    private boolean trySync(String name, ServedCrd one, Collection<ServedCrd> all) {
         try {
-            return advance(one, all);
+            return sync(one, all);
         } catch (RuntimeException e) {
             LOG.log(Level.WARNING, "failed to sync the CRD " + name + ", will retry", e);
             return true;
@@ -162,25 +162,25 @@ public final class CrdController implements AutoCloseable {
     }
 
     /** Syncs one CRD. Returns true if it needs another sync. */
-    private boolean advance(ServedCrd one, Collection<ServedCrd> all) {
-        CrdSummary crdSummary = one.outline();
+    private boolean sync(ServedCrd one, Collection<ServedCrd> all) {
+        CrdSummary crdSummary = one.summary();
         ObjectNode crd = crdSummary.crd();
         if (crdSummary.isTerminating()) {
-            return Meta.of(crd).finalizers().contains(CLEANUP) && cleanUp(one);
+            return Meta.of(crd).finalizers().contains(CLEANUP_FINALIZER) && cleanUp(one);
         }
         List<ObjectNode> sameGroup = all.stream()
-                .map(ServedCrd::outline)
-                .filter(crdSummary::inGroupOf)
+                .map(ServedCrd::summary)
+                .filter(crdSummary::hasSameGroup)
                 .map(CrdSummary::crd)
                 .toList();
         NamesDecision names = NamesDecision.of(crd, sameGroup);
         ObjectNode next = crd.deepCopy();
         status(next).set("acceptedNames", names.acceptedNames());
-        set(next, names.namesAccepted());
+        setCondition(next, names.namesAccepted());
         if (!Conditions.isTrue(crd, "Established")) {
-            set(next, establishedCondition(crd, names.established()));
+            setCondition(next, establishedCondition(crd, names.established()));
         }
-        ApprovalPolicy.condition(crd).ifPresent(condition -> set(next, condition));
+        ApprovalPolicy.condition(crd).ifPresent(condition -> setCondition(next, condition));
         if (!next.equals(crd)) {
             ObjectNode tree = crdSummary.state().tree();
             tree.set("status", next.get("status"));
@@ -198,14 +198,14 @@ public final class CrdController implements AutoCloseable {
                 : new Condition(desired.type(), "False", "Installing", desired.message());
     }
 
-    private void set(ObjectNode crd, Condition condition) {
+    private void setCondition(ObjectNode crd, Condition condition) {
         boolean value = condition.status().equals("True");
         Conditions.set(crd, condition.type(), value, condition.reason(), condition.message(), now());
     }
 
     /** Deletes the custom resources of a terminating CRD, and removes its finalizer when none remain. */
     private boolean cleanUp(ServedCrd one) {
-        CachedObject state = one.outline().state();
+        CachedObject state = one.summary().state();
         ObjectNode crd = state.tree();
         if (Conditions.find(crd, "Terminating").path("reason").asString("").equals("InstanceDeletionPending")) {
             Conditions.set(
@@ -220,7 +220,7 @@ public final class CrdController implements AutoCloseable {
         }
         StoredResource storedResource = one.storedResource();
         if (storedResource != null) {
-            String problem = instances.deleteAll(one, storedResource);
+            String problem = finalizer.deleteAll(one, storedResource);
             if (!problem.isEmpty()) {
                 Conditions.set(
                         crd,
@@ -239,10 +239,10 @@ public final class CrdController implements AutoCloseable {
         }
         Conditions.set(crd, "Terminating", false, "InstanceDeletionCompleted", "removed all instances", now());
         List<String> finalizers = new ArrayList<>(Meta.of(crd).finalizers());
-        finalizers.remove(CLEANUP);
+        finalizers.remove(CLEANUP_FINALIZER);
         Meta.of(crd).finalizers(finalizers);
         if (finalizers.isEmpty()) {
-            definitions.store().compareAndSet(state.key(), state.revision(), null);
+            crds.store().compareAndSet(state.key(), state.revision(), null);
         } else {
             write(state, crd);
         }
@@ -251,8 +251,8 @@ public final class CrdController implements AutoCloseable {
 
     /** A conflict is resolved by the next sync, which the winning write triggers. */
     private void write(CachedObject state, ObjectNode next) {
-        ManagedFields.update(state.tree(), next, written, MANAGER, now());
-        definitions.store().compareAndSet(state.key(), state.revision(), Json.bytes(StoredJson.inStorageOrder(next)));
+        ManagedFields.update(state.tree(), next, crdVersion, MANAGER, now());
+        crds.store().compareAndSet(state.key(), state.revision(), Json.bytes(StoredJson.inStorageOrder(next)));
     }
 
     private static ObjectNode status(ObjectNode crd) {

@@ -21,16 +21,16 @@ import java.util.Set;
 final class CrdFinalizer {
 
     private final Deleter deleter;
-    private final ServedCrds definitions;
+    private final ServedCrds servedCrds;
     private final Runnable requeue;
     private final List<CacheWatcher> watchers = new ArrayList<>();
 
     /**
      * @param requeue called when a custom resource changes or is deleted
      */
-    CrdFinalizer(Deleter deleter, ServedCrds definitions, Runnable requeue) {
+    CrdFinalizer(Deleter deleter, ServedCrds servedCrds, Runnable requeue) {
         this.deleter = deleter;
-        this.definitions = definitions;
+        this.servedCrds = servedCrds;
         this.requeue = requeue;
     }
 
@@ -47,12 +47,12 @@ final class CrdFinalizer {
     String deleteAll(ServedCrd one, StoredResource storedResource) {
         WatchCache cache = storedResource.cache();
         watchers.add(cache.watch(cache.revision(), requeue));
-        ServedVersion stored = definitions.asStored(one, storedResource);
+        ServedVersion stored = servedCrds.asStored(one, storedResource);
         Set<String> problems = new LinkedHashSet<>();
         for (CachedObject object : cache.list(storedResource.prefix()).objects()) {
             ResourceTarget target = ResourceTarget.of(stored, storedResource.namespaceOf(object.key()), object.name());
             try {
-                deleter.delete(target, DeleteRequest.PLAIN, WriteOptions.system());
+                deleter.delete(target, DeleteRequest.DEFAULT, WriteOptions.system());
             } catch (ApiException e) {
                 if (e.reason() != Reason.NOT_FOUND) {
                     problems.add(e.message());

@@ -28,7 +28,7 @@ public final class CrdStrategy implements Strategy, DeletionRules {
     }
 
     @Override
-    public void defaults(ObjectNode object) {
+    public void setDefaults(ObjectNode object) {
         CrdRules.applyDefaults(object);
     }
 
@@ -61,7 +61,7 @@ public final class CrdStrategy implements Strategy, DeletionRules {
     }
 
     @Override
-    public void warnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
+    public void addWarnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
         List<String> previous = old == null ? List.of() : CrdRules.warnings(old);
         CrdRules.warnings(object).stream()
                 .filter(warning -> !previous.contains(warning))
@@ -76,15 +76,15 @@ public final class CrdStrategy implements Strategy, DeletionRules {
     @Override
     public void beforeDelete(ObjectNode object) {
         Meta meta = Meta.of(object);
-        if (!meta.isTerminating() && !meta.finalizers().contains(CrdController.CLEANUP)) {
+        if (!meta.isTerminating() && !meta.finalizers().contains(CrdController.CLEANUP_FINALIZER)) {
             List<String> finalizers = new ArrayList<>(meta.finalizers());
-            finalizers.add(CrdController.CLEANUP);
+            finalizers.add(CrdController.CLEANUP_FINALIZER);
             meta.finalizers(finalizers);
         }
     }
 
     @Override
-    public boolean marksItself() {
+    public boolean hasCustomDeletionMarking() {
         return true;
     }
 
@@ -101,14 +101,14 @@ public final class CrdStrategy implements Strategy, DeletionRules {
 
     @Override
     public @Nullable Strategy subresource(String name) {
-        return name.equals("status") ? new OfStatus() : null;
+        return name.equals("status") ? new StatusStrategy() : null;
     }
 
     /** The strategy for the status subresource. */
-    private final class OfStatus implements Strategy {
+    private final class StatusStrategy implements Strategy {
 
         @Override
-        public void defaults(ObjectNode object) {
+        public void setDefaults(ObjectNode object) {
             CrdRules.applyDefaults(object);
         }
 

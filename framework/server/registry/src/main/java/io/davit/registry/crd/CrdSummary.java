@@ -48,7 +48,7 @@ record CrdSummary(CachedObject state, ObjectNode crd) {
         return Meta.of(crd).uid();
     }
 
-    boolean inGroupOf(CrdSummary other) {
+    boolean hasSameGroup(CrdSummary other) {
         return group().equals(other.group());
     }
 
@@ -73,7 +73,7 @@ record CrdSummary(CachedObject state, ObjectNode crd) {
     }
 
     /** Returns whether another revision of the CRD is served identically. */
-    boolean isServedLike(CrdSummary other) {
+    boolean hasSameServingState(CrdSummary other) {
         return Meta.of(crd).generation() == Meta.of(other.crd).generation()
                 && acceptedNames().equals(other.acceptedNames())
                 && Conditions.isTrue(crd, "NamesAccepted") == Conditions.isTrue(other.crd, "NamesAccepted")

@@ -28,7 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** The strategy for custom resources: schema validation, and upstream's rules for generation and status. */
 final class CustomResourceStrategy implements Strategy {
 
-    private static final Set<String> BLOCKING = Set.of(
+    private static final Set<String> BLOCKING_ERROR_TYPES = Set.of(
             "FieldValueNotSupported",
             "FieldValueRequired",
             "FieldValueTooLong",
@@ -37,7 +37,7 @@ final class CustomResourceStrategy implements Strategy {
 
     private final GroupVersionKind kind;
     private final Schema schema;
-    private final boolean status;
+    private final boolean hasStatus;
     private final ScaleValidation scaleValidation;
 
     /** Compiled lazily, because many CRDs never have objects written. */
@@ -46,19 +46,19 @@ final class CustomResourceStrategy implements Strategy {
     CustomResourceStrategy(ResourceDefinition definition, Schema schema, @Nullable ScalePaths scale) {
         this.kind = definition.kind();
         this.schema = schema;
-        this.status = definition.subresource("status") != null;
+        this.hasStatus = definition.subresource("status") != null;
         this.scaleValidation = new ScaleValidation(scale);
         this.rules = new Lazy<>(() -> Rules.of(schema, true));
     }
 
     @Override
-    public void defaults(ObjectNode object) {
+    public void setDefaults(ObjectNode object) {
         Defaulter.fill(object, schema);
     }
 
     @Override
     public void prepareForCreate(ObjectNode object) {
-        if (status) {
+        if (hasStatus) {
             object.remove("status");
         }
         Meta.of(object).generation(1);
@@ -66,7 +66,7 @@ final class CustomResourceStrategy implements Strategy {
 
     @Override
     public void prepareForUpdate(ObjectNode object, ObjectNode old) {
-        if (status) {
+        if (hasStatus) {
             Defaulting.copyField("status", object, old);
         }
         if (!content(object).equals(content(old))) {
@@ -80,7 +80,7 @@ final class CustomResourceStrategy implements Strategy {
         errors.addAll(Validator.validate(object, schema));
         scaleValidation.validate(object, errors);
         Rules compiled = rules.get();
-        if (compiled != null && !isBlocked(errors)) {
+        if (compiled != null && !hasBlockingErrors(errors)) {
             compiled.check(FieldPath.root(), object, Budget.perObject(), errors);
         }
     }
@@ -96,14 +96,14 @@ final class CustomResourceStrategy implements Strategy {
 
     private void checkRules(ObjectNode object, ObjectNode old, Correlation change, FieldErrors errors) {
         Rules compiled = rules.get();
-        if (compiled != null && !isBlocked(errors)) {
+        if (compiled != null && !hasBlockingErrors(errors)) {
             compiled.checkUpdate(FieldPath.root(), object, old, change, Budget.perObject(), errors, errors::warn);
         }
     }
 
     /** CEL rules are not evaluated for an object that is structurally invalid. */
-    private static boolean isBlocked(FieldErrors errors) {
-        boolean blocked = errors.causes().stream().anyMatch(cause -> BLOCKING.contains(cause.reason()));
+    private static boolean hasBlockingErrors(FieldErrors errors) {
+        boolean blocked = errors.causes().stream().anyMatch(cause -> BLOCKING_ERROR_TYPES.contains(cause.reason()));
         if (blocked) {
             errors.invalid(
                     FieldPath.root(),
@@ -114,7 +114,7 @@ final class CustomResourceStrategy implements Strategy {
     }
 
     @Override
-    public void warnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
+    public void addWarnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
         FinalizerNames.check(object, old, warn);
     }
 
@@ -137,12 +137,12 @@ final class CustomResourceStrategy implements Strategy {
 
     @Override
     public List<String> checkName(String name, boolean prefix) {
-        return Names.dns1123Subdomain(prefix ? withoutDash(name) : name);
+        return Names.dns1123Subdomain(prefix ? stripTrailingDash(name) : name);
     }
 
     @Override
     public @Nullable Strategy subresource(String name) {
-        return name.equals("status") && status ? new OfStatus() : null;
+        return name.equals("status") && hasStatus ? new StatusStrategy() : null;
     }
 
     /**
@@ -152,23 +152,24 @@ final class CustomResourceStrategy implements Strategy {
     private ObjectNode content(ObjectNode object) {
         ObjectNode content = Json.object();
         object.properties().forEach(field -> {
-            if (!field.getKey().equals("metadata") && !(status && field.getKey().equals("status"))) {
+            if (!field.getKey().equals("metadata")
+                    && !(hasStatus && field.getKey().equals("status"))) {
                 content.set(field.getKey(), field.getValue());
             }
         });
         return content;
     }
 
-    private static String withoutDash(String prefix) {
+    private static String stripTrailingDash(String prefix) {
         return prefix.endsWith("-") ? prefix.substring(0, prefix.length() - 1) : prefix;
     }
 
     /** The strategy for the status subresource. It changes only the status and the metadata that upstream allows. */
-    private final class OfStatus implements Strategy {
+    private final class StatusStrategy implements Strategy {
 
         @Override
-        public void defaults(ObjectNode object) {
-            CustomResourceStrategy.this.defaults(object);
+        public void setDefaults(ObjectNode object) {
+            CustomResourceStrategy.this.setDefaults(object);
         }
 
         @Override

@@ -38,11 +38,11 @@ final class CustomResourceView implements ObjectView {
     public byte[] bytes(CachedObject object) {
         return object.isShownAsStored(this)
                 ? object.json()
-                : all(List.of(object)).getFirst();
+                : renderAll(List.of(object)).getFirst();
     }
 
     @Override
-    public ServedObjects all(List<CachedObject> objects) {
+    public ServedObjects renderAll(List<CachedObject> objects) {
         ServedObjects all = new ServedObjects(objects);
         List<Integer> missing = new ArrayList<>();
         for (int i = 0; i < objects.size(); i++) {
@@ -57,7 +57,7 @@ final class CustomResourceView implements ObjectView {
             }
         }
         // A conversion webhook is called once for a list.
-        int step = waits() ? missing.size() : BATCH_SIZE;
+        int step = mayBlock() ? missing.size() : BATCH_SIZE;
         for (int from = 0; from < missing.size(); from += step) {
             convert(objects, missing.subList(from, Math.min(from + step, missing.size())), all);
         }
@@ -81,7 +81,7 @@ final class CustomResourceView implements ObjectView {
     }
 
     @Override
-    public boolean waits() {
-        return converter.conversion().waits();
+    public boolean mayBlock() {
+        return converter.conversion().mayBlock();
     }
 }

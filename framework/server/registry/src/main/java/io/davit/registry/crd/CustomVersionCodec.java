@@ -88,10 +88,10 @@ final class CustomVersionCodec implements VersionCodec {
         String apiVersion = object.path("apiVersion").asString("");
         for (String field : List.of("kind", "apiVersion")) {
             if (object.path(field).asString("").isEmpty()) {
-                throw missing(field.equals("kind") ? "Kind" : field, Json.bytes(tree));
+                throw missingFieldError(field.equals("kind") ? "Kind" : field, Json.bytes(tree));
             }
         }
-        return decoded(
+        return toDecoded(
                 object,
                 List.of(),
                 apiVersion.equals(definition.kind().apiVersion()) ? schema : EMPTY,
@@ -107,15 +107,15 @@ final class CustomVersionCodec implements VersionCodec {
     @Override
     public Decoded decodeApplied(ObjectNode tree) {
         ObjectNode object = tree.deepCopy();
-        metadata(object, new ArrayList<>(), definition.kind());
-        if (converter.prunes()) {
+        decodeMetadata(object, new ArrayList<>(), definition.kind());
+        if (converter.prunesUnknownFields()) {
             Pruner.prune(object, schema);
         }
-        return Decoded.clean(object);
+        return Decoded.withoutErrors(object);
     }
 
     private Decoded fromJson(byte[] bytes) {
-        JsonDocument document = KindCodec.document(definition.kind(), bytes);
+        JsonDocument document = KindCodec.parseDocument(definition.kind(), bytes);
         List<String> duplicates = document.duplicates().stream()
                 .map(path -> "duplicate field \"" + path + "\"")
                 .toList();
@@ -125,10 +125,10 @@ final class CustomVersionCodec implements VersionCodec {
     private Decoded decode(JsonNode root, List<String> problems, byte[] body) {
         GroupVersionKind kind = KindCodec.declaredKind(definition.kind(), root, body);
         if (!(root instanceof ObjectNode object) || kind.kind().isEmpty()) {
-            throw missing("Kind", body);
+            throw missingFieldError("Kind", body);
         }
         Decoded decoded =
-                decoded(object, problems, kind.kind().equals(definition.kind().kind()) ? schema : null, kind);
+                toDecoded(object, problems, kind.kind().equals(definition.kind().kind()) ? schema : null, kind);
         if (!kind.groupVersion().equals(definition.kind().groupVersion())) {
             throw ApiException.badRequest(
                     "the API version in the data (" + object.path("apiVersion").asString("")
@@ -138,7 +138,7 @@ final class CustomVersionCodec implements VersionCodec {
         return decoded;
     }
 
-    private ApiException missing(String description, byte[] body) {
+    private ApiException missingFieldError(String description, byte[] body) {
         String text = new String(body, StandardCharsets.UTF_8);
         return KindCodec.unrecognized(
                 definition.kind(), "Object '" + description + "' is missing in '" + text + "'", body);
@@ -147,15 +147,15 @@ final class CustomVersionCodec implements VersionCodec {
     /**
      * @param pruningSchema the schema for pruning; null for an object of another kind, which validation rejects
      */
-    private Decoded decoded(
+    private Decoded toDecoded(
             ObjectNode object, List<String> previous, @Nullable Schema pruningSchema, GroupVersionKind kind) {
         List<String> all = new ArrayList<>(previous);
-        metadata(object, all, kind);
-        if (converter.prunes() && pruningSchema != null) {
+        decodeMetadata(object, all, kind);
+        if (converter.prunesUnknownFields() && pruningSchema != null) {
             try {
                 Pruner.prune(object, pruningSchema).forEach(path -> all.add("unknown field \"" + path + "\""));
             } catch (ApiException e) {
-                throw KindCodec.rejected(definition.kind(), e.message());
+                throw KindCodec.decodeError(definition.kind(), e.message());
             }
             Defaulter.dropNulls(object, pruningSchema);
         }
@@ -164,7 +164,7 @@ final class CustomVersionCodec implements VersionCodec {
     }
 
     /** Decodes the metadata like that of a built-in kind, since it is the same for all kinds. */
-    private void metadata(ObjectNode object, List<String> problems, GroupVersionKind kind) {
+    private void decodeMetadata(ObjectNode object, List<String> problems, GroupVersionKind kind) {
         JsonNode sent = object.get("metadata");
         if (sent == null) {
             return;
@@ -174,12 +174,12 @@ final class CustomVersionCodec implements VersionCodec {
             problems.addAll(read.problems());
             object.set("metadata", read.metadata());
         } catch (ApiException e) {
-            throw KindCodec.rejected(kind, definition.kind(), e.message());
+            throw KindCodec.decodeError(kind, definition.kind(), e.message());
         }
     }
 
     @Override
-    public ObjectNode empty() {
+    public ObjectNode emptyObject() {
         return Json.object()
                 .put("apiVersion", definition.kind().apiVersion())
                 .put("kind", definition.kind().kind());
@@ -203,8 +203,8 @@ final class CustomVersionCodec implements VersionCodec {
 
     /** Ignores the metadata, which a read does not change. */
     @Override
-    public boolean readsBackUnchanged(ObjectNode working) {
-        if (!definition.kind().apiVersion().equals(converter.stored())) {
+    public boolean roundTrips(ObjectNode working) {
+        if (!definition.kind().apiVersion().equals(converter.storageVersion())) {
             return false;
         }
         ObjectNode content = Json.object().setAll(working);
@@ -226,7 +226,7 @@ final class CustomVersionCodec implements VersionCodec {
 
     @Override
     public ObjectNode convert(ObjectNode served, VersionCodec other) {
-        String apiVersion = other.empty().path("apiVersion").asString("");
+        String apiVersion = other.emptyObject().path("apiVersion").asString("");
         return converter.toVersion(served, apiVersion);
     }
 
@@ -247,7 +247,7 @@ final class CustomVersionCodec implements VersionCodec {
 
     @Override
     public Type type() {
-        return Type.custom(schema, OBJECT_META, !converter.prunes());
+        return Type.custom(schema, OBJECT_META, !converter.prunesUnknownFields());
     }
 
     @Override

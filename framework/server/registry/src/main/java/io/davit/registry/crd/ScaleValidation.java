@@ -23,7 +23,7 @@ final class ScaleValidation {
 
     void validate(ObjectNode object, FieldErrors errors) {
         if (paths != null) {
-            replicas(object, paths.specReplicas(), errors);
+            validateReplicas(object, paths.specReplicas(), errors);
             validateStatus(object, errors);
         }
     }
@@ -32,7 +32,7 @@ final class ScaleValidation {
         if (paths == null) {
             return;
         }
-        replicas(object, paths.statusReplicas(), errors);
+        validateReplicas(object, paths.statusReplicas(), errors);
         if (!paths.selector().isEmpty()) {
             JsonNode selector = find(object, paths.selector(), "", errors);
             if (selector != null && !selector.isString()) {
@@ -41,7 +41,7 @@ final class ScaleValidation {
         }
     }
 
-    private static void replicas(ObjectNode object, List<String> path, FieldErrors errors) {
+    private static void validateReplicas(ObjectNode object, List<String> path, FieldErrors errors) {
         JsonNode replicas = find(object, path, 0, errors);
         if (replicas == null) {
             return;

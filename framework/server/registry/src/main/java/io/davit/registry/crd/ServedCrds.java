@@ -25,7 +25,7 @@ final class ServedCrds {
 
     private final Store store;
     private final Catalog catalog;
-    private final StoredResource definitions;
+    private final StoredResource crds;
     private final WebhookClient webhooks;
     private final RenderCache renderCache = RenderCache.create();
     private volatile Map<String, ServedCrd> entries = Map.of();
@@ -33,10 +33,10 @@ final class ServedCrds {
     /** The cache's change count at the last refresh. */
     private volatile long changesSeen = -1;
 
-    ServedCrds(Store store, Catalog catalog, StoredResource definitions, WebhookClient webhooks) {
+    ServedCrds(Store store, Catalog catalog, StoredResource crds, WebhookClient webhooks) {
         this.store = store;
         this.catalog = catalog;
-        this.definitions = definitions;
+        this.crds = crds;
         this.webhooks = webhooks;
     }
 
@@ -47,19 +47,19 @@ final class ServedCrds {
 
     /** Updates the catalog if a CRD has changed since the last refresh. */
     void refreshIfChanged() {
-        if (definitions.cache().changes() != changesSeen) {
+        if (crds.cache().changeCount() != changesSeen) {
             refresh();
         }
     }
 
     /** Updates the catalog from the stored CRDs. */
     synchronized void refresh() {
-        long changes = definitions.cache().changes();
+        long changes = crds.cache().changeCount();
         Map<String, ServedCrd> now = new HashMap<>();
-        WatchCache.Snapshot stored = definitions.cache().list(definitions.prefix());
+        WatchCache.Snapshot stored = crds.cache().list(crds.prefix());
         for (CachedObject state : stored.objects()) {
             ServedCrd before = entries.get(state.name());
-            boolean unread = before == null || before.outline.state().revision() != state.revision();
+            boolean unread = before == null || before.summary.state().revision() != state.revision();
             now.put(state.name(), unread ? read(state, before) : before);
         }
         Set<ServedVersion> removed = servedVersions(entries);
@@ -69,7 +69,7 @@ final class ServedCrds {
         added.removeAll(servedVersions(entries));
         left.removeAll(storedResources(now));
         entries = Map.copyOf(now);
-        added.forEach(each -> each.stored().serve(each));
+        added.forEach(each -> each.stored().registerVersion(each));
         if (!removed.isEmpty() || !added.isEmpty()) {
             catalog.change(all -> {
                 all.values().removeIf(removed::contains);
@@ -81,20 +81,20 @@ final class ServedCrds {
         left.forEach(storedResource -> storedResource.closeAfter(stored.revision()));
         // watches of a terminating CRD stay open to see its objects being deleted
         entries.values().stream()
-                .filter(each -> !each.outline.isTerminating())
+                .filter(each -> !each.summary.isTerminating())
                 .filter(each -> each.versions.stream().anyMatch(added::contains)
                         || each.storedResource != null
                                 && removed.stream().anyMatch(old -> old.stored() == each.storedResource))
-                .forEach(ServedCrd::restart);
+                .forEach(ServedCrd::restartWatches);
     }
 
     /** Parses a new or changed CRD. The served versions are reused if the change does not affect them. */
     private ServedCrd read(CachedObject state, @Nullable ServedCrd before) {
         CrdSummary crdSummary = CrdSummary.of(state, state.tree());
-        if (before == null || !before.outline.uid().equals(crdSummary.uid())) {
+        if (before == null || !before.summary.uid().equals(crdSummary.uid())) {
             return serve(crdSummary, new Crd(state), null);
         }
-        return before.outline.isServedLike(crdSummary)
+        return before.summary.hasSameServingState(crdSummary)
                 ? new ServedCrd(crdSummary, before.storedResource, before.versions)
                 : serve(crdSummary, new Crd(state), before.storedResource);
     }
@@ -110,7 +110,7 @@ final class ServedCrds {
 
     /** A broken CRD has routes, but they allow no verbs. */
     private List<ServedVersion> servedVersions(Crd crd, StoredResource storedResource, boolean broken) {
-        VersionConverter converter = crd.conversions(webhooks);
+        VersionConverter converter = crd.versionConverter(webhooks);
         List<ServedVersion> all = new ArrayList<>();
         for (Crd.Version version : crd.versions()) {
             if (version.served()) {
@@ -144,7 +144,7 @@ final class ServedCrds {
 
     /** Returns the storage version of a CRD's current revision. */
     ServedVersion asStored(ServedCrd one, StoredResource storedResource) {
-        return new Crd(one.outline.state()).asStored(storedResource, renderCache);
+        return new Crd(one.summary.state()).asStored(storedResource, renderCache);
     }
 
     void close() {
@@ -157,12 +157,12 @@ final class ServedCrds {
      * @param storedResource the storage of its objects; null if it was never served
      * @param versions the versions that are served
      */
-    record ServedCrd(CrdSummary outline, @Nullable StoredResource storedResource, List<ServedVersion> versions) {
+    record ServedCrd(CrdSummary summary, @Nullable StoredResource storedResource, List<ServedVersion> versions) {
 
         /** Forces watchers to relist, because their objects lack the new schema's defaults. */
-        void restart() {
+        void restartWatches() {
             if (storedResource != null) {
-                storedResource.restart(outline.state().revision());
+                storedResource.restartWatches(summary.state().revision());
             }
         }
     }

@@ -27,19 +27,19 @@ final class SharedSchemas {
         schema.forEachEntry((keyword, value) -> {
             switch (keyword) {
                 case "description" -> {}
-                case "items", "additionalProperties" -> plain.set(keyword, part(value, parts));
+                case "items", "additionalProperties" -> plain.set(keyword, internSubschema(value, parts));
                 case "properties" -> {
                     ObjectNode properties = plain.putObject(keyword);
-                    value.forEachEntry((name, property) -> properties.set(name, part(property, parts)));
+                    value.forEachEntry((name, property) -> properties.set(name, internSubschema(property, parts)));
                 }
                 default -> plain.set(keyword, value);
             }
         });
-        return shared(plain, parts);
+        return intern(plain, parts);
     }
 
     /** Returns the interned JSON of a subschema, and adds its schema to {@code parts}. */
-    private static JsonNode part(JsonNode value, Map<JsonNode, Schema> parts) {
+    private static JsonNode internSubschema(JsonNode value, Map<JsonNode, Schema> parts) {
         if (!(value instanceof ObjectNode json)) {
             return value;
         }
@@ -48,7 +48,7 @@ final class SharedSchemas {
         return schema.source();
     }
 
-    private static synchronized Schema shared(ObjectNode json, Map<JsonNode, Schema> parts) {
+    private static synchronized Schema intern(ObjectNode json, Map<JsonNode, Schema> parts) {
         WeakReference<Schema> reference = CACHE.get(json);
         Schema cached = reference == null ? null : reference.get();
         if (cached != null) {

@@ -17,20 +17,20 @@ import java.util.WeakHashMap;
 /** Rejects creating custom resources while their CRD is terminating. */
 public final class TerminatingCrdAdmission implements AdmissionPlugin {
 
-    private static final GroupVersionResource DEFINITIONS =
+    private static final GroupVersionResource CRDS =
             new GroupVersionResource("apiextensions.k8s.io", "v1", "customresourcedefinitions");
 
-    private final StoredResource definitions;
+    private final StoredResource crds;
 
     /** Cached per CRD revision, because CRDs are too large to parse for each create. */
     private final Map<CachedObject, Boolean> terminating = Collections.synchronizedMap(new WeakHashMap<>());
 
     public TerminatingCrdAdmission(Catalog catalog) {
-        ServedVersion servedVersion = catalog.find(DEFINITIONS);
+        ServedVersion servedVersion = catalog.find(CRDS);
         if (servedVersion == null) {
             throw new IllegalStateException("CustomResourceDefinitions are not served");
         }
-        this.definitions = servedVersion.stored();
+        this.crds = servedVersion.stored();
     }
 
     @Override
@@ -50,9 +50,8 @@ public final class TerminatingCrdAdmission implements AdmissionPlugin {
                 || !servedVersion.definition().custom()) {
             return;
         }
-        CachedObject crd = definitions
-                .cache()
-                .get(definitions.key("", servedVersion.groupResource().toString()));
+        CachedObject crd =
+                crds.cache().get(crds.key("", servedVersion.groupResource().toString()));
         if (crd != null && terminating.computeIfAbsent(crd, TerminatingCrdAdmission::isTerminating)) {
             throw ApiException.forbidden(
                     servedVersion.groupResource(),

@@ -14,10 +14,11 @@ import tools.jackson.databind.node.ObjectNode;
  * a {@link Conversion}, such as {@link WebhookConversion}.
  *
  * @param schemas the schemas by apiVersion, including versions that are not served
- * @param stored the current storage apiVersion; older objects may be stored in others
- * @param prunes whether unknown fields are pruned
+ * @param storageVersion the current storage apiVersion; older objects may be stored in others
+ * @param prunesUnknownFields whether unknown fields are pruned
  */
-record VersionConverter(Map<String, Schema> schemas, String stored, boolean prunes, Conversion conversion) {
+record VersionConverter(
+        Map<String, Schema> schemas, String storageVersion, boolean prunesUnknownFields, Conversion conversion) {
 
     private static final Schema EMPTY = Schema.read(Json.object());
 
@@ -41,7 +42,7 @@ record VersionConverter(Map<String, Schema> schemas, String stored, boolean prun
     }
 
     ObjectNode toStored(ObjectNode object) {
-        return convert(List.of(object), stored).getFirst();
+        return convert(List.of(object), storageVersion).getFirst();
     }
 
     /** Converts an object to another version, without pruning or defaulting. */
@@ -72,7 +73,7 @@ record VersionConverter(Map<String, Schema> schemas, String stored, boolean prun
     }
 
     private void prune(ObjectNode object, Schema schema) {
-        if (prunes) {
+        if (prunesUnknownFields) {
             Pruner.prune(object, schema);
         }
     }

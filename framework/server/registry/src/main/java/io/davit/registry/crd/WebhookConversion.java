@@ -51,7 +51,7 @@ final class WebhookConversion implements Conversion {
     }
 
     @Override
-    public boolean waits() {
+    public boolean mayBlock() {
         return true;
     }
 
@@ -133,12 +133,12 @@ final class WebhookConversion implements Conversion {
             }
             List<ObjectNode> all = new ArrayList<>(objects.size());
             for (int i = 0; i < objects.size(); i++) {
-                all.add(one(i, converted.get(i)));
+                all.add(validateConverted(i, converted.get(i)));
             }
             return all;
         }
 
-        private ObjectNode one(int index, JsonNode converted) {
+        private ObjectNode validateConverted(int index, JsonNode converted) {
             ObjectNode original = objects.get(index);
             String at =
                     "conversion webhook for " + kind(original) + " returned invalid object at index " + index + ": ";
@@ -241,10 +241,10 @@ final class WebhookConversion implements Conversion {
         } else {
             ObjectMetaValidation.validateAnnotations(texts, FieldPath.of("metadata", "annotation"), errors);
         }
-        return errors.isEmpty() ? null : text(errors.causes());
+        return errors.isEmpty() ? null : formatCauses(errors.causes());
     }
 
-    private static String text(List<Cause> causes) {
+    private static String formatCauses(List<Cause> causes) {
         String all = causes.stream()
                 .map(cause -> cause.field() + ": " + cause.message())
                 .distinct()

@@ -28,7 +28,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class EventExpiry implements AutoCloseable {
 
-    public static final Duration DEFAULT = Duration.ofHours(1);
+    public static final Duration DEFAULT_TTL = Duration.ofHours(1);
 
     private static final Logger LOG = System.getLogger(EventExpiry.class.getName());
     private static final GroupVersionResource EVENTS = new GroupVersionResource("", "v1", "events");
@@ -40,24 +40,24 @@ public final class EventExpiry implements AutoCloseable {
     private final StoredResource events;
     private final Duration ttl;
     private final Clock clock;
-    private final ExpiryStart first;
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
+    private final ExpiryStart expiryStart;
+    private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("event-expiry").daemon().factory());
 
     /** The Events seen in the previous sweep, by key. Used by one sweep at a time. */
-    private Map<String, Seen> observed = new HashMap<>();
+    private Map<String, ObservedEvent> observed = new HashMap<>();
 
     private boolean swept;
 
     /** A revision of an Event, and the latest time at which it can have been written. */
-    private record Seen(long revision, Instant writeTime) {}
+    private record ObservedEvent(long revision, Instant writeTime) {}
 
     private EventExpiry(Store store, Catalog catalog, Duration ttl, Clock clock) {
         ServedVersion servedVersion = catalog.require(EVENTS);
         this.events = servedVersion.stored();
         this.ttl = ttl;
         this.clock = clock;
-        this.first = ExpiryStart.of(store, clock.instant());
+        this.expiryStart = ExpiryStart.of(store, clock.instant());
     }
 
     /**
@@ -67,7 +67,7 @@ public final class EventExpiry implements AutoCloseable {
         EventExpiry expiry = new EventExpiry(store, catalog, ttl, clock);
         if (!ttl.isZero()) {
             long intervalMillis = Math.clamp(ttl.toMillis() / 10, 1, MAX_SWEEP_INTERVAL.toMillis());
-            expiry.thread.scheduleWithFixedDelay(
+            expiry.executor.scheduleWithFixedDelay(
                     expiry::tryToSweep,
                     Math.min(intervalMillis, INITIAL_DELAY.toMillis()),
                     intervalMillis,
@@ -78,7 +78,7 @@ public final class EventExpiry implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.shutdownNow();
+        executor.shutdownNow();
     }
 
     private void tryToSweep() {
@@ -93,12 +93,12 @@ public final class EventExpiry implements AutoCloseable {
 
     synchronized void sweep() {
         Instant now = clock.instant();
-        Map<String, Seen> existing = new HashMap<>();
+        Map<String, ObservedEvent> existing = new HashMap<>();
         for (CachedObject event : events.cache().list(events.prefix()).objects()) {
-            Seen before = observed.get(event.key());
-            Seen state = before != null && before.revision == event.revision()
+            ObservedEvent before = observed.get(event.key());
+            ObservedEvent state = before != null && before.revision == event.revision()
                     ? before
-                    : new Seen(event.revision(), swept ? now : estimateWriteTime(event, now));
+                    : new ObservedEvent(event.revision(), swept ? now : estimateWriteTime(event, now));
             if (state.writeTime.plus(ttl).isAfter(now)) {
                 existing.put(event.key(), state);
             } else {
@@ -112,6 +112,8 @@ public final class EventExpiry implements AutoCloseable {
 
     /** Estimates the write time of an Event that predates this process from its timestamps. */
     private Instant estimateWriteTime(CachedObject event, Instant now) {
-        return event.revision() <= first.revision() ? first.time() : EventTimes.lastTimestamp(event.tree(), now);
+        return event.revision() <= expiryStart.revision()
+                ? expiryStart.time()
+                : EventTimes.lastTimestamp(event.tree(), now);
     }
 }

@@ -41,7 +41,7 @@ public final class AddedStep implements AdmissionPlugin {
         AdmissionRequest request = request(attributes);
         if (attributes.object() != null && appliesTo(attributes, request)) {
             step.mutate(request);
-            request.keepChanges();
+            request.commitChanges();
         }
     }
 

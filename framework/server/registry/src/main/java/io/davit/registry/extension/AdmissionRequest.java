@@ -108,7 +108,7 @@ public final class AdmissionRequest {
     }
 
     /** Makes this step's changes visible to later steps. */
-    void keepChanges() {
+    void commitChanges() {
         ObjectNode object = original == null ? null : admitted.object(version);
         if (object != null && !object.equals(original)) {
             admitted.replace(version, admitted.decode(version, object).object());

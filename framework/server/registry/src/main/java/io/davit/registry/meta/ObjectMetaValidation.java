@@ -26,13 +26,13 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ObjectMetaValidation {
 
     /** The maximum total size of an object's annotations, in bytes. */
-    private static final int ANNOTATIONS_MAX = 256 * 1024;
+    private static final int MAX_ANNOTATIONS_BYTES = 256 * 1024;
 
     private static final FieldPath METADATA = FieldPath.of("metadata");
     private static final Set<String> STANDARD_FINALIZERS = Set.of("kubernetes", "orphan", "foregroundDeletion");
 
-    private static final int MANAGER_MAX = 128;
-    private static final int SUBRESOURCE_MAX = 256;
+    private static final int MAX_MANAGER_LENGTH = 128;
+    private static final int MAX_SUBRESOURCE_LENGTH = 256;
 
     private ObjectMetaValidation() {}
 
@@ -81,13 +81,13 @@ public final class ObjectMetaValidation {
         MetadataChecks checks = definition.metadataChecks();
         checkPrefix(meta, Names.pathSegmentPrefix(meta.generateName()), errors);
         validateContent(meta, errors);
-        for (int i = 0; i < checks.changes(); i++) {
+        for (int i = 0; i < checks.immutabilityChecks(); i++) {
             validateChange(object, old, errors);
         }
-        for (int i = 0; i < checks.finalizers() && !definition.custom(); i++) {
+        for (int i = 0; i < checks.finalizerChecks() && !definition.custom(); i++) {
             validateKnownFinalizers(meta, errors);
         }
-        for (int i = 0; i < checks.wholes(); i++) {
+        for (int i = 0; i < checks.fullChecks(); i++) {
             checkPrefix(meta, strategy.checkName(meta.generateName(), true), errors);
             validateContent(meta, errors);
         }
@@ -110,29 +110,29 @@ public final class ObjectMetaValidation {
     }
 
     private static void validateContent(Meta meta, FieldErrors errors) {
-        validateTexts(meta, errors);
+        validateCommonFields(meta, errors);
         validateFinalizers(meta, errors);
     }
 
     /** Unparseable managed fields never reach validation, but manager names can still be too long. */
-    private static void validateManagers(JsonNode managers, FieldErrors errors) {
+    private static void validateManagedFields(JsonNode managers, FieldErrors errors) {
         int at = 0;
         for (JsonNode manager : managers) {
             FieldPath path = METADATA.child("managedFields").index(at++);
-            if (bytes(manager.path("manager").asString("")) > MANAGER_MAX) {
-                errors.tooLong(path.child("manager"), MANAGER_MAX);
+            if (byteLength(manager.path("manager").asString("")) > MAX_MANAGER_LENGTH) {
+                errors.tooLong(path.child("manager"), MAX_MANAGER_LENGTH);
             }
-            if (bytes(manager.path("subresource").asString("")) > SUBRESOURCE_MAX) {
-                errors.tooLong(path.child("subresource"), SUBRESOURCE_MAX);
+            if (byteLength(manager.path("subresource").asString("")) > MAX_SUBRESOURCE_LENGTH) {
+                errors.tooLong(path.child("subresource"), MAX_SUBRESOURCE_LENGTH);
             }
         }
     }
 
-    private static void validateTexts(Meta meta, FieldErrors errors) {
+    private static void validateCommonFields(Meta meta, FieldErrors errors) {
         validateLabels(meta.labels(), METADATA.child("labels"), errors);
         validateAnnotations(meta.annotations(), METADATA.child("annotations"), errors);
         validateOwners(meta.node().path("ownerReferences"), errors);
-        validateManagers(meta.node().path("managedFields"), errors);
+        validateManagedFields(meta.node().path("managedFields"), errors);
     }
 
     private static void validateChange(ObjectNode object, ObjectNode old, FieldErrors errors) {
@@ -153,15 +153,15 @@ public final class ObjectMetaValidation {
                                 + listed + "}");
             }
         }
-        immutable("name", meta, before, errors);
-        immutable("namespace", meta, before, errors);
-        immutable("uid", meta, before, errors);
-        immutable("deletionTimestamp", meta, before, errors);
-        immutable("deletionGracePeriodSeconds", meta, before, errors);
+        validateImmutable("name", meta, before, errors);
+        validateImmutable("namespace", meta, before, errors);
+        validateImmutable("uid", meta, before, errors);
+        validateImmutable("deletionTimestamp", meta, before, errors);
+        validateImmutable("deletionGracePeriodSeconds", meta, before, errors);
         if (meta.generation() < before.generation()) {
             errors.invalid(METADATA.child("generation"), meta.generation(), "must not be decremented");
         }
-        validateTexts(meta, errors);
+        validateCommonFields(meta, errors);
     }
 
     /** Validates label keys and values. */
@@ -178,10 +178,10 @@ public final class ObjectMetaValidation {
         for (Map.Entry<String, String> each : annotations.entrySet()) {
             Labels.key(each.getKey().toLowerCase(Locale.ROOT))
                     .forEach(problem -> errors.invalid(path, each.getKey(), problem));
-            size += bytes(each.getKey()) + bytes(each.getValue());
+            size += byteLength(each.getKey()) + byteLength(each.getValue());
         }
-        if (size > ANNOTATIONS_MAX) {
-            errors.tooLong(path, ANNOTATIONS_MAX);
+        if (size > MAX_ANNOTATIONS_BYTES) {
+            errors.tooLong(path, MAX_ANNOTATIONS_BYTES);
         }
     }
 
@@ -249,14 +249,14 @@ public final class ObjectMetaValidation {
         }
     }
 
-    private static void immutable(String field, Meta now, Meta before, FieldErrors errors) {
+    private static void validateImmutable(String field, Meta now, Meta before, FieldErrors errors) {
         JsonNode value = now.node().path(field);
         if (!value.equals(before.node().path(field))) {
             errors.invalid(METADATA.child(field), value.isMissingNode() ? null : (Object) value, "field is immutable");
         }
     }
 
-    private static int bytes(String text) {
+    private static int byteLength(String text) {
         return text.getBytes(StandardCharsets.UTF_8).length;
     }
 }

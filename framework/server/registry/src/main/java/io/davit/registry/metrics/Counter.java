@@ -11,11 +11,11 @@ public final class Counter extends Metric<LongAdder> {
 
     /** Returns the sum over all label values. */
     public long total() {
-        return cells().values().stream().mapToLong(LongAdder::sum).sum();
+        return series().values().stream().mapToLong(LongAdder::sum).sum();
     }
 
     @Override
-    LongAdder empty() {
+    LongAdder newSeries() {
         return new LongAdder();
     }
 }

@@ -10,7 +10,7 @@ public final class Gauge extends Metric<LongAdder> {
     }
 
     @Override
-    LongAdder empty() {
+    LongAdder newSeries() {
         return new LongAdder();
     }
 }

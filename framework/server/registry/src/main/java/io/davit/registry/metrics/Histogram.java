@@ -7,7 +7,7 @@ import java.util.Arrays;
  */
 public final class Histogram extends Metric<Distribution> {
 
-    private static final double SECOND = 1e9;
+    private static final double NANOS_PER_SECOND = 1e9;
 
     private final double unit;
     private final double[] bounds;
@@ -24,7 +24,7 @@ public final class Histogram extends Metric<Distribution> {
 
     /** Creates a histogram of durations, which are recorded in nanoseconds. The bounds are in seconds. */
     static Histogram ofSeconds(double[] bounds, String name, String help, String... labels) {
-        return new Histogram(SECOND, bounds, name, help, labels);
+        return new Histogram(NANOS_PER_SECOND, bounds, name, help, labels);
     }
 
     /** Creates a histogram of integers, which are exported unscaled. */
@@ -43,7 +43,7 @@ public final class Histogram extends Metric<Distribution> {
     }
 
     @Override
-    Distribution empty() {
+    Distribution newSeries() {
         return new Distribution(integerBounds);
     }
 }

@@ -18,7 +18,7 @@ public abstract sealed class Metric<C> permits Counter, Gauge, Histogram {
     private final String name;
     private final String help;
     private final List<String> labels;
-    private final Map<List<String>, C> cells = new ConcurrentHashMap<>();
+    private final Map<List<String>, C> series = new ConcurrentHashMap<>();
 
     /**
      * @param help a one-line description
@@ -42,25 +42,25 @@ public abstract sealed class Metric<C> permits Counter, Gauge, Histogram {
     }
 
     /** Returns the cells by label values. */
-    public final Map<List<String>, C> cells() {
-        return Collections.unmodifiableMap(cells);
+    public final Map<List<String>, C> series() {
+        return Collections.unmodifiableMap(series);
     }
 
     /**
      * @param values the label values, in order
      */
-    public final C with(String... values) {
+    public final C withLabels(String... values) {
         List<String> key = List.of(values);
-        C existing = cells.get(key);
+        C existing = series.get(key);
         if (existing != null) {
             return existing;
         }
         if (key.size() != labels.size()) {
             throw new IllegalArgumentException(name + " has the labels " + labels + ", not " + key.size());
         }
-        return cells.computeIfAbsent(
-                cells.size() < MAX_SERIES ? key : Collections.nCopies(labels.size(), "other"), any -> empty());
+        return series.computeIfAbsent(
+                series.size() < MAX_SERIES ? key : Collections.nCopies(labels.size(), "other"), any -> newSeries());
     }
 
-    abstract C empty();
+    abstract C newSeries();
 }

@@ -10,14 +10,14 @@ import java.util.stream.Stream;
  */
 public final class Metrics {
 
-    private static final double[] LATENCIES = {
+    private static final double[] LATENCY_BUCKETS = {
         0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3, 4, 5, 6, 8, 10, 15, 20, 30, 45, 60
     };
-    private static final double[] SLI_LATENCIES = {
+    private static final double[] SLI_LATENCY_BUCKETS = {
         0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3, 4, 5, 6, 8, 10, 15, 20, 30, 45, 60
     };
-    private static final double[] ADMISSION_LATENCIES = {0.005, 0.025, 0.1, 0.5, 1, 2.5};
-    private static final double[] WEBHOOK_LATENCIES = {0.005, 0.025, 0.1, 0.5, 1, 2.5, 10, 25};
+    private static final double[] ADMISSION_LATENCY_BUCKETS = {0.005, 0.025, 0.1, 0.5, 1, 2.5};
+    private static final double[] WEBHOOK_LATENCY_BUCKETS = {0.005, 0.025, 0.1, 0.5, 1, 2.5, 10, 25};
     /** From half an hour to a year. */
     private static final double[] EXPIRATION_BUCKETS = {
         0,
@@ -36,33 +36,35 @@ public final class Metrics {
         31_104_000
     };
 
-    private static final double[] SIZES = {1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9};
+    private static final double[] SIZE_BUCKETS = {1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9};
 
     public static final Counter REQUESTS = new Counter(
             "apiserver_request_total",
             "Number of completed requests by verb, resource and HTTP status code.",
-            ofRequests("dry_run", "code"));
+            requestLabels("dry_run", "code"));
 
     public static final Histogram REQUEST_DURATION = Histogram.ofSeconds(
-            LATENCIES,
+            LATENCY_BUCKETS,
             "apiserver_request_duration_seconds",
             "Request latency, until the response is complete.",
-            ofRequests("dry_run"));
+            requestLabels("dry_run"));
 
     public static final Histogram REQUEST_SLI_DURATION = Histogram.ofSeconds(
-            SLI_LATENCIES,
+            SLI_LATENCY_BUCKETS,
             "apiserver_request_sli_duration_seconds",
             "Request latency, excluding long-running requests.",
-            ofRequests());
+            requestLabels());
 
     public static final Histogram RESPONSE_SIZES = Histogram.ofNumbers(
-            SIZES,
+            SIZE_BUCKETS,
             "apiserver_response_sizes",
             "Size of GET and LIST responses in bytes, before compression.",
-            ofRequests());
+            requestLabels());
 
     public static final Gauge LONG_RUNNING_REQUESTS = new Gauge(
-            "apiserver_longrunning_requests", "Number of open long-running requests, such as watches.", ofRequests());
+            "apiserver_longrunning_requests",
+            "Number of open long-running requests, such as watches.",
+            requestLabels());
 
     public static final Gauge INFLIGHT_REQUESTS = new Gauge(
             "apiserver_current_inflight_requests",
@@ -73,7 +75,7 @@ public final class Metrics {
     public static final Counter TERMINATED_REQUESTS = new Counter(
             "apiserver_request_terminations_total",
             "Number of requests rejected or terminated by a server limit.",
-            ofRequests("code"));
+            requestLabels("code"));
 
     /** Watches that were terminated because their clients fell behind. */
     public static final Counter TERMINATED_WATCHERS = new Counter(
@@ -93,7 +95,7 @@ public final class Metrics {
             new Counter("authorization_attempts_total", "Number of authorization attempts by result.", "result");
 
     public static final Histogram AUTHORIZATION_WEBHOOK_DURATION = Histogram.ofSeconds(
-            WEBHOOK_LATENCIES,
+            WEBHOOK_LATENCY_BUCKETS,
             "apiserver_authorization_webhook_duration_seconds",
             "Latency of authorization webhook calls.",
             "name",
@@ -105,7 +107,7 @@ public final class Metrics {
             "Remaining lifetime of the client certificates that authenticate requests.");
 
     public static final Histogram ADMISSION_STEP_DURATION = Histogram.ofSeconds(
-            ADMISSION_LATENCIES,
+            ADMISSION_LATENCY_BUCKETS,
             "apiserver_admission_step_admission_duration_seconds",
             "Latency of an admission phase, across all plugins.",
             "operation",
@@ -113,7 +115,7 @@ public final class Metrics {
             "type");
 
     public static final Histogram ADMISSION_PLUGIN_DURATION = Histogram.ofSeconds(
-            ADMISSION_LATENCIES,
+            ADMISSION_LATENCY_BUCKETS,
             "apiserver_admission_controller_admission_duration_seconds",
             "Latency of an admission plugin.",
             "name",
@@ -122,7 +124,7 @@ public final class Metrics {
             "type");
 
     public static final Histogram ADMISSION_WEBHOOK_DURATION = Histogram.ofSeconds(
-            WEBHOOK_LATENCIES,
+            WEBHOOK_LATENCY_BUCKETS,
             "apiserver_admission_webhook_admission_duration_seconds",
             "Latency of admission webhook calls.",
             "name",
@@ -132,7 +134,7 @@ public final class Metrics {
 
     /** Named after etcd for all engines, because that is what dashboards query. */
     public static final Histogram STORE_DURATION = Histogram.ofSeconds(
-            LATENCIES,
+            LATENCY_BUCKETS,
             "etcd_request_duration_seconds",
             "Latency of requests to the store.",
             "operation",
@@ -173,7 +175,7 @@ public final class Metrics {
     private Metrics() {}
 
     /** Returns the standard request labels, followed by the given ones. */
-    private static String[] ofRequests(String... more) {
+    private static String[] requestLabels(String... more) {
         return Stream.concat(
                         Stream.of("verb", "group", "version", "resource", "subresource", "scope", "component"),
                         Stream.of(more))

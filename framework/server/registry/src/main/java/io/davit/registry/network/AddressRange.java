@@ -11,13 +11,13 @@ record AddressRange(String cidr, long first, long last) {
     /** Parses a CIDR that has already been validated. */
     static AddressRange parse(String cidr) {
         int slash = cidr.indexOf('/');
-        long base = number(cidr.substring(0, slash));
+        long base = parseAddress(cidr.substring(0, slash));
         long size = 1L << (32 - Integer.parseInt(cidr.substring(slash + 1)));
         return new AddressRange(cidr, base + 1, base + size - 2);
     }
 
     boolean contains(String address) {
-        long number = number(address);
+        long number = parseAddress(address);
         return number >= first && number <= last;
     }
 
@@ -48,7 +48,7 @@ record AddressRange(String cidr, long first, long last) {
     }
 
     /** Parses an IPv4 address. Returns -1 if it is invalid. */
-    private static long number(String address) {
+    private static long parseAddress(String address) {
         Ip ip = Ip.lenient(address);
         return ip == null || !ip.isV4()
                 ? -1

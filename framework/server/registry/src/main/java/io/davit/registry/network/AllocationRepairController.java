@@ -34,20 +34,20 @@ public final class AllocationRepairController implements AutoCloseable {
     /** The interval and the number of rounds, as in kube-apiserver. */
     private static final Duration INTERVAL = Duration.ofMinutes(3);
 
-    private static final int ROUNDS = 3;
+    private static final int ROUNDS_BEFORE_RELEASE = 3;
 
     private final Store store;
     private final StoredResource services;
     private final ClusterIpAllocator addresses;
     private final NodePortAllocator ports;
-    private final LeakDetector<String> idleAddresses = new LeakDetector<>(ROUNDS);
-    private final LeakDetector<Integer> idlePorts = new LeakDetector<>(ROUNDS);
+    private final LeakDetector<String> addressLeaks = new LeakDetector<>(ROUNDS_BEFORE_RELEASE);
+    private final LeakDetector<Integer> portLeaks = new LeakDetector<>(ROUNDS_BEFORE_RELEASE);
 
-    private final BooleanSupplier selected;
+    private final BooleanSupplier isLeader;
     private final Thread thread = Thread.ofVirtual().name("unused-allocations").unstarted(this::run);
 
-    AllocationRepairController(Catalog catalog, Writer writer, Deleter deleter, Store store, BooleanSupplier selected) {
-        this.selected = selected;
+    AllocationRepairController(Catalog catalog, Writer writer, Deleter deleter, Store store, BooleanSupplier isLeader) {
+        this.isLeader = isLeader;
         RandomGenerator random = new SecureRandom();
         this.store = store;
         this.services = catalog.require(SERVICES).stored();
@@ -60,7 +60,7 @@ public final class AllocationRepairController implements AutoCloseable {
      *
      * @param selected whether this server is the one that runs the check, among all that share the store
      */
-    public static AllocationRepairController free(
+    public static AllocationRepairController start(
             Catalog catalog, Writer writer, Deleter deleter, Store store, BooleanSupplier selected) {
         AllocationRepairController unused = new AllocationRepairController(catalog, writer, deleter, store, selected);
         unused.thread.start();
@@ -71,7 +71,7 @@ public final class AllocationRepairController implements AutoCloseable {
         try {
             while (true) {
                 Thread.sleep(INTERVAL);
-                if (selected.getAsBoolean()) {
+                if (isLeader.getAsBoolean()) {
                     tryRunOnce();
                 }
             }
@@ -103,11 +103,11 @@ public final class AllocationRepairController implements AutoCloseable {
             usedAddresses.addAll(holdings.addresses());
             usedPorts.addAll(holdings.ports());
         }
-        idleAddresses.find(allocatedAddresses, usedAddresses).forEach((address, revision) -> {
+        addressLeaks.findLeaks(allocatedAddresses, usedAddresses).forEach((address, revision) -> {
             LOG.log(Level.INFO, "releasing a leaked cluster IP address={0}", address);
             addresses.release(address, revision);
         });
-        idlePorts.find(allocatedPorts, usedPorts).forEach((port, revision) -> {
+        portLeaks.findLeaks(allocatedPorts, usedPorts).forEach((port, revision) -> {
             LOG.log(Level.INFO, "releasing a leaked node port port={0}", port.toString());
             ports.release(port, revision);
         });

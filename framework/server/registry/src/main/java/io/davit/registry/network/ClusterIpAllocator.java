@@ -32,12 +32,12 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class ClusterIpAllocator {
 
-    private static final GroupVersionResource ADDRESSES =
+    private static final GroupVersionResource IP_ADDRESSES =
             new GroupVersionResource("networking.k8s.io", "v1", "ipaddresses");
-    private static final GroupVersionResource RANGES =
+    private static final GroupVersionResource SERVICE_CIDRS =
             new GroupVersionResource("networking.k8s.io", "v1", "servicecidrs");
     private static final String MANAGED_BY = "ipaddress.kubernetes.io/managed-by";
-    private static final String ALLOCATOR = "ipallocator.k8s.io";
+    private static final String ALLOCATOR_NAME = "ipallocator.k8s.io";
     private static final int RANDOM_ATTEMPTS = 32;
 
     private final Catalog catalog;
@@ -55,7 +55,7 @@ final class ClusterIpAllocator {
     /** Returns the ranges that are ready for allocation. */
     List<AddressRange> ranges() {
         List<AddressRange> ranges = new ArrayList<>();
-        ServedVersion servedVersion = catalog.require(RANGES);
+        ServedVersion servedVersion = catalog.require(SERVICE_CIDRS);
         for (CachedObject object : servedVersion
                 .stored()
                 .cache()
@@ -74,13 +74,13 @@ final class ClusterIpAllocator {
     }
 
     boolean allocate(String address, String namespace, String service) {
-        ServedVersion servedVersion = catalog.require(ADDRESSES);
+        ServedVersion servedVersion = catalog.require(IP_ADDRESSES);
         ObjectNode object =
                 Json.object().put("apiVersion", "networking.k8s.io/v1").put("kind", "IPAddress");
         ObjectNode metadata = object.putObject("metadata").put("name", address);
         metadata.putObject("labels")
                 .put("ipaddress.kubernetes.io/ip-family", "IPv4")
-                .put(MANAGED_BY, ALLOCATOR);
+                .put(MANAGED_BY, ALLOCATOR_NAME);
         object.putObject("spec")
                 .putObject("parentRef")
                 .put("group", "")
@@ -120,7 +120,7 @@ final class ClusterIpAllocator {
     }
 
     void release(String address) {
-        release(address, DeleteRequest.PLAIN);
+        release(address, DeleteRequest.DEFAULT);
     }
 
     /** Releases an address, unless it was reallocated after the given revision. */
@@ -129,11 +129,11 @@ final class ClusterIpAllocator {
     }
 
     private void release(String address, DeleteRequest request) {
-        ServedVersion servedVersion = catalog.require(ADDRESSES);
+        ServedVersion servedVersion = catalog.require(IP_ADDRESSES);
         try {
             deleter.delete(ResourceTarget.of(servedVersion, "", address), request, WriteOptions.system());
         } catch (ApiException e) {
-            boolean allocated = e.reason() == Reason.CONFLICT && request != DeleteRequest.PLAIN;
+            boolean allocated = e.reason() == Reason.CONFLICT && request != DeleteRequest.DEFAULT;
             if (e.reason() != Reason.NOT_FOUND && !allocated) {
                 throw e;
             }
@@ -145,10 +145,10 @@ final class ClusterIpAllocator {
      * are ignored.
      */
     Map<String, Long> allocated() {
-        StoredResource stored = catalog.require(ADDRESSES).stored();
+        StoredResource stored = catalog.require(IP_ADDRESSES).stored();
         Map<String, Long> allocated = new HashMap<>();
         for (CachedObject object : stored.cache().list(stored.prefix()).objects()) {
-            boolean ours = ALLOCATOR.equals(object.labels().get(MANAGED_BY));
+            boolean ours = ALLOCATOR_NAME.equals(object.labels().get(MANAGED_BY));
             if (ours) {
                 allocated.put(Meta.of(object.tree()).name(), object.revision());
             }
@@ -157,7 +157,7 @@ final class ClusterIpAllocator {
     }
 
     private boolean isFree(String address) {
-        ServedVersion servedVersion = catalog.require(ADDRESSES);
+        ServedVersion servedVersion = catalog.require(IP_ADDRESSES);
         return servedVersion.stored().cache().get(servedVersion.stored().key("", address)) == null;
     }
 

@@ -10,7 +10,7 @@ final class LeakDetector<T> {
     private final int rounds;
     private Map<T, Suspect> suspects = new HashMap<>();
 
-    private record Suspect(long revision, int seen) {}
+    private record Suspect(long revision, int unusedRounds) {}
 
     LeakDetector(int rounds) {
         this.rounds = rounds;
@@ -22,7 +22,7 @@ final class LeakDetector<T> {
      * @param allocated the allocations, with their revisions
      * @return the leaked allocations, with their revisions
      */
-    Map<T, Long> find(Map<T, Long> allocated, Set<T> used) {
+    Map<T, Long> findLeaks(Map<T, Long> allocated, Set<T> used) {
         Map<T, Suspect> now = new HashMap<>();
         Map<T, Long> found = new HashMap<>();
         allocated.forEach((value, revision) -> {
@@ -30,7 +30,7 @@ final class LeakDetector<T> {
                 return;
             }
             Suspect before = suspects.get(value);
-            int seen = before != null && before.revision == revision ? before.seen + 1 : 1;
+            int seen = before != null && before.revision == revision ? before.unusedRounds + 1 : 1;
             if (seen < rounds) {
                 now.put(value, new Suspect(revision, seen));
             } else {

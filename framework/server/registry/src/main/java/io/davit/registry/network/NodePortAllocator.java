@@ -15,10 +15,10 @@ final class NodePortAllocator {
     static final int MAX_PORT = 32_767;
 
     /** The ports below this one are the static band, which Kubernetes keeps for Services that request a port. */
-    private static final int FIRST_DYNAMIC = 30_086;
+    private static final int FIRST_DYNAMIC_PORT = 30_086;
 
     private static final String PREFIX = "/registry/ranges/servicenodeports/";
-    private static final byte[] ALLOCATED = "{}".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] ALLOCATED_MARKER = "{}".getBytes(StandardCharsets.US_ASCII);
 
     private final Store store;
     private final RandomGenerator random;
@@ -29,7 +29,7 @@ final class NodePortAllocator {
     }
 
     boolean allocate(int port) {
-        return store.compareAndSet(PREFIX + port, 0, ALLOCATED) instanceof Outcome.Committed;
+        return store.compareAndSet(PREFIX + port, 0, ALLOCATED_MARKER) instanceof Outcome.Committed;
     }
 
     boolean isAllocated(int port) {
@@ -47,8 +47,8 @@ final class NodePortAllocator {
 
     /** Allocates any free port, from the static band only if no other is left. Returns 0 if the range is full. */
     int allocateNext() {
-        int port = allocateBetween(FIRST_DYNAMIC, MAX_PORT);
-        return port != 0 ? port : allocateBetween(MIN_PORT, FIRST_DYNAMIC - 1);
+        int port = allocateBetween(FIRST_DYNAMIC_PORT, MAX_PORT);
+        return port != 0 ? port : allocateBetween(MIN_PORT, FIRST_DYNAMIC_PORT - 1);
     }
 
     private int allocateBetween(int first, int last) {

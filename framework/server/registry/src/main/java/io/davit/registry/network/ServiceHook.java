@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Allocates cluster IPs and node ports before a Service is validated, and releases those that it no longer uses. */
 public final class ServiceHook implements WriteHook {
 
-    private static final String ALLOCATED = "provided port is already allocated";
+    private static final String PORT_ALLOCATED_MESSAGE = "provided port is already allocated";
 
     private final ClusterIpAllocator addresses;
     private final NodePortAllocator ports;
@@ -76,7 +76,7 @@ public final class ServiceHook implements WriteHook {
         private final boolean dryRun;
         private final List<String> allocatedAddresses = new ArrayList<>();
         private final List<Integer> allocatedPorts = new ArrayList<>();
-        private final List<Integer> dryPorts = new ArrayList<>();
+        private final List<Integer> dryRunPorts = new ArrayList<>();
 
         Allocations(ObjectNode service, boolean dryRun) {
             this.service = service;
@@ -136,8 +136,8 @@ public final class ServiceHook implements WriteHook {
             if (dryRun) {
                 // Outside the range, so that it cannot be mistaken for a real allocation.
                 int highest =
-                        dryPorts.stream().mapToInt(Integer::intValue).max().orElse(NodePortAllocator.MAX_PORT + 1);
-                dryPorts.add(highest + 1);
+                        dryRunPorts.stream().mapToInt(Integer::intValue).max().orElse(NodePortAllocator.MAX_PORT + 1);
+                dryRunPorts.add(highest + 1);
                 return highest + 1;
             }
             int port = ports.allocateNext();
@@ -152,16 +152,16 @@ public final class ServiceHook implements WriteHook {
         public String allocatePort(int port) {
             if (dryRun) {
                 // the range is not checked here, as in upstream
-                boolean allocated = dryPorts.contains(port) || ports.isAllocated(port);
-                dryPorts.add(port);
-                return allocated ? ALLOCATED : "";
+                boolean allocated = dryRunPorts.contains(port) || ports.isAllocated(port);
+                dryRunPorts.add(port);
+                return allocated ? PORT_ALLOCATED_MESSAGE : "";
             }
             if (!NodePortAllocator.inRange(port)) {
                 return "provided port is not in the valid range. The range of valid ports is "
                         + NodePortAllocator.MIN_PORT + "-" + NodePortAllocator.MAX_PORT;
             }
             if (!ports.allocate(port)) {
-                return ALLOCATED;
+                return PORT_ALLOCATED_MESSAGE;
             }
             allocatedPorts.add(port);
             return "";

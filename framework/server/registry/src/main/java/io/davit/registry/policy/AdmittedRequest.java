@@ -40,7 +40,7 @@ public final class AdmittedRequest implements PolicyRequest {
     private final Authorizer authorizer;
     private final MatchedVersion requestVersion;
     private final Map<GroupVersionResource, ObjectNode> objects = new HashMap<>();
-    private final Map<GroupVersionResource, ObjectNode> olds = new HashMap<>();
+    private final Map<GroupVersionResource, ObjectNode> oldObjects = new HashMap<>();
     private @Nullable List<MatchedVersion> equivalents;
 
     public AdmittedRequest(Attributes attributes, Catalog catalog, io.davit.rbac.Authorizer authorizer) {
@@ -173,7 +173,7 @@ public final class AdmittedRequest implements PolicyRequest {
         ObjectNode old = attributes.old();
         return old == null
                 ? null
-                : olds.computeIfAbsent(version.resource(), any -> convert(old, resolveVersion(version)));
+                : oldObjects.computeIfAbsent(version.resource(), any -> convert(old, resolveVersion(version)));
     }
 
     private ObjectNode convert(ObjectNode working, ServedVersion as) {
@@ -213,7 +213,7 @@ public final class AdmittedRequest implements PolicyRequest {
             if (as != targetVersion()) {
                 working = targetVersion().codec().storedToWorking(as.codec().workingToStored(working));
             }
-            targetVersion().strategy().defaults(working);
+            targetVersion().strategy().setDefaults(working);
         }
         object.removeAll();
         object.setAll(working);

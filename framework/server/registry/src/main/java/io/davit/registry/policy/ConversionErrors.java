@@ -15,29 +15,30 @@ final class ConversionErrors {
     private ConversionErrors() {}
 
     /** Formats the error for an apply configuration. */
-    static String afterMerge(GroupVersionKind kind, ObjectNode merged, ApiException rejection) {
-        if (!(unreadable(kind, merged) instanceof DecodingError.WrongType wrongType)) {
+    static String forApplyConfiguration(GroupVersionKind kind, ObjectNode merged, ApiException rejection) {
+        if (!(findDecodingError(kind, merged) instanceof DecodingError.WrongType wrongType)) {
             return rejection.message();
         }
-        String reason =
-                wrongType.isFraction() ? "cannot convert float64 to " + wrongType.type() : wrongType.textWithoutField();
+        String reason = wrongType.isFraction()
+                ? "cannot convert float64 to " + wrongType.type()
+                : wrongType.messageWithoutField();
         return "unable to convert unstructured object to " + kind.group() + "/" + kind.version() + ", Kind="
                 + kind.kind() + ": " + reason;
     }
 
     /** Formats the error for a JSON patch. */
-    static String afterPatch(GroupVersionKind kind, ObjectNode patched, ApiException rejection) {
-        DecodingError decodingError = unreadable(kind, patched);
-        return decodingError == null ? rejection.message() : decodingError.text();
+    static String forJsonPatch(GroupVersionKind kind, ObjectNode patched, ApiException rejection) {
+        DecodingError decodingError = findDecodingError(kind, patched);
+        return decodingError == null ? rejection.message() : decodingError.message();
     }
 
-    private static @Nullable DecodingError unreadable(GroupVersionKind kind, ObjectNode object) {
+    private static @Nullable DecodingError findDecodingError(GroupVersionKind kind, ObjectNode object) {
         KindCodec codec = KindCodec.of(kind);
         if (codec != null) {
-            return codec.unreadable(object);
+            return codec.findDecodingError(object);
         }
         // only the metadata of a custom resource has Go types
         JsonNode metadata = object.get("metadata");
-        return metadata == null ? null : MetadataCodec.unreadable(metadata);
+        return metadata == null ? null : MetadataCodec.findDecodingError(metadata);
     }
 }

@@ -53,12 +53,12 @@ final class KindsToCheck {
     }
 
     private int add(JsonNode rule) {
-        List<String> groups = texts(rule.path("apiGroups"));
-        List<String> versions = texts(rule.path("apiVersions"));
+        List<String> groups = strings(rule.path("apiGroups"));
+        List<String> versions = strings(rule.path("apiVersions"));
         if (hasWildcard(groups) || hasWildcard(versions)) {
             return 0;
         }
-        List<String> resources = texts(rule.path("resources")).stream()
+        List<String> resources = strings(rule.path("resources")).stream()
                 .filter(each -> !each.contains("*") && !each.contains("/"))
                 .toList();
         int count = 0;
@@ -93,7 +93,7 @@ final class KindsToCheck {
         return names.stream().anyMatch(each -> each.contains("*"));
     }
 
-    private static List<String> texts(JsonNode list) {
+    private static List<String> strings(JsonNode list) {
         List<String> texts = new ArrayList<>();
         list.forEach(each -> texts.add(each.asString("")));
         texts.sort(null);

@@ -54,7 +54,7 @@ public final class MutatingPolicies implements AdmissionPlugin {
             return;
         }
         List<BoundPolicy<MutatingPolicy>> bound =
-                policies.bound(attributes.target().groupResource());
+                policies.boundPolicies(attributes.target().groupResource());
         if (bound.isEmpty()) {
             return;
         }
@@ -65,14 +65,15 @@ public final class MutatingPolicies implements AdmissionPlugin {
         for (Invocation<MutatingPolicy> each : invocations) {
             if (each
                     instanceof
-                    Invocation.Impossible<MutatingPolicy>(
+                    Invocation.Misconfigured<MutatingPolicy>(
                             MutatingPolicy policy,
                             PolicyBinding binding,
                             String reason)) {
                 rejections.add(new Rejection(policy, binding, reason, null));
             }
         }
-        Memory rerun = attributes.reinvocation().pluginState(Memory.class, Memory::new);
+        ReinvocationState rerun =
+                attributes.reinvocation().pluginState(ReinvocationState.class, ReinvocationState::new);
         rerun.beginPass(attributes);
         boolean mutated = false;
         for (Invocation<MutatingPolicy> each : invocations) {
@@ -101,15 +102,15 @@ public final class MutatingPolicies implements AdmissionPlugin {
             Invocation.Ready<MutatingPolicy> invocation,
             AdmittedRequest request,
             boolean reinvocation,
-            Memory rerun,
+            ReinvocationState rerun,
             List<Rejection> rejections) {
         MutatingPolicy policy = invocation.policy();
-        MatchConditionResult conditions = invocation.conditions(request);
-        if (conditions instanceof MatchConditionResult.Fail fail) {
+        MatchConditionResult conditions = invocation.evaluateMatchConditions(request);
+        if (conditions instanceof MatchConditionResult.Failed fail) {
             rejections.add(new Rejection(policy, invocation.binding(), fail.reason(), Reason.INVALID));
         }
         if (!(conditions instanceof MatchConditionResult.Matched)
-                || (reinvocation && !rerun.shouldReinvoke(Call.of(invocation)))) {
+                || (reinvocation && !rerun.shouldReinvoke(InvocationKey.of(invocation)))) {
             return false;
         }
         ObjectNode before = request.object(invocation.matchedVersion());
@@ -121,7 +122,7 @@ public final class MutatingPolicies implements AdmissionPlugin {
             rerun.markChanged();
         }
         if (policy.reinvokeIfNeeded()) {
-            rerun.recordInvocation(Call.of(invocation));
+            rerun.recordInvocation(InvocationKey.of(invocation));
         }
         return mutated;
     }
@@ -169,11 +170,11 @@ public final class MutatingPolicies implements AdmissionPlugin {
     }
 
     /** A policy with a binding and a parameter. */
-    private record Call(String policy, String binding, String paramNamespace, String paramName) {
+    private record InvocationKey(String policy, String binding, String paramNamespace, String paramName) {
 
-        static Call of(Invocation.Ready<MutatingPolicy> invocation) {
+        static InvocationKey of(Invocation.Ready<MutatingPolicy> invocation) {
             Meta param = invocation.param() == null ? null : Meta.of(invocation.param());
-            return new Call(
+            return new InvocationKey(
                     invocation.policy().name(),
                     invocation.binding().name(),
                     param == null ? "" : param.namespace(),
@@ -181,5 +182,5 @@ public final class MutatingPolicies implements AdmissionPlugin {
         }
     }
 
-    private static final class Memory extends PluginReinvocationState<Call> {}
+    private static final class ReinvocationState extends PluginReinvocationState<InvocationKey> {}
 }

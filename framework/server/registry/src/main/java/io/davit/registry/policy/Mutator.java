@@ -33,8 +33,9 @@ final class Mutator {
     /** Mutates the request's object, or throws and leaves it unchanged. */
     void apply(Mutation mutation) throws MutationException {
         switch (mutation) {
-            case Mutation.Apply apply -> merge(MutationEvaluator.configuration(apply, invocation, request));
-            case Mutation.Patch patch -> patch(MutationEvaluator.operations(patch, invocation, request));
+            case Mutation.Apply apply ->
+                merge(MutationEvaluator.evaluateApplyConfiguration(apply, invocation, request));
+            case Mutation.Patch patch -> patch(MutationEvaluator.evaluateJsonPatch(patch, invocation, request));
         }
     }
 
@@ -73,8 +74,8 @@ final class Mutator {
         try {
             decoded = request.decode(invocation.matchedVersion(), changed);
         } catch (ApiException e) {
-            throw new MutationException(
-                    ConversionErrors.afterMerge(invocation.matchedVersion().kind(), changed, e));
+            throw new MutationException(ConversionErrors.forApplyConfiguration(
+                    invocation.matchedVersion().kind(), changed, e));
         }
         request.replace(invocation.matchedVersion(), decoded.object());
     }
@@ -86,7 +87,7 @@ final class Mutator {
             decoded = request.decode(invocation.matchedVersion(), changed);
         } catch (ApiException e) {
             throw ApiException.internal(
-                    ConversionErrors.afterPatch(invocation.matchedVersion().kind(), changed, e));
+                    ConversionErrors.forJsonPatch(invocation.matchedVersion().kind(), changed, e));
         }
         if (!decoded.strictError().isEmpty()
                 && !request.resolveVersion(invocation.matchedVersion())

@@ -38,35 +38,36 @@ final class PolicyIndex<P extends Policy> {
     }
 
     /** Returns the policies that may match a write to the resource. */
-    List<BoundPolicy<P>> bound(GroupResource resource) {
+    List<BoundPolicy<P>> boundPolicies(GroupResource resource) {
         IndexSnapshot<P> cached = snapshot;
-        return (cached != null && cached.isNew(policies.cache(), bindings.cache()) ? cached : refresh())
-                .bound.of(resource);
+        return (cached != null && cached.isCurrent(policies.cache(), bindings.cache()) ? cached : refresh())
+                .boundPolicies.of(resource);
     }
 
     private synchronized IndexSnapshot<P> refresh() {
         IndexSnapshot<P> cached = snapshot;
         WatchCache policyCache = policies.cache();
         WatchCache bindingCache = bindings.cache();
-        if (cached != null && cached.isNew(policyCache, bindingCache)) {
+        if (cached != null && cached.isCurrent(policyCache, bindingCache)) {
             return cached;
         }
         // read the counters first, so that a concurrent change invalidates the snapshot
-        long policyChanges = policyCache.changes();
-        long bindingChanges = bindingCache.changes();
+        long policyChanges = policyCache.changeCount();
+        long bindingChanges = bindingCache.changeCount();
         Map<String, List<PolicyBinding>> byPolicy = new TreeMap<>();
         for (CachedObject each : bindingCache.list(bindings.prefix()).objects()) {
             PolicyBinding binding = PolicyBinding.of(each.tree());
-            byPolicy.computeIfAbsent(binding.policy(), name -> new ArrayList<>())
+            byPolicy.computeIfAbsent(binding.policyName(), name -> new ArrayList<>())
                     .add(binding);
         }
-        Map<String, Read<P>> read = new HashMap<>();
+        Map<String, ParsedPolicy<P>> read = new HashMap<>();
         List<BoundPolicy<P>> bound = new ArrayList<>();
         byPolicy.forEach((name, policyBindings) -> {
             CachedObject state = policyCache.get(policies.key("", name));
             if (state != null) {
-                Read<P> before = cached == null ? null : cached.read.get(name);
-                Read<P> now = before != null && before.revision == state.revision() ? before : read(state, before);
+                ParsedPolicy<P> before = cached == null ? null : cached.parsed.get(name);
+                ParsedPolicy<P> now =
+                        before != null && before.revision == state.revision() ? before : read(state, before);
                 read.put(name, now);
                 bound.add(new BoundPolicy<>(now.policy, policyBindings));
             }
@@ -74,31 +75,31 @@ final class PolicyIndex<P extends Policy> {
         IndexSnapshot<P> created = new IndexSnapshot<>(
                 policyChanges,
                 bindingChanges,
-                new PoliciesByResource<>(bound, each -> each.policy().constraint()),
+                new PoliciesByResource<>(bound, each -> each.policy().matchConstraints()),
                 read);
         snapshot = created;
         return created;
     }
 
     /** Reuses the compiled policy if only its status or metadata changed. */
-    private Read<P> read(CachedObject state, @Nullable Read<P> before) {
+    private ParsedPolicy<P> read(CachedObject state, @Nullable ParsedPolicy<P> before) {
         ObjectNode object = state.tree();
         Meta meta = Meta.of(object);
         boolean same = before != null && before.uid.equals(meta.uid()) && before.generation == meta.generation();
         P policy = before != null && same ? before.policy : reader.apply(object);
-        return new Read<>(state.revision(), meta.uid(), meta.generation(), policy);
+        return new ParsedPolicy<>(state.revision(), meta.uid(), meta.generation(), policy);
     }
 
-    private record Read<P>(long revision, String uid, long generation, P policy) {}
+    private record ParsedPolicy<P>(long revision, String uid, long generation, P policy) {}
 
     private record IndexSnapshot<P extends Policy>(
             long policyChanges,
             long bindingChanges,
-            PoliciesByResource<BoundPolicy<P>> bound,
-            Map<String, Read<P>> read) {
+            PoliciesByResource<BoundPolicy<P>> boundPolicies,
+            Map<String, ParsedPolicy<P>> parsed) {
 
-        boolean isNew(WatchCache policies, WatchCache bindings) {
-            return policyChanges == policies.changes() && bindingChanges == bindings.changes();
+        boolean isCurrent(WatchCache policies, WatchCache bindings) {
+            return policyChanges == policies.changeCount() && bindingChanges == bindings.changeCount();
         }
     }
 }

@@ -28,14 +28,14 @@ final class StoredParams implements ParamSource {
     private static final int MAX_CACHE_ENTRIES = 1000;
 
     private final Catalog catalog;
-    private final Map<CachedObject, Tree> cache = Collections.synchronizedMap(new WeakHashMap<>());
+    private final Map<CachedObject, CachedParam> cache = Collections.synchronizedMap(new WeakHashMap<>());
 
     StoredParams(Catalog catalog) {
         this.catalog = catalog;
     }
 
     @Override
-    public Objects of(ParamKind paramKind) throws MisconfiguredPolicyException {
+    public ParamLister of(ParamKind paramKind) throws MisconfiguredPolicyException {
         GroupVersionKind kind = paramKind.kind();
         ServedVersion servedVersion = catalog.find(kind);
         if (servedVersion == null) {
@@ -51,7 +51,8 @@ final class StoredParams implements ParamSource {
     private static List<CachedObject> find(ServedVersion params, ParamReference reference, String namespace)
             throws MisconfiguredPolicyException {
         StoredResource stored = params.stored();
-        return reference.applyNotFoundAction(find(stored, reference, reference.in(stored.namespaced(), namespace)));
+        return reference.applyNotFoundAction(
+                find(stored, reference, reference.resolveNamespace(stored.namespaced(), namespace)));
     }
 
     private static List<CachedObject> find(StoredResource storedResource, ParamReference reference, String namespace) {
@@ -70,16 +71,16 @@ final class StoredParams implements ParamSource {
     }
 
     private ObjectNode tree(ServedVersion servedVersion, CachedObject state) {
-        Tree before = cache.get(state);
+        CachedParam before = cache.get(state);
         if (before != null && before.servedVersion == servedVersion) {
             return before.tree;
         }
-        ObjectNode tree = Json.parseObject(servedVersion.bytes(state));
+        ObjectNode tree = Json.parseObject(servedVersion.render(state));
         if (cache.size() < MAX_CACHE_ENTRIES) {
-            cache.put(state, new Tree(servedVersion, tree));
+            cache.put(state, new CachedParam(servedVersion, tree));
         }
         return tree;
     }
 
-    private record Tree(ServedVersion servedVersion, ObjectNode tree) {}
+    private record CachedParam(ServedVersion servedVersion, ObjectNode tree) {}
 }

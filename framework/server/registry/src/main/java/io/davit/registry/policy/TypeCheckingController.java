@@ -54,17 +54,17 @@ public final class TypeCheckingController implements AutoCloseable {
     static final Duration DEBOUNCE_DELAY = Duration.ofSeconds(3);
 
     /** The field manager for the status. */
-    private static final String MANAGER = "validatingadmissionpolicy-status";
+    private static final String FIELD_MANAGER = "validatingadmissionpolicy-status";
 
     private final Catalog catalog;
     private final Writer writer;
     private final InstantSource clock;
     private final ServedVersion policies;
-    private final RetryLoop loop = new RetryLoop("policy-types", this::step, MIN_BACKOFF, MAX_BACKOFF);
+    private final RetryLoop loop = new RetryLoop("policy-types", this::runOnce, MIN_BACKOFF, MAX_BACKOFF);
     private volatile @Nullable CacheWatcher watcher;
 
     /** The unchecked policies, and when each last changed. Confined to the controller thread. */
-    private Map<String, Unchecked> unchecked = Map.of();
+    private Map<String, PendingCheck> pendingChecks = Map.of();
 
     public TypeCheckingController(Catalog catalog, Writer writer, InstantSource clock) {
         this.catalog = catalog;
@@ -87,7 +87,7 @@ public final class TypeCheckingController implements AutoCloseable {
         }
     }
 
-    private boolean step() {
+    private boolean runOnce() {
         drainWatch();
         return checkAll();
     }
@@ -96,18 +96,18 @@ public final class TypeCheckingController implements AutoCloseable {
     boolean checkAll() {
         StoredResource storedResource = policies.stored();
         Instant now = clock.instant();
-        Map<String, Unchecked> left = new HashMap<>();
+        Map<String, PendingCheck> left = new HashMap<>();
         for (CachedObject state :
                 storedResource.cache().list(storedResource.prefix()).objects()) {
-            Unchecked before = unchecked.get(state.name());
+            PendingCheck before = pendingChecks.get(state.name());
             boolean same = before != null && before.revision == state.revision();
             Instant since = before != null && same ? before.since : now;
             boolean rested = !now.isBefore(since.plus(DEBOUNCE_DELAY));
             if (!isChecked(state) && !(rested && check(state))) {
-                left.put(state.name(), new Unchecked(state.revision(), since));
+                left.put(state.name(), new PendingCheck(state.revision(), since));
             }
         }
-        unchecked = left;
+        pendingChecks = left;
         return !left.isEmpty();
     }
 
@@ -187,8 +187,8 @@ public final class TypeCheckingController implements AutoCloseable {
                 new ResourceTarget(policies, "", name, "status"),
                 new AppliedBody(applied, List.of()),
                 true,
-                WriteOptions.system(MANAGER));
+                WriteOptions.system(FIELD_MANAGER));
     }
 
-    private record Unchecked(long revision, Instant since) {}
+    private record PendingCheck(long revision, Instant since) {}
 }

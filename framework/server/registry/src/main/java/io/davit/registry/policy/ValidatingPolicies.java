@@ -43,7 +43,7 @@ public final class ValidatingPolicies implements AdmissionPlugin {
             return;
         }
         List<BoundPolicy<ValidatingPolicy>> bound =
-                policies.bound(attributes.target().groupResource());
+                policies.boundPolicies(attributes.target().groupResource());
         if (bound.isEmpty()) {
             return;
         }

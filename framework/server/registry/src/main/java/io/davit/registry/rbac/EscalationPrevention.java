@@ -32,7 +32,7 @@ public final class EscalationPrevention implements AdmissionPlugin {
     private static final String GROUP = "rbac.authorization.k8s.io";
 
     /** The metadata fields that the garbage collector must be able to change in any role. */
-    private static final List<String> OWNERSHIP = List.of("ownerReferences", "finalizers", "managedFields");
+    private static final List<String> GC_FIELDS = List.of("ownerReferences", "finalizers", "managedFields");
 
     private static final List<Rule> FULL_AUTHORITY = List.of(
             new Rule(List.of("*"), List.of("*"), List.of("*"), List.of(), List.of()),
@@ -63,7 +63,7 @@ public final class EscalationPrevention implements AdmissionPlugin {
         if (object == null
                 || !resource.group().equals(GROUP)
                 || RoleAuthorizer.isAdministrator(attributes.caller())
-                || isOnlyOwnership(object, attributes.old())) {
+                || changesOnlyGcFields(object, attributes.old())) {
             return;
         }
         if (resource.resource().endsWith("bindings")) {
@@ -81,13 +81,13 @@ public final class EscalationPrevention implements AdmissionPlugin {
             return;
         }
         checkRules(attributes, role, Rule.all(role.path("rules")));
-        boolean aggregates = aggregates(role) || aggregates(attributes.old());
+        boolean aggregates = hasAggregationRule(role) || hasAggregationRule(attributes.old());
         if (aggregates && !rejection(attributes, FULL_AUTHORITY).isEmpty()) {
             throw forbidden(attributes, role, "must have cluster-admin privileges to use the aggregationRule");
         }
     }
 
-    private static boolean aggregates(@Nullable ObjectNode role) {
+    private static boolean hasAggregationRule(@Nullable ObjectNode role) {
         return role != null && role.path("aggregationRule").isObject();
     }
 
@@ -96,7 +96,7 @@ public final class EscalationPrevention implements AdmissionPlugin {
         if (isAuthorized(attributes, "bind", role.namespace().isEmpty() ? "clusterroles" : "roles", role.name())) {
             return;
         }
-        List<Rule> rules = roles.bound().rules(role);
+        List<Rule> rules = roles.currentAuthorizer().rules(role);
         if (rules == null) {
             throw ApiException.notFound(attributes.target().groupResource(), role.name());
         }
@@ -129,15 +129,15 @@ public final class EscalationPrevention implements AdmissionPlugin {
                 attributes.target().groupResource(), Meta.of(object).name(), reason);
     }
 
-    private static boolean isOnlyOwnership(ObjectNode object, @Nullable ObjectNode old) {
-        return old != null && Json.same(withoutOwnership(object), withoutOwnership(old));
+    private static boolean changesOnlyGcFields(ObjectNode object, @Nullable ObjectNode old) {
+        return old != null && Json.same(withoutGcFields(object), withoutGcFields(old));
     }
 
-    private static ObjectNode withoutOwnership(ObjectNode object) {
+    private static ObjectNode withoutGcFields(ObjectNode object) {
         ObjectNode copy = object.deepCopy();
         JsonNode metadata = copy.path("metadata");
         if (metadata instanceof ObjectNode fields) {
-            fields.remove(OWNERSHIP);
+            fields.remove(GC_FIELDS);
         }
         return copy;
     }

@@ -54,14 +54,14 @@ public final class OwnerReferencesPermissionEnforcement implements AdmissionPlug
             return;
         }
         if (attributes.old() != null) {
-            requireDeletion(attributes);
+            requireDeletePermission(attributes);
         }
         Set<JsonNode> blocking = blockingOwners(owners);
         blocking.removeAll(blockingOwners(before));
-        blocking.forEach(owner -> requireFinalizers(attributes, owner));
+        blocking.forEach(owner -> requireFinalizersPermission(attributes, owner));
     }
 
-    private void requireDeletion(Attributes attributes) {
+    private void requireDeletePermission(Attributes attributes) {
         Action deletion = new Action.OnResource(
                 "delete",
                 attributes.target().groupResource().group(),
@@ -69,10 +69,10 @@ public final class OwnerReferencesPermissionEnforcement implements AdmissionPlug
                 "",
                 attributes.namespace(),
                 attributes.name());
-        require(attributes, deletion, "cannot set an ownerRef on a resource you can't delete");
+        requirePermission(attributes, deletion, "cannot set an ownerRef on a resource you can't delete");
     }
 
-    private void requireFinalizers(Attributes attributes, JsonNode owner) {
+    private void requireFinalizersPermission(Attributes attributes, JsonNode owner) {
         String apiVersion = owner.path("apiVersion").asString("");
         String kind = owner.path("kind").asString("");
         ServedVersion servedVersion =
@@ -88,13 +88,13 @@ public final class OwnerReferencesPermissionEnforcement implements AdmissionPlug
                 "finalizers",
                 servedVersion.stored().namespaced() ? attributes.namespace() : "",
                 owner.path("name").asString(""));
-        require(
+        requirePermission(
                 attributes,
                 finalizing,
                 "cannot set blockOwnerDeletion if an ownerReference refers to a resource you can't set finalizers on");
     }
 
-    private void require(Attributes attributes, Action action, String rejection) {
+    private void requirePermission(Attributes attributes, Action action, String rejection) {
         var decision = authorizer.decide(attributes.caller(), action);
         if (!decision.allowed()) {
             throw attributes.forbidden(rejection + ": " + decision.reason() + ", <nil>");

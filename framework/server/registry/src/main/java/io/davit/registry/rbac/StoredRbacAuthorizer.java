@@ -36,16 +36,18 @@ public final class StoredRbacAuthorizer implements Authorizer, AutoCloseable {
 
     @Override
     public Decision decide(User user, Action action) {
-        return RoleAuthorizer.isAdministrator(user) ? RoleAuthorizer.WITHOUT_A_RULE : bound().decide(user, action);
+        return RoleAuthorizer.isAdministrator(user)
+                ? RoleAuthorizer.WITHOUT_A_RULE
+                : currentAuthorizer().decide(user, action);
     }
 
     @Override
     public Rights rights(User user, String namespace) {
-        return bound().rights(user, namespace);
+        return currentAuthorizer().rights(user, namespace);
     }
 
     /** Returns an authorizer for the current roles and bindings. */
-    public RoleAuthorizer bound() {
+    public RoleAuthorizer currentAuthorizer() {
         RbacState now = state;
         return now != null && !now.isTerminated() ? now.roles : reload();
     }
@@ -77,18 +79,18 @@ public final class StoredRbacAuthorizer implements Authorizer, AutoCloseable {
     private static final class RbacState {
 
         private final RoleAuthorizer roles = new RoleAuthorizer();
-        private final List<SynchronousWatcher> followers;
+        private final List<SynchronousWatcher> watchers;
 
         RbacState(Catalog catalog) {
             StoredResource clusterRoles = storedResource(catalog, "clusterroles");
             StoredResource local = storedResource(catalog, "roles");
             StoredResource clusterBindings = storedResource(catalog, "clusterrolebindings");
             StoredResource bindings = storedResource(catalog, "rolebindings");
-            followers = List.of(
-                    new SynchronousWatcher(clusterRoles, new RolesOf(roles)),
-                    new SynchronousWatcher(local, new RolesOf(roles)),
-                    new SynchronousWatcher(clusterBindings, new BindingsOf(roles)),
-                    new SynchronousWatcher(bindings, new BindingsOf(roles)));
+            watchers = List.of(
+                    new SynchronousWatcher(clusterRoles, new RoleHandler(roles)),
+                    new SynchronousWatcher(local, new RoleHandler(roles)),
+                    new SynchronousWatcher(clusterBindings, new BindingHandler(roles)),
+                    new SynchronousWatcher(bindings, new BindingHandler(roles)));
         }
 
         private static StoredResource storedResource(Catalog catalog, String resource) {
@@ -97,7 +99,7 @@ public final class StoredRbacAuthorizer implements Authorizer, AutoCloseable {
         }
 
         boolean isTerminated() {
-            for (SynchronousWatcher each : followers) {
+            for (SynchronousWatcher each : watchers) {
                 if (each.isTerminated()) {
                     return true;
                 }
@@ -106,11 +108,11 @@ public final class StoredRbacAuthorizer implements Authorizer, AutoCloseable {
         }
 
         void close() {
-            followers.forEach(SynchronousWatcher::close);
+            watchers.forEach(SynchronousWatcher::close);
         }
     }
 
-    private record RolesOf(RoleAuthorizer roles) implements SynchronousWatcher.Reader {
+    private record RoleHandler(RoleAuthorizer roles) implements SynchronousWatcher.EventHandler {
 
         @Override
         public void onUpsert(String namespace, String name, ObjectNode role) {
@@ -123,7 +125,7 @@ public final class StoredRbacAuthorizer implements Authorizer, AutoCloseable {
         }
     }
 
-    private record BindingsOf(RoleAuthorizer roles) implements SynchronousWatcher.Reader {
+    private record BindingHandler(RoleAuthorizer roles) implements SynchronousWatcher.EventHandler {
 
         @Override
         public void onUpsert(String namespace, String name, ObjectNode binding) {

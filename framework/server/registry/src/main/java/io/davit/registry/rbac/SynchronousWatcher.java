@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class SynchronousWatcher implements AutoCloseable {
 
     /** Receives one object at a time. It blocks the store, so it must be fast. */
-    interface Reader {
+    interface EventHandler {
 
         void onUpsert(String namespace, String name, ObjectNode object);
 
@@ -19,14 +19,14 @@ final class SynchronousWatcher implements AutoCloseable {
     }
 
     private final StoredResource storedResource;
-    private final Reader reader;
+    private final EventHandler handler;
     private final CacheWatcher watcher;
     private boolean started;
 
-    SynchronousWatcher(StoredResource storedResource, Reader reader) {
+    SynchronousWatcher(StoredResource storedResource, EventHandler handler) {
         this.storedResource = storedResource;
-        this.reader = reader;
-        WatchCache.Start start =
+        this.handler = handler;
+        WatchCache.ListAndWatch start =
                 storedResource.cache().listAndWatch(storedResource.prefix(), any -> true, this::catchUp);
         this.watcher = start.watcher();
         start(start.state());
@@ -45,7 +45,7 @@ final class SynchronousWatcher implements AutoCloseable {
         for (CacheEvent event = watcher.next(); event != null; event = watcher.next()) {
             CachedObject object = event.object();
             if (object == null) {
-                reader.onDelete(storedResource.namespaceOf(event.key()), name(event.key()));
+                handler.onDelete(storedResource.namespaceOf(event.key()), name(event.key()));
             } else {
                 onUpsert(object);
             }
@@ -53,7 +53,7 @@ final class SynchronousWatcher implements AutoCloseable {
     }
 
     private void onUpsert(CachedObject object) {
-        reader.onUpsert(storedResource.namespaceOf(object.key()), object.name(), object.tree());
+        handler.onUpsert(storedResource.namespaceOf(object.key()), object.name(), object.tree());
     }
 
     private static String name(String key) {

@@ -20,13 +20,13 @@ public final class Deadline {
     /**
      * @param time the time from now
      */
-    public static Deadline in(Duration time) {
+    public static Deadline after(Duration time) {
         // 0 is reserved for NONE
         return new Deadline(Math.max(1, time.toNanos()) + System.nanoTime() | 1);
     }
 
     /** Returns the remaining time, capped at {@code max}; zero if the deadline has passed. */
-    public Duration left(Duration max) {
+    public Duration remaining(Duration max) {
         if (endNanos == 0) {
             return max;
         }

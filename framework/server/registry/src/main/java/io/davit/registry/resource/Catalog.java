@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
 /** The currently served resources. Readers see a consistent snapshot, which each change replaces. */
 public final class Catalog {
 
-    private volatile Image image = new Image(Map.of(), 0);
+    private volatile Snapshot snapshot = new Snapshot(Map.of(), 0);
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
     public @Nullable ServedVersion find(GroupVersionResource resource) {
-        return image.all.get(resource);
+        return snapshot.all.get(resource);
     }
 
     /** Returns the served version of a resource that every cluster has. */
@@ -46,7 +46,7 @@ public final class Catalog {
     }
 
     public @Nullable ServedVersion find(GroupVersionKind kind) {
-        for (ServedVersion servedVersion : image.all.values()) {
+        for (ServedVersion servedVersion : snapshot.all.values()) {
             if (servedVersion.definition().kind().equals(kind)) {
                 return servedVersion;
             }
@@ -56,7 +56,7 @@ public final class Catalog {
 
     /** Returns any served version of a resource, or null if there is none. */
     public @Nullable ServedVersion any(String group, String resource) {
-        for (ServedVersion servedVersion : image.all.values()) {
+        for (ServedVersion servedVersion : snapshot.all.values()) {
             if (servedVersion.groupResource().group().equals(group)
                     && servedVersion.groupResource().resource().equals(resource)) {
                 return servedVersion;
@@ -66,20 +66,20 @@ public final class Catalog {
     }
 
     public Collection<ServedVersion> all() {
-        return image.all.values();
+        return snapshot.all.values();
     }
 
     public List<ResourceDefinition> definitions() {
-        return image.all.values().stream().map(ServedVersion::definition).toList();
+        return snapshot.all.values().stream().map(ServedVersion::definition).toList();
     }
 
     public boolean serves(GroupVersion groupVersion) {
-        return image.all.keySet().stream().anyMatch(r -> r.groupVersion().equals(groupVersion));
+        return snapshot.all.keySet().stream().anyMatch(r -> r.groupVersion().equals(groupVersion));
     }
 
     /** Returns a counter that increases with every change, for invalidating derived data. */
     public long generation() {
-        return image.generation;
+        return snapshot.generation;
     }
 
     /** Registers a listener that is called after each change, on the thread that made it. */
@@ -89,10 +89,10 @@ public final class Catalog {
 
     /** Replaces the served resources. The function receives a mutable copy. */
     public synchronized void change(UnaryOperator<Map<GroupVersionResource, ServedVersion>> edit) {
-        Map<GroupVersionResource, ServedVersion> next = edit.apply(new LinkedHashMap<>(image.all));
-        image = new Image(java.util.Collections.unmodifiableMap(next), image.generation + 1);
+        Map<GroupVersionResource, ServedVersion> next = edit.apply(new LinkedHashMap<>(snapshot.all));
+        snapshot = new Snapshot(java.util.Collections.unmodifiableMap(next), snapshot.generation + 1);
         new ArrayList<>(listeners).forEach(Runnable::run);
     }
 
-    private record Image(Map<GroupVersionResource, ServedVersion> all, long generation) {}
+    private record Snapshot(Map<GroupVersionResource, ServedVersion> all, long generation) {}
 }

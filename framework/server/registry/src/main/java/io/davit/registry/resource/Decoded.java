@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record Decoded(ObjectNode object, List<String> warnings, String strictError) {
 
-    public static Decoded clean(ObjectNode object) {
+    public static Decoded withoutErrors(ObjectNode object) {
         return new Decoded(object, List.of(), "");
     }
 

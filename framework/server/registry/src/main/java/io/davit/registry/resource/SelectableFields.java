@@ -14,7 +14,7 @@ public record SelectableFields(List<SelectableField> all) implements Function<Ob
         all = List.copyOf(all);
     }
 
-    public boolean include(String label) {
+    public boolean contains(String label) {
         return all.stream().anyMatch(field -> field.label().equals(label));
     }
 

@@ -34,29 +34,29 @@ public record ServedVersion(
         return stored.current(this);
     }
 
-    public byte[] bytes(CachedObject object) {
+    public byte[] render(CachedObject object) {
         return codec.view().bytes(object);
     }
 
     /** Renders several objects in order, converting them in one batch if necessary. */
-    public ServedObjects bytes(List<CachedObject> objects) {
-        return codec.view().all(objects);
+    public ServedObjects render(List<CachedObject> objects) {
+        return codec.view().renderAll(objects);
     }
 
-    /** Returns whether {@link #bytes} is known to return this object's stored bytes. */
-    public boolean showsAsStored(CachedObject object) {
+    /** Returns whether {@link #render} is known to return this object's stored bytes. */
+    public boolean isServedAsStored(CachedObject object) {
         return object.isShownAsStored(codec.view());
     }
 
     /** Returns an object's selectable fields, by field label. */
-    public Map<String, String> selectable(CachedObject object) {
+    public Map<String, String> selectableFields(CachedObject object) {
         return codec.view().rendersStored()
                 ? object.read(fields)
-                : fields.apply(Json.parseObject(current().bytes(object)));
+                : fields.apply(Json.parseObject(current().render(object)));
     }
 
     /** Returns whether rendering may block on a conversion webhook. */
-    public boolean waits() {
-        return codec.view().waits();
+    public boolean mayBlock() {
+        return codec.view().mayBlock();
     }
 }

@@ -19,7 +19,7 @@ public final class StoredResource implements AutoCloseable {
     private final String prefix;
     private final boolean namespaced;
     private final Map<GroupVersionResource, ServedVersion> servedVersions = new ConcurrentHashMap<>();
-    private long restarted;
+    private long restartRevision;
     private volatile @Nullable WatchCache cache;
 
     /**
@@ -67,7 +67,7 @@ public final class StoredResource implements AutoCloseable {
     }
 
     /** Registers the current instance of a served version, replacing the previous one. */
-    public void serve(ServedVersion now) {
+    public void registerVersion(ServedVersion now) {
         servedVersions.put(now.definition().resource(), now);
     }
 
@@ -78,7 +78,7 @@ public final class StoredResource implements AutoCloseable {
     /** Returns the watch cache. The first call blocks until it is filled. */
     public WatchCache cache() {
         WatchCache filled = cache;
-        return filled == null ? fill() : filled;
+        return filled == null ? loadCache() : filled;
     }
 
     /** Returns whether the cache is available without blocking. */
@@ -86,11 +86,11 @@ public final class StoredResource implements AutoCloseable {
         return cache != null;
     }
 
-    private synchronized WatchCache fill() {
+    private synchronized WatchCache loadCache() {
         WatchCache filled = cache;
         if (filled == null) {
             filled = WatchCache.open(store, prefix);
-            filled.restart(restarted);
+            filled.restartWatches(restartRevision);
             cache = filled;
         }
         return filled;
@@ -100,11 +100,11 @@ public final class StoredResource implements AutoCloseable {
      * Ends all watches, because objects are rendered differently from the given revision on. Clients that resume from
      * an earlier resourceVersion get a "too old" error and relist.
      */
-    public synchronized void restart(long revision) {
-        restarted = revision;
+    public synchronized void restartWatches(long revision) {
+        restartRevision = revision;
         WatchCache filled = cache;
         if (filled != null) {
-            filled.restart(revision);
+            filled.restartWatches(revision);
         }
     }
 
@@ -113,7 +113,7 @@ public final class StoredResource implements AutoCloseable {
      * first.
      */
     public void closeAfter(long revision) {
-        restart(revision);
+        restartWatches(revision);
         close();
     }
 

@@ -23,7 +23,7 @@ final class TimedStore extends ForwardingStore {
         this.resource = resource;
     }
 
-    private <T> T time(String operation, Supplier<T> request) {
+    private <T> T runTimed(String operation, Supplier<T> request) {
         String[] labels = {operation, resource.group(), resource.resource()};
         long startTime = System.nanoTime();
         boolean done = false;
@@ -32,37 +32,37 @@ final class TimedStore extends ForwardingStore {
             done = true;
             return response;
         } finally {
-            Metrics.STORE_DURATION.with(labels).add(System.nanoTime() - startTime);
-            Metrics.STORE_REQUESTS.with(labels).increment();
+            Metrics.STORE_DURATION.withLabels(labels).add(System.nanoTime() - startTime);
+            Metrics.STORE_REQUESTS.withLabels(labels).increment();
             if (!done) {
-                Metrics.STORE_ERRORS.with(labels).increment();
+                Metrics.STORE_ERRORS.withLabels(labels).increment();
             }
         }
     }
 
     @Override
     public Optional<Entry> get(String key) {
-        return time("get", () -> store.get(key));
+        return runTimed("get", () -> store.get(key));
     }
 
     @Override
     public Optional<Entry> get(String key, long revision) {
-        return time("get", () -> store.get(key, revision));
+        return runTimed("get", () -> store.get(key, revision));
     }
 
     @Override
     public Page list(String prefix, @Nullable String after, int limit, long revision) {
-        return time("list", () -> store.list(prefix, after, limit, revision));
+        return runTimed("list", () -> store.list(prefix, after, limit, revision));
     }
 
     @Override
     public <T> Scan<T> scan(String prefix, Function<Entry, T> keep) {
-        return time("list", () -> store.scan(prefix, keep));
+        return runTimed("list", () -> store.scan(prefix, keep));
     }
 
     @Override
     public Outcome compareAndSet(String key, long expected, byte @Nullable [] value) {
         String operation = value == null ? "delete" : expected == 0 ? "create" : "update";
-        return time(operation, () -> store.compareAndSet(key, expected, value));
+        return runTimed(operation, () -> store.compareAndSet(key, expected, value));
     }
 }

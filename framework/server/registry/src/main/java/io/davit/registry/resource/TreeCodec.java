@@ -21,7 +21,7 @@ public interface TreeCodec {
      *
      * @return why the result is not a valid object of the kind; empty if it is
      */
-    default String fit(ObjectNode patched) {
+    default String coerce(ObjectNode patched) {
         return "";
     }
 

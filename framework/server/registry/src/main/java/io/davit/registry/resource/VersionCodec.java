@@ -33,7 +33,7 @@ public interface VersionCodec extends TreeCodec {
     }
 
     /** Returns an empty object of the served version. */
-    ObjectNode empty();
+    ObjectNode emptyObject();
 
     @Override
     default ObjectNode inApiOrder(ObjectNode served) {
@@ -71,7 +71,7 @@ public interface VersionCodec extends TreeCodec {
      * Returns whether {@link #toResponse} is known to equal the stored form. This is cheaper than comparing them, and false
      * if unknown.
      */
-    default boolean readsBackUnchanged(ObjectNode working) {
+    default boolean roundTrips(ObjectNode working) {
         return false;
     }
 

@@ -21,11 +21,11 @@ public final class RetryLoop implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(RetryLoop.class.getName());
 
-    private final BooleanSupplier step;
+    private final BooleanSupplier task;
     private final Duration minBackoff;
     private final Duration maxBackoff;
     private final AtomicBoolean triggered = new AtomicBoolean();
-    private final ScheduledExecutorService thread;
+    private final ScheduledExecutorService executor;
 
     /** Both fields are confined to the loop's thread. */
     private int attempts;
@@ -33,14 +33,14 @@ public final class RetryLoop implements AutoCloseable {
     private @Nullable Future<?> retry;
 
     /**
-     * @param step the task, which returns true if it must be retried even without a further change
+     * @param task the task, which returns true if it must be retried even without a further change
      * @param minBackoff the initial backoff, which doubles with each retry
      */
-    public RetryLoop(String name, BooleanSupplier step, Duration minBackoff, Duration maxBackoff) {
-        this.step = step;
+    public RetryLoop(String name, BooleanSupplier task, Duration minBackoff, Duration maxBackoff) {
+        this.task = task;
         this.minBackoff = minBackoff;
         this.maxBackoff = maxBackoff;
-        this.thread = Executors.newSingleThreadScheduledExecutor(
+        this.executor = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().name(name).daemon().factory());
     }
 
@@ -51,7 +51,7 @@ public final class RetryLoop implements AutoCloseable {
     public void trigger() {
         if (triggered.compareAndSet(false, true)) {
             try {
-                thread.execute(this::run);
+                executor.execute(this::run);
             } catch (RejectedExecutionException e) {
                 LOG.log(Level.DEBUG, "the retry loop is closed");
             }
@@ -61,7 +61,7 @@ public final class RetryLoop implements AutoCloseable {
     /** Schedules the next run of a completed task after at most the given delay. */
     public void triggerAfter(Duration wait) {
         try {
-            retry = thread.schedule(this::trigger, wait.toMillis(), TimeUnit.MILLISECONDS);
+            retry = executor.schedule(this::trigger, wait.toMillis(), TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
             LOG.log(Level.DEBUG, "the retry loop is closed");
         }
@@ -69,7 +69,7 @@ public final class RetryLoop implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.shutdownNow();
+        executor.shutdownNow();
     }
 
     private void run() {
@@ -89,16 +89,16 @@ public final class RetryLoop implements AutoCloseable {
     /** Also catches errors, which would otherwise stop the loop silently. */
     private boolean runAndCheckRetry() {
         try {
-            return step.getAsBoolean();
+            return task.getAsBoolean();
         } catch (StoreException e) {
-            if (!thread.isShutdown()) {
+            if (!executor.isShutdown()) {
                 LOG.log(
                         Level.WARNING,
                         Thread.currentThread().getName() + " failed to sync, will retry: " + e.getMessage());
             }
             return true;
         } catch (RuntimeException | Error e) {
-            if (!thread.isShutdown()) {
+            if (!executor.isShutdown()) {
                 LOG.log(Level.ERROR, Thread.currentThread().getName() + " failed to sync, will retry", e);
             }
             return true;

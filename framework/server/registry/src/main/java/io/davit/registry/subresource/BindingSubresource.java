@@ -74,7 +74,7 @@ public final class BindingSubresource {
         ResourceTarget through = new ResourceTarget(pod.servedVersion(), pod.namespace(), pod.name(), "binding");
         writer.update(
                 through,
-                existing -> Decoded.clean(bound(existing, binding, pod.name())),
+                existing -> Decoded.withoutErrors(assignNode(existing, binding, pod.name())),
                 new Precondition(meta.uid(), meta.resourceVersion()),
                 false,
                 options.withoutFieldManager());
@@ -107,7 +107,7 @@ public final class BindingSubresource {
         }
     }
 
-    private ObjectNode bound(ObjectNode pod, ObjectNode binding, String name) {
+    private ObjectNode assignNode(ObjectNode pod, ObjectNode binding, String name) {
         if (Meta.of(pod).isTerminating()) {
             throw ApiException.conflict(
                     RESOURCE, name, "pod " + name + " is being deleted, cannot be assigned to a host");

@@ -46,16 +46,16 @@ import tools.jackson.databind.node.ObjectNode;
 public final class EvictionSubresource {
 
     private static final GroupVersionKind KIND = new GroupVersionKind("policy", "v1", "Eviction");
-    private static final GroupVersionResource BUDGETS =
-            new GroupVersionResource("policy", "v1", "poddisruptionbudgets");
-    private static final String REJECTED = "Cannot evict pod as it would violate the pod's disruption budget.";
+    private static final GroupVersionResource PDBS = new GroupVersionResource("policy", "v1", "poddisruptionbudgets");
+    private static final String PDB_VIOLATION_MESSAGE =
+            "Cannot evict pod as it would violate the pod's disruption budget.";
     private static final String IGNORE_READ_ERROR = "ignoreStoreReadErrorWithClusterBreakingPotential";
     private static final Set<String> TERMINAL_PHASES = Set.of("Succeeded", "Failed", "Pending");
 
     private final AdmissionChain admission;
     private final Writer writer;
-    private final Writer admittedWriter;
-    private final Deleter admittedDeleter;
+    private final Writer writerWithoutAdmission;
+    private final Deleter deleterWithoutAdmission;
     private final Catalog catalog;
     private final Clock clock;
 
@@ -65,8 +65,8 @@ public final class EvictionSubresource {
     public EvictionSubresource(AdmissionChain admission, Writer writer, Deleter deleter, Catalog catalog, Clock clock) {
         this.admission = admission;
         this.writer = writer;
-        this.admittedWriter = writer.withoutAdmission();
-        this.admittedDeleter = deleter.withoutAdmission();
+        this.writerWithoutAdmission = writer.withoutAdmission();
+        this.deleterWithoutAdmission = deleter.withoutAdmission();
         this.catalog = catalog;
         this.clock = clock;
     }
@@ -93,18 +93,18 @@ public final class EvictionSubresource {
             throw ApiException.notFound(pod.groupResource(), pod.name());
         }
         ObjectNode existing = cached.tree();
-        deletion(requested)
+        toDeleteRequest(requested)
                 .precondition()
                 .check(existing, pod.servedVersion().definition().kind(), pod.name());
         if (!canIgnoreBudget(existing)) {
-            disrupt(main, existing, as);
+            checkAndDecrementBudget(main, existing, as);
         }
         if (!dryRun) {
             ResourceTarget status = new ResourceTarget(main.servedVersion(), main.namespace(), main.name(), "status");
-            admittedWriter.update(
-                    status, now -> Decoded.clean(withDisruptionTarget(now)), Precondition.NONE, false, as);
+            writerWithoutAdmission.update(
+                    status, now -> Decoded.withoutErrors(withDisruptionTarget(now)), Precondition.NONE, false, as);
         }
-        admittedDeleter.delete(main, deletion(requested), as);
+        deleterWithoutAdmission.delete(main, toDeleteRequest(requested), as);
     }
 
     /** Terminated, pending and terminating pods do not count as disruptions. */
@@ -113,8 +113,8 @@ public final class EvictionSubresource {
                 || TERMINAL_PHASES.contains(pod.path("status").path("phase").asString(""));
     }
 
-    private void disrupt(ResourceTarget pod, ObjectNode existing, WriteOptions options) {
-        ServedVersion budgets = catalog.find(BUDGETS);
+    private void checkAndDecrementBudget(ResourceTarget pod, ObjectNode existing, WriteOptions options) {
+        ServedVersion budgets = catalog.find(PDBS);
         if (budgets == null) {
             return;
         }
@@ -141,7 +141,11 @@ public final class EvictionSubresource {
             return;
         }
         writer.update(
-                budget, now -> Decoded.clean(recordDisruption(now, pod.name())), Precondition.NONE, false, options);
+                budget,
+                now -> Decoded.withoutErrors(recordDisruption(now, pod.name())),
+                Precondition.NONE,
+                false,
+                options);
     }
 
     private static boolean isUnhealthy(ObjectNode pod) {
@@ -236,7 +240,7 @@ public final class EvictionSubresource {
                 : null;
     }
 
-    private static DeleteRequest deletion(JsonNode requested) {
+    private static DeleteRequest toDeleteRequest(JsonNode requested) {
         JsonNode grace = requested.path("gracePeriodSeconds");
         String policy = requested.path("orphanDependents").asBoolean(false) ? "Orphan" : policy(requested);
         JsonNode preconditions = requested.path("preconditions");
@@ -252,7 +256,7 @@ public final class EvictionSubresource {
         Details details = Details.NONE
                 .withCauses(List.of(new Cause("DisruptionBudget", reason, "")))
                 .withRetryAfter(retryAfter);
-        return new ApiException(Reason.TOO_MANY_REQUESTS, REJECTED, details);
+        return new ApiException(Reason.TOO_MANY_REQUESTS, PDB_VIOLATION_MESSAGE, details);
     }
 
     private String now() {

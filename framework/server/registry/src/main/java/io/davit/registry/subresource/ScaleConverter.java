@@ -28,7 +28,7 @@ final class ScaleConverter {
                 metadata.set(field, value);
             }
         }
-        JsonNode desired = at(object, paths.specReplicas());
+        JsonNode desired = valueAt(object, paths.specReplicas());
         if (strict && !desired.isNumber()) {
             throw ApiException.internal(
                     "the spec replicas field \"." + String.join(".", paths.specReplicas()) + "\" does not exist");
@@ -38,8 +38,8 @@ final class ScaleConverter {
             spec.put("replicas", desired.asInt(0));
         }
         ObjectNode status = scale.putObject("status");
-        status.put("replicas", at(object, paths.statusReplicas()).asInt(0));
-        String selector = paths.selector().isEmpty() ? "" : selector(at(object, paths.selector()));
+        status.put("replicas", valueAt(object, paths.statusReplicas()).asInt(0));
+        String selector = paths.selector().isEmpty() ? "" : formatSelector(valueAt(object, paths.selector()));
         if (!selector.isEmpty()) {
             status.put("selector", selector);
         }
@@ -47,7 +47,7 @@ final class ScaleConverter {
     }
 
     /** Sets the object's desired replica count. */
-    static void set(ObjectNode object, ScalePaths paths, int replicas) {
+    static void setReplicas(ObjectNode object, ScalePaths paths, int replicas) {
         ObjectNode at = object;
         List<String> path = paths.specReplicas();
         for (String name : path.subList(0, path.size() - 1)) {
@@ -64,7 +64,7 @@ final class ScaleConverter {
      * Formats a selector, which is a string in custom resources, a LabelSelector in workloads and a map in
      * ReplicationControllers.
      */
-    private static String selector(JsonNode selector) {
+    private static String formatSelector(JsonNode selector) {
         if (selector.isString()) {
             return selector.stringValue();
         }
@@ -77,7 +77,7 @@ final class ScaleConverter {
         return LabelSelector.ofLabels(labels).toString();
     }
 
-    static JsonNode at(JsonNode object, List<String> path) {
+    static JsonNode valueAt(JsonNode object, List<String> path) {
         JsonNode at = object;
         for (String name : path) {
             at = at.path(name);

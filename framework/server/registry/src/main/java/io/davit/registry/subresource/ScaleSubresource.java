@@ -54,7 +54,7 @@ public final class ScaleSubresource {
             new SingleVersion(KIND.apiVersion(), Type.builtIn(BuiltInSchemas.of(KIND)), new FieldSet());
     private static final ObjectNode EMPTY = codec().decode(Json.object()).object();
 
-    private static final TreeCodec READING = new TreeCodec() {
+    private static final TreeCodec TREE_CODEC = new TreeCodec() {
         @Override
         public Decoded decode(ObjectNode tree) {
             return toDecoded(codec().decode(tree));
@@ -66,8 +66,8 @@ public final class ScaleSubresource {
         }
 
         @Override
-        public String fit(ObjectNode patched) {
-            return codec().fit(patched);
+        public String coerce(ObjectNode patched) {
+            return codec().coerce(patched);
         }
     };
 
@@ -81,7 +81,7 @@ public final class ScaleSubresource {
 
     /** Returns an object's serialized Scale. */
     public byte[] of(ResourceTarget target, CachedObject cached) {
-        ObjectNode object = Json.parseObject(target.servedVersion().bytes(cached));
+        ObjectNode object = Json.parseObject(target.servedVersion().render(cached));
         return Json.bytes(ScaleConverter.of(
                 object, paths(target), target.servedVersion().definition().custom()));
     }
@@ -102,7 +102,7 @@ public final class ScaleSubresource {
                 target,
                 scale -> {
                     ObjectNode patched = ObjectUpdaters.applyPatch(
-                                    READING, patch, scale, options, first.getAndSet(false))
+                                    TREE_CODEC, patch, scale, options, first.getAndSet(false))
                             .object();
                     ObjectUpdaters.checkName(target, patched);
                     return patched;
@@ -124,8 +124,8 @@ public final class ScaleSubresource {
                     body.requireKind(KIND);
                     ObjectNode merged =
                             ManagedFields.apply(scale, body.object(), EMPTY.deepCopy(), VERSION, applier, force, now);
-                    body.report(options);
-                    if (target.servedVersion().definition().custom() && changes(scale, merged)) {
+                    body.reportStrictErrors(options);
+                    if (target.servedVersion().definition().custom() && hasChanged(scale, merged)) {
                         throw ApiException.badRequest(
                                 "the scale of a custom resource does not support server-side apply:"
                                         + " update or patch it, or apply the resource itself");
@@ -138,7 +138,7 @@ public final class ScaleSubresource {
     }
 
     /** Returns whether anything other than the managed fields changed. */
-    private static boolean changes(ObjectNode scale, ObjectNode merged) {
+    private static boolean hasChanged(ObjectNode scale, ObjectNode merged) {
         ObjectNode before = scale.deepCopy();
         ObjectNode after = merged.deepCopy();
         Meta.of(before).node().remove("managedFields");
@@ -154,16 +154,16 @@ public final class ScaleSubresource {
         ScalePaths paths = paths(target);
         WriteResult writeResult = writer.update(
                 target,
-                object -> Decoded.clean(applyScale(target, object, paths, change, options)),
+                object -> Decoded.withoutErrors(applyScale(target, object, paths, change, options)),
                 Precondition.NONE,
                 false,
-                facet(target, paths),
+                scaleView(target, paths),
                 options.withoutFieldManager());
         ObjectNode object = Json.parseObject(writeResult.json());
         return new WriteResult(Json.bytes(ScaleConverter.of(object, paths, false)), false);
     }
 
-    private static SubresourceView facet(ResourceTarget target, ScalePaths paths) {
+    private static SubresourceView scaleView(ResourceTarget target, ScalePaths paths) {
         return new SubresourceView() {
             @Override
             public ObjectNode of(ObjectNode served) {
@@ -172,7 +172,7 @@ public final class ScaleSubresource {
 
             @Override
             public void mergeInto(ObjectNode served, ObjectNode scale) {
-                ScaleConverter.set(served, paths, checkedReplicas(target, scale));
+                ScaleConverter.setReplicas(served, paths, checkedReplicas(target, scale));
             }
         };
     }
@@ -184,7 +184,7 @@ public final class ScaleSubresource {
             ScalePaths paths,
             UnaryOperator<ObjectNode> change,
             WriteOptions options) {
-        ScaleOwnership owners = owners(target, object);
+        ScaleOwnership owners = ownership(target, object);
         ObjectNode before = ScaleConverter.of(object, paths, false);
         Meta.of(before).node().set("managedFields", owners.ofScale());
         ObjectNode scale = change.apply(before.deepCopy());
@@ -214,7 +214,7 @@ public final class ScaleSubresource {
         if (!version.isEmpty()) {
             Meta.of(object).resourceVersion(version);
         }
-        ScaleConverter.set(object, paths, replicas);
+        ScaleConverter.setReplicas(object, paths, replicas);
         ArrayNode managers = owners.ofObject(
                 scale.path("metadata").path("managedFields"),
                 target.servedVersion().definition().kind().apiVersion());
@@ -238,7 +238,7 @@ public final class ScaleSubresource {
     }
 
     /** Returns the managers of the replicas field, whose path may differ between versions. */
-    private ScaleOwnership owners(ResourceTarget target, ObjectNode object) {
+    private ScaleOwnership ownership(ResourceTarget target, ObjectNode object) {
         Map<String, FieldSet> replicas = new HashMap<>();
         for (ServedVersion servedVersion : catalog.all()) {
             if (servedVersion.groupResource().equals(target.groupResource())) {

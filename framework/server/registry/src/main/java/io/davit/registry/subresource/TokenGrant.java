@@ -9,21 +9,21 @@ import java.util.Map;
  * The parameters of a service account token to issue.
  *
  * @param id the token's unique {@code jti} claim
- * @param bound the objects that the token is bound to, keyed by {@code pod}, {@code secret} or {@code node}
+ * @param boundObjects the objects that the token is bound to, keyed by {@code pod}, {@code secret} or {@code node}
  * @param warnAfter for a token with an extended lifetime, when its use starts to cause warnings; zero for never
  */
 public record TokenGrant(
         String id,
         String namespace,
         BoundObject account,
-        Map<String, BoundObject> bound,
+        Map<String, BoundObject> boundObjects,
         List<String> audiences,
-        Instant issued,
+        Instant issuedAt,
         Duration lifetime,
         Duration warnAfter) {
 
     public TokenGrant {
-        bound = Map.copyOf(bound);
+        boundObjects = Map.copyOf(boundObjects);
         audiences = List.copyOf(audiences);
     }
 

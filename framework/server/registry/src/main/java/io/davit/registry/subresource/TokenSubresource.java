@@ -43,12 +43,13 @@ import tools.jackson.databind.node.ObjectNode;
 public final class TokenSubresource {
 
     /** The default audience: this API server. */
-    public static final String API_SERVER = "https://kubernetes.default.svc";
+    public static final String API_SERVER_AUDIENCE = "https://kubernetes.default.svc";
 
     private static final GroupVersionKind KIND = new GroupVersionKind("authentication.k8s.io", "v1", "TokenRequest");
     private static final GroupResource KIND_AS_RESOURCE = new GroupResource(KIND.group(), KIND.kind());
-    private static final FieldPath SECONDS = FieldPath.of("spec", "expirationSeconds");
-    private static final Map<String, String> BINDABLE = Map.of("Pod", "pods", "Secret", "secrets", "Node", "nodes");
+    private static final FieldPath EXPIRATION_SECONDS_PATH = FieldPath.of("spec", "expirationSeconds");
+    private static final Map<String, String> BINDABLE_KINDS =
+            Map.of("Pod", "pods", "Secret", "secrets", "Node", "nodes");
 
     private static final long MIN_EXPIRATION_SECONDS = 600;
     private static final long MAX_EXPIRATION_SECONDS = 1L << 32;
@@ -56,7 +57,7 @@ public final class TokenSubresource {
 
     /* What admission asks for pods. Programs that read their token only once go on for a year; kubelet replaces it after an hour. */
     private static final long POD_EXPIRATION_SECONDS = 3607;
-    private static final Duration YEAR = Duration.ofDays(365);
+    private static final Duration EXTENDED_EXPIRATION = Duration.ofDays(365);
 
     private final AdmissionChain admission;
     private final Catalog catalog;
@@ -80,13 +81,13 @@ public final class TokenSubresource {
         meta.node().removeIf(field -> field.isContainer() && field.isEmpty());
         Attributes attributes = options.attributes(Operation.CREATE, account, request, null);
         admission.admit(attributes);
-        BoundObject owner = owner(account, meta);
+        BoundObject owner = resolveServiceAccount(account, meta);
         Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
         meta.name(account.name());
         meta.namespace(account.namespace());
         meta.set("uid", owner.uid());
         meta.set("creationTimestamp", now.toString());
-        ObjectNode spec = completed(request);
+        ObjectNode spec = defaultedSpec(request);
         admission.validate(attributes);
         String id = UUID.randomUUID().toString();
         request.set("status", status(id, account, owner, spec, now));
@@ -94,7 +95,7 @@ public final class TokenSubresource {
         return request;
     }
 
-    private BoundObject owner(ResourceTarget account, Meta requested) {
+    private BoundObject resolveServiceAccount(ResourceTarget account, Meta requested) {
         if (!requested.name().isEmpty() && !requested.name().equals(account.name())) {
             FieldErrors errors = new FieldErrors();
             errors.invalid(
@@ -119,12 +120,12 @@ public final class TokenSubresource {
     }
 
     /** Returns the spec with defaults applied. */
-    private static ObjectNode completed(ObjectNode request) {
+    private static ObjectNode defaultedSpec(ObjectNode request) {
         JsonNode requested = request.path("spec");
         JsonNode seconds = requested.path("expirationSeconds");
         ObjectNode spec = Json.object();
         if (requested.path("audiences").isEmpty()) {
-            spec.putArray("audiences").add(API_SERVER);
+            spec.putArray("audiences").add(API_SERVER_AUDIENCE);
         } else {
             spec.set("audiences", requested.path("audiences"));
         }
@@ -132,17 +133,17 @@ public final class TokenSubresource {
         JsonNode bound = requested.get("boundObjectRef");
         spec.set("boundObjectRef", bound == null ? NullNode.getInstance() : bound);
         request.set("spec", spec);
-        validate(spec.path("expirationSeconds").asLong());
+        validateExpiration(spec.path("expirationSeconds").asLong());
         return spec;
     }
 
-    private static void validate(long seconds) {
+    private static void validateExpiration(long seconds) {
         FieldErrors errors = new FieldErrors();
         if (seconds < MIN_EXPIRATION_SECONDS) {
-            errors.invalid(SECONDS, seconds, "may not specify a duration less than 10 minutes");
+            errors.invalid(EXPIRATION_SECONDS_PATH, seconds, "may not specify a duration less than 10 minutes");
         }
         if (seconds > MAX_EXPIRATION_SECONDS) {
-            errors.invalid(SECONDS, seconds, "may not specify a duration larger than 2^32 seconds");
+            errors.invalid(EXPIRATION_SECONDS_PATH, seconds, "may not specify a duration larger than 2^32 seconds");
         }
         if (!errors.isEmpty()) {
             throw ApiException.invalid(KIND.group(), KIND.kind(), "", errors.causes());
@@ -150,12 +151,13 @@ public final class TokenSubresource {
     }
 
     private ObjectNode status(String id, ResourceTarget account, BoundObject owner, ObjectNode spec, Instant now) {
-        Map<String, BoundObject> bound = bound(account, spec.path("boundObjectRef"));
+        Map<String, BoundObject> bound = resolveBoundObjects(account, spec.path("boundObjectRef"));
         List<String> audiences = new ArrayList<>();
         spec.path("audiences").forEach(each -> audiences.add(each.asString("")));
         long seconds = spec.path("expirationSeconds").asLong();
-        boolean extended =
-                bound.containsKey("pod") && seconds == POD_EXPIRATION_SECONDS && audiences.equals(List.of(API_SERVER));
+        boolean extended = bound.containsKey("pod")
+                && seconds == POD_EXPIRATION_SECONDS
+                && audiences.equals(List.of(API_SERVER_AUDIENCE));
         Duration requested = Duration.ofSeconds(seconds);
         String token = issuer.issue(new TokenGrant(
                 id,
@@ -164,7 +166,7 @@ public final class TokenSubresource {
                 bound,
                 audiences,
                 now,
-                extended ? YEAR : requested,
+                extended ? EXTENDED_EXPIRATION : requested,
                 extended ? requested : Duration.ZERO));
         return Json.object()
                 .put("token", token)
@@ -172,13 +174,13 @@ public final class TokenSubresource {
     }
 
     /** Resolves the bound object and, for a pod, its node. */
-    private Map<String, BoundObject> bound(ResourceTarget account, JsonNode reference) {
+    private Map<String, BoundObject> resolveBoundObjects(ResourceTarget account, JsonNode reference) {
         if (!reference.isObject()) {
             return Map.of();
         }
         String version = reference.path("apiVersion").asString("");
         String kind = reference.path("kind").asString("");
-        String resource = version.indexOf('/') < 0 ? BINDABLE.get(kind) : null;
+        String resource = version.indexOf('/') < 0 ? BINDABLE_KINDS.get(kind) : null;
         if (resource == null) {
             throw ApiException.badRequest("cannot bind token to object of type " + formatKind(version, kind));
         }

@@ -21,31 +21,31 @@ final class CacheCompression {
     private static final int MAX_SAMPLE_BYTES = 8 * 1024;
 
     private final List<byte[]> samples = new ArrayList<>();
-    private int sampled;
-    private long bytes;
+    private int sampledBytes;
+    private long totalBytes;
     private @Nullable CompressionDictionary dictionary;
 
     /** Accounts for a new object and returns the form in which to cache it. */
     synchronized CachedObject add(CachedObject object) {
-        bytes += object.size();
-        if (bytes <= THRESHOLD || !object.isReadable()) {
+        totalBytes += object.size();
+        if (totalBytes <= THRESHOLD || !object.isReadable()) {
             return object;
         }
-        if (sampled < TRAINING_BYTES) {
+        if (sampledBytes < TRAINING_BYTES) {
             sample(object.json());
         }
         return dictionary == null ? object : object.compressedBy(dictionary);
     }
 
     synchronized void remove(CachedObject object) {
-        bytes -= object.size();
+        totalBytes -= object.size();
     }
 
     private void sample(byte[] json) {
         byte[] sample = Arrays.copyOf(json, Math.min(json.length, MAX_SAMPLE_BYTES));
         samples.add(sample);
-        sampled += sample.length;
-        if (sampled >= TRAINING_BYTES) {
+        sampledBytes += sample.length;
+        if (sampledBytes >= TRAINING_BYTES) {
             try {
                 dictionary = CompressionDictionary.trainedOn(samples);
             } catch (LinkageError e) {

@@ -61,7 +61,7 @@ public final class CacheEvent {
 
     /** Returns the last state with this event's resourceVersion, as sent in DELETED events. */
     public @Nullable CachedObject deletedState() {
-        return previous == null ? null : previous.at(revision);
+        return previous == null ? null : previous.withRevision(revision);
     }
 
     public @Nullable CacheEvent next() {
@@ -83,7 +83,7 @@ public final class CacheEvent {
         return OVERHEAD_BYTES + (cached == null ? 0 : 2L * cached.size());
     }
 
-    void next(CacheEvent event) {
+    void setNext(CacheEvent event) {
         next = event;
     }
 
@@ -95,8 +95,8 @@ public final class CacheEvent {
      */
     public byte[] frame(Object kind, Supplier<byte[]> encoder) {
         int retained = 0;
-        for (Frame cached = frame; cached != null; cached = cached.other) {
-            if (cached.kind.equals(kind)) {
+        for (Frame cached = frame; cached != null; cached = cached.nextFrame) {
+            if (cached.cacheKey.equals(kind)) {
                 return cached.bytes;
             }
             retained++;
@@ -109,5 +109,5 @@ public final class CacheEvent {
     }
 
     private record Frame(
-            Object kind, byte[] bytes, @Nullable Frame other) {}
+            Object cacheKey, byte[] bytes, @Nullable Frame nextFrame) {}
 }

@@ -11,34 +11,34 @@ public final class CacheWatcher implements AutoCloseable {
 
     private final WatchCache cache;
     private final Runnable onEvent;
-    private final Replay older;
-    private final long after;
-    private volatile CacheEvent at;
+    private final Replay replay;
+    private final long startRevision;
+    private volatile CacheEvent position;
     private volatile boolean terminated;
     private volatile boolean behind;
 
     /**
-     * @param after the revision that the reader already has, which may come from another server and be ahead of this
+     * @param startRevision the revision that the reader already has, which may come from another server and be ahead of this
      *     cache
      */
-    CacheWatcher(WatchCache cache, Replay older, CacheEvent at, long after, Runnable onEvent) {
+    CacheWatcher(WatchCache cache, Replay replay, CacheEvent position, long startRevision, Runnable onEvent) {
         this.cache = cache;
-        this.older = older;
-        this.at = at;
-        this.after = after;
+        this.replay = replay;
+        this.position = position;
+        this.startRevision = startRevision;
         this.onEvent = onEvent;
     }
 
     /** The next change; null when there is none yet. */
     public @Nullable CacheEvent next() {
-        CacheEvent replayed = older.next();
+        CacheEvent replayed = replay.next();
         if (replayed != null) {
             return replayed;
         }
-        CacheEvent event = at.next();
+        CacheEvent event = position.next();
         while (event != null) {
-            at = event;
-            if (event.revision() > after) {
+            position = event;
+            if (event.revision() > startRevision) {
                 break;
             }
             event = event.next();
@@ -49,7 +49,7 @@ public final class CacheWatcher implements AutoCloseable {
     /** Returns the revision up to which all changes have been read. Valid right after {@link #next()} returns null. */
     public long revision() {
         long all = cache.logged();
-        return Math.max(after, at.next() == null ? all : at.revision());
+        return Math.max(startRevision, position.next() == null ? all : position.revision());
     }
 
     /** Returns whether the watch has terminated, because it was ended or fell behind. */
@@ -64,21 +64,21 @@ public final class CacheWatcher implements AutoCloseable {
 
     /** Returns whether {@link #next()} would return a change. */
     public boolean hasNext() {
-        return !older.isEmpty() || at.next() != null;
+        return !replay.isEmpty() || position.next() != null;
     }
 
     /** Returns whether the approximate size of the unread changes is within the given limit. */
     public boolean isBacklogWithin(long bytes) {
         long left = bytes;
-        for (CacheEvent event = at.next(); event != null && left >= 0; event = event.next()) {
+        for (CacheEvent event = position.next(); event != null && left >= 0; event = event.next()) {
             left -= event.weight();
         }
-        return left >= 0 && older.isEmpty();
+        return left >= 0 && replay.isEmpty();
     }
 
     /** The last event of the log that was read. */
     CacheEvent position() {
-        return at;
+        return position;
     }
 
     /** Notifies the reader of new events or a state change. */
@@ -87,7 +87,7 @@ public final class CacheWatcher implements AutoCloseable {
     }
 
     /** Terminates the watch for falling behind. Returns false if it had already terminated. */
-    boolean fallBehind() {
+    boolean terminateAsTooSlow() {
         if (terminated) {
             return false;
         }
@@ -98,14 +98,14 @@ public final class CacheWatcher implements AutoCloseable {
 
     void terminate() {
         terminated = true;
-        cache.forget(this);
+        cache.unregister(this);
         onEvent.run();
     }
 
     @Override
     public void close() {
         terminated = true;
-        cache.forget(this);
-        older.close();
+        cache.unregister(this);
+        replay.close();
     }
 }

@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class CachedObject {
 
     /** The first letter of {@code k8s:enc:}. */
-    private static final byte ENCRYPTED = 'k';
+    private static final byte ENCRYPTED_FIRST_BYTE = 'k';
 
     private final String key;
     private final long revision;
@@ -43,7 +43,7 @@ public final class CachedObject {
 
     /** Creates an instance from a store entry. */
     static CachedObject of(Entry entry) {
-        StoreException unreadable = entry.unreadable() == null ? encrypt(entry) : entry.unreadable();
+        StoreException unreadable = entry.unreadable() == null ? errorIfEncrypted(entry) : entry.unreadable();
         if (unreadable != null) {
             return new CachedObject(entry.key(), new byte[0], entry.createRevision(), entry.modRevision(), unreadable);
         }
@@ -52,9 +52,9 @@ public final class CachedObject {
     }
 
     /** Returns the error for an encrypted value that cannot be decrypted because encryption is not configured. */
-    private static @Nullable StoreException encrypt(Entry entry) {
+    private static @Nullable StoreException errorIfEncrypted(Entry entry) {
         byte[] value = entry.value();
-        return value.length > 0 && value[0] == ENCRYPTED
+        return value.length > 0 && value[0] == ENCRYPTED_FIRST_BYTE
                 ? new StoreException("unable to transform key " + Json.quote(entry.key())
                         + ": it is encrypted, and the server was started without --encryption-provider-config")
                 : null;
@@ -177,7 +177,7 @@ public final class CachedObject {
     }
 
     /** Returns a copy with another resourceVersion, for a DELETED event. */
-    CachedObject at(long otherRevision) {
+    CachedObject withRevision(long otherRevision) {
         byte[] other = StoredJson.withRevision(StoredJson.withoutRevision(json()), otherRevision);
         return new CachedObject(key, other, createRevision, otherRevision);
     }

@@ -9,7 +9,7 @@ import java.time.Duration;
 final class ChangeLog {
 
     /** The minimum retention of a change, memory permitting. */
-    private static final long KEEP_NANOS = Duration.ofSeconds(75).toNanos();
+    private static final long RETENTION_NANOS = Duration.ofSeconds(75).toNanos();
 
     private static final int MIN_EVENTS = 1_000;
     private static final int MAX_EVENTS = 50_000;
@@ -21,21 +21,21 @@ final class ChangeLog {
     private static final long MAX_BYTES = 32 << 20;
 
     private final ChangeLogBudget budget;
-    private final Runnable forgotten;
+    private final Runnable onEviction;
     private volatile CacheEvent oldest;
     private long bytes;
-    private volatile long forgottenUpTo;
-    private int events;
+    private volatile long evictedUpTo;
+    private int eventCount;
 
     /**
      * @param start the initial head, an event that all watchers have seen
-     * @param forgotten called after evicting changes that watches may not have read
+     * @param onEviction called after evicting changes that watches may not have read
      */
-    ChangeLog(CacheEvent start, ChangeLogBudget budget, Runnable forgotten) {
+    ChangeLog(CacheEvent start, ChangeLogBudget budget, Runnable onEviction) {
         this.oldest = start;
         this.budget = budget;
-        this.forgotten = forgotten;
-        budget.join(this);
+        this.onEviction = onEviction;
+        budget.register(this);
     }
 
     /** Returns the event before the oldest readable change. */
@@ -49,7 +49,7 @@ final class ChangeLog {
 
     /** Returns whether a change after this event was evicted. */
     boolean hasEvictedAfter(CacheEvent event) {
-        return event.sequence() < forgottenUpTo;
+        return event.sequence() < evictedUpTo;
     }
 
     /**
@@ -60,47 +60,48 @@ final class ChangeLog {
     void add(CacheEvent event, long slowest) {
         long dropped = 0;
         synchronized (this) {
-            events++;
+            eventCount++;
             bytes += event.weight();
-            while (events > 0 && shouldEvict(event.nanos()) && oldest.sequence() < slowest) {
-                dropped += drop();
+            while (eventCount > 0 && shouldEvict(event.nanos()) && oldest.sequence() < slowest) {
+                dropped += evictOldest();
             }
         }
         budget.add(event.weight() - dropped);
     }
 
     private boolean shouldEvict(long now) {
-        return bytes > MAX_BYTES || (events > MIN_EVENTS && (events > MAX_EVENTS || now - oldest.nanos() > KEEP_NANOS));
+        return bytes > MAX_BYTES
+                || (eventCount > MIN_EVENTS && (eventCount > MAX_EVENTS || now - oldest.nanos() > RETENTION_NANOS));
     }
 
     /** Evicts about the given number of bytes of the oldest changes. Returns false if there was nothing to evict. */
-    boolean forget(long max) {
+    boolean evict(long max) {
         long dropped = 0;
         synchronized (this) {
-            while (dropped < max && events > 0) {
-                dropped += drop();
+            while (dropped < max && eventCount > 0) {
+                dropped += evictOldest();
             }
-            forgottenUpTo = oldest.sequence();
+            evictedUpTo = oldest.sequence();
         }
-        budget.free(dropped);
-        forgotten.run();
+        budget.release(dropped);
+        onEviction.run();
         return dropped > 0;
     }
 
     /** Evicts the oldest change, which becomes the new head. */
-    private long drop() {
+    private long evictOldest() {
         CacheEvent next = oldest.next();
         if (next == null) {
-            events = 0;
+            eventCount = 0;
             return 0;
         }
         oldest = next;
-        events--;
+        eventCount--;
         bytes -= next.weight();
         return next.weight();
     }
 
     void close() {
-        budget.leave(this);
+        budget.unregister(this);
     }
 }

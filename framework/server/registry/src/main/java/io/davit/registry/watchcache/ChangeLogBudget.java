@@ -23,11 +23,11 @@ final class ChangeLogBudget {
         this.limit = limit;
     }
 
-    void join(ChangeLog log) {
+    void register(ChangeLog log) {
         logs.add(log);
     }
 
-    void leave(ChangeLog log) {
+    void unregister(ChangeLog log) {
         if (logs.remove(log)) {
             used.addAndGet(-log.bytes());
         }
@@ -40,7 +40,7 @@ final class ChangeLogBudget {
         }
     }
 
-    void free(long bytes) {
+    void release(long bytes) {
         used.addAndGet(-bytes);
     }
 
@@ -51,7 +51,7 @@ final class ChangeLogBudget {
             ChangeLog largest = logs.stream()
                     .max(Comparator.comparingLong(ChangeLog::bytes))
                     .orElse(null);
-            if (largest == null || !largest.forget(excess)) {
+            if (largest == null || !largest.evict(excess)) {
                 return;
             }
         }

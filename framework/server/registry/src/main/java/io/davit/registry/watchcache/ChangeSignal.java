@@ -6,19 +6,19 @@ import org.jspecify.annotations.Nullable;
 public final class ChangeSignal implements AutoCloseable {
 
     private final WatchCache cache;
-    private final Runnable changed;
+    private final Runnable onChange;
     private volatile @Nullable CacheWatcher watcher;
 
-    public ChangeSignal(WatchCache cache, Runnable changed) {
+    public ChangeSignal(WatchCache cache, Runnable onChange) {
         this.cache = cache;
-        this.changed = changed;
+        this.onChange = onChange;
     }
 
     /** Acknowledges all changes so far, so that the next one is signaled. Restarts the watch if it fell behind. */
     public void acknowledge() {
         CacheWatcher open = watcher;
         if (open == null || open.isTerminated()) {
-            watcher = cache.watch(cache.revision(), changed);
+            watcher = cache.watch(cache.revision(), onChange);
             return;
         }
         while (open.next() != null) {

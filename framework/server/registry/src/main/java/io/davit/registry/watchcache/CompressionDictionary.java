@@ -37,18 +37,18 @@ final class CompressionDictionary {
     }
 
     synchronized byte[] compress(byte[] plain) {
-        return contexts.writer.compress(plain);
+        return contexts.compressor.compress(plain);
     }
 
     /**
      * @param size the uncompressed size
      */
     byte[] decompress(byte[] compressed, int size) {
-        ZstdDecompressCtx reader = contexts.acquireReader();
+        ZstdDecompressCtx reader = contexts.acquireDecompressor();
         try {
             return reader.decompress(compressed, size);
         } finally {
-            contexts.idleReaders.add(reader);
+            contexts.idleDecompressors.add(reader);
             Reference.reachabilityFence(this);
         }
     }
@@ -56,27 +56,27 @@ final class CompressionDictionary {
     /** The native contexts, each used by one thread at a time. */
     private static final class Contexts {
 
-        private final ZstdDictCompress forWriting;
-        private final ZstdDictDecompress forReading;
-        private final ZstdCompressCtx writer;
-        private final Queue<ZstdDecompressCtx> idleReaders = new ConcurrentLinkedQueue<>();
+        private final ZstdDictCompress compressDictionary;
+        private final ZstdDictDecompress decompressDictionary;
+        private final ZstdCompressCtx compressor;
+        private final Queue<ZstdDecompressCtx> idleDecompressors = new ConcurrentLinkedQueue<>();
 
         Contexts(byte[] content) {
-            forWriting = new ZstdDictCompress(content, LEVEL);
-            forReading = new ZstdDictDecompress(content);
-            writer = new ZstdCompressCtx().loadDict(forWriting).setDictID(false);
+            compressDictionary = new ZstdDictCompress(content, LEVEL);
+            decompressDictionary = new ZstdDictDecompress(content);
+            compressor = new ZstdCompressCtx().loadDict(compressDictionary).setDictID(false);
         }
 
-        ZstdDecompressCtx acquireReader() {
-            ZstdDecompressCtx idle = idleReaders.poll();
-            return idle == null ? new ZstdDecompressCtx().loadDict(forReading) : idle;
+        ZstdDecompressCtx acquireDecompressor() {
+            ZstdDecompressCtx idle = idleDecompressors.poll();
+            return idle == null ? new ZstdDecompressCtx().loadDict(decompressDictionary) : idle;
         }
 
         void close() {
-            writer.close();
-            idleReaders.forEach(ZstdDecompressCtx::close);
-            forWriting.close();
-            forReading.close();
+            compressor.close();
+            idleDecompressors.forEach(ZstdDecompressCtx::close);
+            compressDictionary.close();
+            decompressDictionary.close();
         }
     }
 }

@@ -31,7 +31,7 @@ public interface ObjectView {
     }
 
     /** Renders several objects, preserving their order. */
-    default ServedObjects all(List<CachedObject> objects) {
+    default ServedObjects renderAll(List<CachedObject> objects) {
         ServedObjects all = new ServedObjects(objects);
         for (int i = 0; i < objects.size(); i++) {
             CachedObject object = objects.get(i);
@@ -46,7 +46,7 @@ public interface ObjectView {
     }
 
     /** Returns whether rendering may block on a conversion webhook. */
-    default boolean waits() {
+    default boolean mayBlock() {
         return false;
     }
 }

@@ -13,41 +13,42 @@ import org.jspecify.annotations.Nullable;
 final class PinnedSnapshots {
 
     private static final int MAX_SNAPSHOTS = 16;
-    private static final long KEEP_NANOS = Duration.ofMinutes(5).toNanos();
+    private static final long RETENTION_NANOS = Duration.ofMinutes(5).toNanos();
 
     /** The maximum size of the replaced objects that snapshots retain. */
     private static final long MAX_BYTES =
             Math.max(8L << 20, Runtime.getRuntime().maxMemory() / 16);
 
-    private final Map<Long, Pinned> states = new LinkedHashMap<>();
+    private final Map<Long, Pinned> snapshots = new LinkedHashMap<>();
 
     private long replacedBytes;
 
     synchronized void pin(long revision, SortedObjects objects) {
         evictOld();
-        states.putIfAbsent(revision, new Pinned(objects, System.nanoTime(), replacedBytes));
-        if (states.size() > MAX_SNAPSHOTS) {
-            states.remove(states.keySet().iterator().next());
+        snapshots.putIfAbsent(revision, new Pinned(objects, System.nanoTime(), replacedBytes));
+        if (snapshots.size() > MAX_SNAPSHOTS) {
+            snapshots.remove(snapshots.keySet().iterator().next());
         }
     }
 
     /** Records that an object of the given size was replaced or deleted. */
     synchronized void recordReplaced(long bytes) {
         replacedBytes += bytes;
-        if (!states.isEmpty()) {
+        if (!snapshots.isEmpty()) {
             evictOld();
         }
     }
 
     private void evictOld() {
         long now = System.nanoTime();
-        states.values()
-                .removeIf(
-                        pinned -> now - pinned.nanos > KEEP_NANOS || replacedBytes - pinned.replacedBytes > MAX_BYTES);
+        snapshots
+                .values()
+                .removeIf(pinned ->
+                        now - pinned.nanos > RETENTION_NANOS || replacedBytes - pinned.replacedBytes > MAX_BYTES);
     }
 
-    synchronized @Nullable SortedObjects at(long revision) {
-        Pinned pinned = states.get(revision);
+    synchronized @Nullable SortedObjects atRevision(long revision) {
+        Pinned pinned = snapshots.get(revision);
         return pinned == null ? null : pinned.objects;
     }
 

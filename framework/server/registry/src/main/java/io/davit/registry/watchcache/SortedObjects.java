@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A persistent map of objects, sorted by key. An update returns a new map that shares all but a few nodes, so readers
  * need no lock and a snapshot can be retained cheaply.
  *
- * <p>Lookups, updates and {@linkplain #before counting} take logarithmic time.
+ * <p>Lookups, updates and {@linkplain #countBefore counting} take logarithmic time.
  */
 final class SortedObjects {
 
@@ -74,20 +74,20 @@ final class SortedObjects {
     }
 
     /** How many keys are smaller than this one. */
-    int before(String key) {
-        return root.before(key);
+    int countBefore(String key) {
+        return root.countBefore(key);
     }
 
     /** Visits the objects in order from a key (inclusive), until the visitor returns false. */
-    void from(String key, Predicate<CachedObject> visitor) {
-        root.from(key, visitor);
+    void visitFrom(String key, Predicate<CachedObject> visitor) {
+        root.visitFrom(key, visitor);
     }
 
     private sealed interface Node {
 
         int size();
 
-        String first();
+        String firstKey();
 
         @Nullable
         CachedObject get(String key);
@@ -99,15 +99,15 @@ final class SortedObjects {
         @Nullable
         Node without(String key);
 
-        int before(String key);
+        int countBefore(String key);
 
-        boolean from(String key, Predicate<CachedObject> visitor);
+        boolean visitFrom(String key, Predicate<CachedObject> visitor);
 
         /** Returns the number of direct children or objects. */
         int width();
 
         /** Merges this node with its right sibling. */
-        Node join(Node right);
+        Node merge(Node right);
     }
 
     private record Leaf(CachedObject[] objects) implements Node {
@@ -123,7 +123,7 @@ final class SortedObjects {
         }
 
         @Override
-        public String first() {
+        public String firstKey() {
             return objects[0].key();
         }
 
@@ -157,18 +157,18 @@ final class SortedObjects {
             if (at < 0) {
                 return this;
             }
-            return objects.length == 1 ? null : new Leaf(removed(objects, at));
+            return objects.length == 1 ? null : new Leaf(removeAt(objects, at));
         }
 
         @Override
-        public int before(String key) {
+        public int countBefore(String key) {
             int at = find(key);
             return at >= 0 ? at : -at - 1;
         }
 
         @Override
-        public boolean from(String key, Predicate<CachedObject> visitor) {
-            for (int i = before(key); i < objects.length; i++) {
+        public boolean visitFrom(String key, Predicate<CachedObject> visitor) {
+            for (int i = countBefore(key); i < objects.length; i++) {
                 if (!visitor.test(objects[i])) {
                     return false;
                 }
@@ -177,7 +177,7 @@ final class SortedObjects {
         }
 
         @Override
-        public Node join(Node right) {
+        public Node merge(Node right) {
             return new Leaf(concat(objects, ((Leaf) right).objects));
         }
 
@@ -201,13 +201,13 @@ final class SortedObjects {
         }
     }
 
-    private record Branch(Node[] children, String[] firsts, int size) implements Node {
+    private record Branch(Node[] children, String[] firstKeys, int size) implements Node {
 
         static Branch of(Node[] children) {
             String[] firsts = new String[children.length];
             int size = 0;
             for (int i = 0; i < children.length; i++) {
-                firsts[i] = children[i].first();
+                firsts[i] = children[i].firstKey();
                 size += children[i].size();
             }
             return new Branch(children, firsts, size);
@@ -219,18 +219,18 @@ final class SortedObjects {
         }
 
         @Override
-        public String first() {
-            return firsts[0];
+        public String firstKey() {
+            return firstKeys[0];
         }
 
         @Override
         public @Nullable CachedObject get(String key) {
-            return children[child(key)].get(key);
+            return children[childIndex(key)].get(key);
         }
 
         @Override
         public Node[] with(CachedObject object) {
-            int at = child(object.key());
+            int at = childIndex(object.key());
             Node[] created = children[at].with(object);
             Node[] changed = children.clone();
             changed[at] = created[0];
@@ -247,13 +247,13 @@ final class SortedObjects {
 
         @Override
         public @Nullable Node without(String key) {
-            int at = child(key);
+            int at = childIndex(key);
             Node left = children[at].without(key);
             if (left == children[at]) {
                 return this;
             }
             if (left == null) {
-                return children.length == 1 ? null : of(removed(children, at));
+                return children.length == 1 ? null : of(removeAt(children, at));
             }
             Node[] changed = children.clone();
             changed[at] = left;
@@ -264,9 +264,9 @@ final class SortedObjects {
         }
 
         @Override
-        public int before(String key) {
-            int at = child(key);
-            int sum = children[at].before(key);
+        public int countBefore(String key) {
+            int at = childIndex(key);
+            int sum = children[at].countBefore(key);
             for (int i = 0; i < at; i++) {
                 sum += children[i].size();
             }
@@ -274,10 +274,10 @@ final class SortedObjects {
         }
 
         @Override
-        public boolean from(String key, Predicate<CachedObject> visitor) {
-            int start = child(key);
+        public boolean visitFrom(String key, Predicate<CachedObject> visitor) {
+            int start = childIndex(key);
             for (int i = start; i < children.length; i++) {
-                if (!children[i].from(key, visitor)) {
+                if (!children[i].visitFrom(key, visitor)) {
                     return false;
                 }
             }
@@ -285,13 +285,13 @@ final class SortedObjects {
         }
 
         @Override
-        public Node join(Node right) {
+        public Node merge(Node right) {
             return of(concat(children, ((Branch) right).children));
         }
 
         /** The child in which a key is or would be. */
-        private int child(String key) {
-            int at = Arrays.binarySearch(firsts, key);
+        private int childIndex(String key) {
+            int at = Arrays.binarySearch(firstKeys, key);
             return at >= 0 ? at : Math.max(0, -at - 2);
         }
 
@@ -299,8 +299,8 @@ final class SortedObjects {
         private static Node[] mergeSmallChild(Node[] children, int at) {
             for (int left = Math.max(0, at - 1); left <= Math.min(at, children.length - 2); left++) {
                 if (children[left].width() + children[left + 1].width() <= NODE_WIDTH) {
-                    Node[] fewer = removed(children, left + 1);
-                    fewer[left] = children[left].join(children[left + 1]);
+                    Node[] fewer = removeAt(children, left + 1);
+                    fewer[left] = children[left].merge(children[left + 1]);
                     return fewer;
                 }
             }
@@ -315,7 +315,7 @@ final class SortedObjects {
         return grown;
     }
 
-    private static <T> T[] removed(T[] array, int at) {
+    private static <T> T[] removeAt(T[] array, int at) {
         T[] fewer = Arrays.copyOf(array, array.length - 1);
         System.arraycopy(array, at + 1, fewer, at, array.length - at - 1);
         return fewer;

@@ -110,7 +110,7 @@ final class StoreHistory {
     private ApiException historyTooLarge(long after, long oldest) {
         GroupResource resource = resource();
         Metrics.TERMINATED_REQUESTS
-                .with("WATCH", resource.group(), "", resource.resource(), "", "", "apiserver", "410")
+                .withLabels("WATCH", resource.group(), "", resource.resource(), "", "", "apiserver", "410")
                 .increment();
         LOG.log(
                 Level.WARNING,

@@ -70,7 +70,7 @@ public final class StoredJson {
     /** The value of {@code metadata}, without parsing. */
     public static byte[] metadata(byte[] json) {
         int start = metadataOffset(json) + METADATA.length - 1;
-        return Arrays.copyOfRange(json, start, endOf(json, start));
+        return Arrays.copyOfRange(json, start, endOfValue(json, start));
     }
 
     /** Returns the JSON with empty {@code metadata.managedFields}, which often make up half of an object. */
@@ -78,18 +78,18 @@ public final class StoredJson {
         for (int at = metadataOffset(json) + METADATA.length; json[at] != '}'; ) {
             int behind = at + MANAGED_FIELDS.length;
             if (behind < json.length && Arrays.equals(json, at, behind, MANAGED_FIELDS, 0, MANAGED_FIELDS.length)) {
-                int closing = endOf(json, behind - 1) - 1;
+                int closing = endOfValue(json, behind - 1) - 1;
                 byte[] rest = Arrays.copyOf(json, json.length - (closing - behind));
                 System.arraycopy(json, closing, rest, behind, json.length - closing);
                 return rest;
             }
-            at = endOf(json, at);
+            at = endOfValue(json, at);
         }
         return json;
     }
 
     /** Returns the offset after the object, array or string that starts here, or the next offset for any other byte. */
-    private static int endOf(byte[] json, int start) {
+    private static int endOfValue(byte[] json, int start) {
         int end = start;
         int depth = 0;
         do {

@@ -39,7 +39,7 @@ public final class WatchCache implements AutoCloseable {
     private static final long MAX_LAG = 20_000;
 
     /** The shared memory budget of watches that replay old changes from the store. */
-    private static final MemoryBudget REPLAYS =
+    private static final MemoryBudget REPLAY_BUDGET =
             new MemoryBudget(Math.max(16L << 20, Runtime.getRuntime().maxMemory() / 16));
 
     private final Store store;
@@ -66,10 +66,10 @@ public final class WatchCache implements AutoCloseable {
         this.history = new StoreHistory(store, prefix);
         Scan<CachedObject> all = store.scan(prefix, entry -> compression.add(CachedObject.of(entry)));
         CacheEvent start = new CacheEvent(all.revision(), "", null, null, System.nanoTime(), 0);
-        log = new ChangeLog(start, memory, this::endThoseBehind);
+        log = new ChangeLog(start, memory, this::terminateSlowWatchers);
         state = new State(SortedObjects.of(all.items()), start, all.revision());
         logged = all.revision();
-        subscription = store.watch(prefix, all.revision(), new Feed());
+        subscription = store.watch(prefix, all.revision(), new StoreListener());
     }
 
     public static WatchCache open(Store store, String prefix) {
@@ -91,7 +91,7 @@ public final class WatchCache implements AutoCloseable {
     /** Counts the objects whose keys start with {@code under}, without scanning them. */
     public int size(String under) {
         SortedObjects objects = current().objects();
-        return objects.before(endOf(under)) - objects.before(under);
+        return objects.countBefore(prefixEnd(under)) - objects.countBefore(under);
     }
 
     /** Returns the latest state of all objects whose keys start with {@code under}, in key order, with its revision. */
@@ -109,7 +109,7 @@ public final class WatchCache implements AutoCloseable {
     public Snapshot list(String under, @Nullable String after, int limit, Predicate<CachedObject> desired) {
         State now = current();
         Snapshot page = page(now.objects(), under, after, limit, now.revision(), desired);
-        if (page.more()) {
+        if (page.hasMore()) {
             pinned.pin(now.revision(), now.objects());
         }
         return page;
@@ -121,7 +121,8 @@ public final class WatchCache implements AutoCloseable {
      */
     public Snapshot listAt(String under, @Nullable String after, int limit, long at, Predicate<CachedObject> desired) {
         State now = current();
-        SortedObjects then = now.newest().revision() <= at && at <= now.revision() ? now.objects() : pinned.at(at);
+        SortedObjects then =
+                now.newest().revision() <= at && at <= now.revision() ? now.objects() : pinned.atRevision(at);
         return then == null
                 ? history.list(under, after, limit, at, desired)
                 : page(then, under, after, limit, at, desired);
@@ -136,7 +137,7 @@ public final class WatchCache implements AutoCloseable {
             Predicate<CachedObject> desired) {
         List<CachedObject> page = new ArrayList<>(limit > 0 ? Math.min(limit, 1024) : 16);
         String[] next = new String[1];
-        objects.from(after == null ? under : after + '\0', object -> {
+        objects.visitFrom(after == null ? under : after + '\0', object -> {
             if (!object.key().startsWith(under)) {
                 return false;
             }
@@ -149,7 +150,7 @@ public final class WatchCache implements AutoCloseable {
             }
             return true;
         });
-        long remaining = next[0] == null ? 0 : objects.before(endOf(under)) - objects.before(next[0]);
+        long remaining = next[0] == null ? 0 : objects.countBefore(prefixEnd(under)) - objects.countBefore(next[0]);
         return new Snapshot(page, revision, next[0] != null, remaining);
     }
 
@@ -175,7 +176,7 @@ public final class WatchCache implements AutoCloseable {
     }
 
     /** Returns a counter that increases with every change, for invalidating derived data. */
-    public long changes() {
+    public long changeCount() {
         return current().newest().sequence();
     }
 
@@ -217,7 +218,7 @@ public final class WatchCache implements AutoCloseable {
      * The log may advance during the replay. Its events stay linked, so the watcher still starts where the replay ends.
      */
     private CacheWatcher watcherAt(long from, Runnable onEvent) {
-        Replay older = new Replay(REPLAYS);
+        Replay older = new Replay(REPLAY_BUDGET);
         try {
             CacheEvent at = log.oldest();
             if (from < at.revision()) {
@@ -234,12 +235,12 @@ public final class WatchCache implements AutoCloseable {
     }
 
     /** Atomically lists the matching objects and starts a watcher at that state. */
-    public Start listAndWatch(String under, Predicate<CachedObject> desired, Runnable onEvent) {
+    public ListAndWatch listAndWatch(String under, Predicate<CachedObject> desired, Runnable onEvent) {
         long before = restarted;
         State now = current();
-        Start start = new Start(
+        ListAndWatch start = new ListAndWatch(
                 page(now.objects(), under, null, 0, now.revision(), desired),
-                register(new CacheWatcher(this, new Replay(REPLAYS), now.newest(), now.revision(), onEvent)));
+                register(new CacheWatcher(this, new Replay(REPLAY_BUDGET), now.newest(), now.revision(), onEvent)));
         if (before != restarted) {
             start.watcher().terminate();
         }
@@ -250,7 +251,7 @@ public final class WatchCache implements AutoCloseable {
         return logged;
     }
 
-    void forget(CacheWatcher watcher) {
+    void unregister(CacheWatcher watcher) {
         watchers.remove(watcher);
     }
 
@@ -258,7 +259,7 @@ public final class WatchCache implements AutoCloseable {
      * Ends all watches and prevents resuming from before a revision, because objects are rendered differently from then
      * on.
      */
-    public void restart(long revision) {
+    public void restartWatches(long revision) {
         // later lists must return a resourceVersion from which a watch can start
         await(revision, MAX_RESTART_BACKOFF);
         restarted = revision;
@@ -271,10 +272,10 @@ public final class WatchCache implements AutoCloseable {
     }
 
     /** Ends the watches whose unread events were evicted from the log. */
-    private void endThoseBehind() {
+    private void terminateSlowWatchers() {
         int terminated = 0;
         for (CacheWatcher watcher : watchers) {
-            if (log.hasEvictedAfter(watcher.position()) && watcher.fallBehind()) {
+            if (log.hasEvictedAfter(watcher.position()) && watcher.terminateAsTooSlow()) {
                 terminated++;
             }
         }
@@ -285,7 +286,7 @@ public final class WatchCache implements AutoCloseable {
         if (watches > 0) {
             GroupResource resource = history.resource();
             Metrics.TERMINATED_WATCHERS
-                    .with(resource.group(), resource.resource())
+                    .withLabels(resource.group(), resource.resource())
                     .add(watches);
             LOG.log(
                     Level.WARNING,
@@ -312,7 +313,7 @@ public final class WatchCache implements AutoCloseable {
     }
 
     /** Returns the smallest string that is greater than all strings with the prefix. */
-    private static String endOf(String under) {
+    private static String prefixEnd(String under) {
         return under.substring(0, under.length() - 1) + (char) (under.charAt(under.length() - 1) + 1);
     }
 
@@ -325,7 +326,7 @@ public final class WatchCache implements AutoCloseable {
     }
 
     /** Applies changes from the store, one at a time. */
-    private final class Feed implements WatchListener {
+    private final class StoreListener implements WatchListener {
 
         @Override
         public void changed(Change change) {
@@ -335,7 +336,7 @@ public final class WatchCache implements AutoCloseable {
             for (CacheWatcher watcher : watchers) {
                 CacheEvent cacheEvent = watcher.position();
                 if (event.sequence() - cacheEvent.sequence() > MAX_LAG || log.hasEvictedAfter(cacheEvent)) {
-                    terminated += watcher.fallBehind() ? 1 : 0;
+                    terminated += watcher.terminateAsTooSlow() ? 1 : 0;
                 } else {
                     slowest = Math.min(slowest, cacheEvent.sequence());
                     watcher.signal();
@@ -383,7 +384,7 @@ public final class WatchCache implements AutoCloseable {
                             : now.objects().with(object),
                     event,
                     Math.max(now.revision(), change.revision()));
-            now.newest().next(event);
+            now.newest().setNext(event);
             logged = state.revision();
             return event;
         }
@@ -393,11 +394,11 @@ public final class WatchCache implements AutoCloseable {
     private record State(SortedObjects objects, CacheEvent newest, long revision) {}
 
     /**
-     * A page of objects at a revision. {@code more} is whether further keys follow, and {@code remaining} is their
+     * A page of objects at a revision. {@code hasMore} is whether further keys follow, and {@code remaining} is their
      * count, ignoring selectors.
      */
-    public record Snapshot(List<CachedObject> objects, long revision, boolean more, long remaining) {}
+    public record Snapshot(List<CachedObject> objects, long revision, boolean hasMore, long remaining) {}
 
     /** A state and the watcher that follows it. */
-    public record Start(Snapshot state, CacheWatcher watcher) {}
+    public record ListAndWatch(Snapshot state, CacheWatcher watcher) {}
 }

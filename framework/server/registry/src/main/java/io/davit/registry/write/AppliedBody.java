@@ -54,7 +54,7 @@ public record AppliedBody(ObjectNode object, List<String> problems) {
     }
 
     /** Reports the strict decoding errors according to {@code fieldValidation}. */
-    public void report(WriteOptions options) {
+    public void reportStrictErrors(WriteOptions options) {
         if (problems.isEmpty()) {
             return;
         }

@@ -36,7 +36,7 @@ final class Apply implements ObjectUpdater {
     }
 
     @Override
-    public boolean creates() {
+    public boolean createsIfMissing() {
         return target.subresource().isEmpty();
     }
 
@@ -46,14 +46,15 @@ final class Apply implements ObjectUpdater {
         var kind = target.servedVersion().definition().kind();
         body.requireKind(kind);
         Manager applier = Manager.applier(options.fieldManager(), kind.apiVersion(), target.subresource());
-        ObjectNode merged = ManagedFields.apply(existing, body.object(), codec.empty(), versions, applier, force, now);
+        ObjectNode merged =
+                ManagedFields.apply(existing, body.object(), codec.emptyObject(), versions, applier, force, now);
         if (!reported) {
             reported = true;
-            body.report(options);
+            body.reportStrictErrors(options);
         }
         ObjectNode object = codec.decodeApplied(merged).object();
         requireSameObject(existing, object);
-        return Decoded.clean(object);
+        return Decoded.withoutErrors(object);
     }
 
     private void requireSameObject(ObjectNode existing, ObjectNode object) {

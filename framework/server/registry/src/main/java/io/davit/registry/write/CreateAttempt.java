@@ -26,7 +26,7 @@ final class CreateAttempt extends WriteSteps {
                 target.servedVersion().codec().servedToWorking(decoded),
                 null,
                 options);
-        context.metadata().wipe(object);
+        context.metadata().wipeSystemFields(object);
     }
 
     String name() {
@@ -34,13 +34,13 @@ final class CreateAttempt extends WriteSteps {
     }
 
     @Override
-    void identify() {
+    void checkIdentity() {
         // there is no existing object to check
     }
 
     @Override
-    void completeMetadata() {
-        context.metadata().fill(object);
+    void fillSystemMetadata() {
+        context.metadata().fillSystemFields(object);
     }
 
     @Override

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public record DeleteRequest(
         @Nullable Long gracePeriodSeconds, @Nullable Propagation propagation, Precondition precondition) {
 
-    public static final DeleteRequest PLAIN = new DeleteRequest(null, null, Precondition.NONE);
+    public static final DeleteRequest DEFAULT = new DeleteRequest(null, null, Precondition.NONE);
 
     /** Validates the {@code propagationPolicy} of DeleteOptions, which is null if they have none. */
     public static void validatePropagation(@Nullable String policy, boolean hasOrphanDependents, FieldErrors errors) {

@@ -78,7 +78,7 @@ public final class Deleter {
                 throw ApiException.notFound(target.groupResource(), target.name());
             }
             ObjectNode old = target.servedVersion().codec().storedToWorking(current.tree());
-            check(target, deletion.precondition(), old);
+            checkPrecondition(target, deletion.precondition(), old);
             Attributes attributes = options.attributes(Operation.DELETE, target, name, null, old);
             admission.admit(attributes);
             admission.validate(attributes);
@@ -88,7 +88,7 @@ public final class Deleter {
                 case Done done -> {
                     return done.response();
                 }
-                case Lost lost -> current = CachedObject.of(lost.to());
+                case Conflict lost -> current = CachedObject.of(lost.stale());
             }
         }
         throw ApiException.conflict(
@@ -101,8 +101,8 @@ public final class Deleter {
         return DeletionRules.of(target.servedVersion().strategy());
     }
 
-    private static void check(ResourceTarget target, Precondition precondition, ObjectNode old) {
-        if (rules(target).marksItself()) {
+    private static void checkPrecondition(ResourceTarget target, Precondition precondition, ObjectNode old) {
+        if (rules(target).hasCustomDeletionMarking()) {
             precondition.checkUid(old, target.groupResource(), target.name());
         } else {
             precondition.check(old, target.servedVersion().definition().kind(), target.name());
@@ -124,11 +124,11 @@ public final class Deleter {
     public void deleteAll(
             ResourceTarget collection, List<CachedObject> objects, DeleteRequest deletion, WriteOptions options) {
         warn(collection, deletion, options);
-        Concurrently.map(objects, CONCURRENCY, object -> deletes(collection, object, deletion, options));
+        Concurrently.map(objects, CONCURRENCY, object -> deleteIfPresent(collection, object, deletion, options));
     }
 
     /** Returns whether the object still existed. */
-    private boolean deletes(
+    private boolean deleteIfPresent(
             ResourceTarget collection, CachedObject object, DeleteRequest deletion, WriteOptions options) {
         ServedVersion servedVersion = collection.servedVersion();
         ResourceTarget one =
@@ -149,9 +149,9 @@ public final class Deleter {
         return switch (plan) {
             case DeletionPlan.Leave leave -> new Done(toResult(target, old, render(target, current)));
             case DeletionPlan.Remove remove -> remove(target, current, old, options);
-            case DeletionPlan.Mark mark -> mark(target, current, mark.marked(), options);
+            case DeletionPlan.Mark mark -> markForDeletion(target, current, mark.marked(), options);
             case DeletionPlan.MarkAndRemove both -> {
-                Result marked = mark(target, current, both.marked(), options);
+                Result marked = markForDeletion(target, current, both.marked(), options);
                 if (options.dryRun() || !(marked instanceof Done)) {
                     yield marked;
                 }
@@ -161,7 +161,8 @@ public final class Deleter {
         };
     }
 
-    private Result mark(ResourceTarget target, CachedObject current, ObjectNode marked, WriteOptions options) {
+    private Result markForDeletion(
+            ResourceTarget target, CachedObject current, ObjectNode marked, WriteOptions options) {
         ServedVersion servedVersion = target.servedVersion();
         if (options.dryRun()) {
             byte[] json = WriteResponses.of(servedVersion, marked, Long.toString(current.revision()));
@@ -174,7 +175,7 @@ public final class Deleter {
             case Outcome.Committed done ->
                 new Done(toResult(
                         target, marked, WriteResponses.renderStored(servedVersion, marked, bytes, done.revision())));
-            case Outcome.Stale stale -> new Lost(stale);
+            case Outcome.Stale stale -> new Conflict(stale);
         };
     }
 
@@ -185,7 +186,7 @@ public final class Deleter {
             Outcome outcome = authors.write(
                     target.servedVersion().stored().store(), current.key(), current.revision(), null, options);
             if (outcome instanceof Outcome.Stale stale) {
-                return new Lost(stale);
+                return new Conflict(stale);
             }
             if (outcome instanceof Outcome.Committed committed) {
                 revision = committed.revision();
@@ -197,7 +198,7 @@ public final class Deleter {
     }
 
     private static byte[] render(ResourceTarget target, CachedObject object) {
-        return target.servedVersion().bytes(object);
+        return target.servedVersion().render(object);
     }
 
     private static DeleteResult toResult(ResourceTarget target, ObjectNode object, byte[] json) {
@@ -208,5 +209,5 @@ public final class Deleter {
 
     private record Done(DeleteResult response) implements Result {}
 
-    private record Lost(Outcome.Stale to) implements Result {}
+    private record Conflict(Outcome.Stale stale) implements Result {}
 }

@@ -34,19 +34,19 @@ sealed interface DeletionPlan {
         rules.beforeDelete(next);
         List<String> finalizers = finalizers(Meta.of(next).finalizers(), rules, request.propagation());
         Meta.of(next).finalizers(finalizers);
-        boolean held = !finalizers.isEmpty() || !rules.finishesByUpdate(next);
+        boolean held = !finalizers.isEmpty() || !rules.shouldDeleteDuringUpdate(next);
         Long grace = rules.gracePeriod(object, request.gracePeriodSeconds());
         if (grace != null && isPending(object, grace, request)) {
             return next.equals(object) ? new Leave() : new Mark(next);
         }
         if (grace != null) {
-            mark(next, rules, grace, now);
+            markForDeletion(next, rules, grace, now);
             return grace > 0 || held ? new Mark(next) : new MarkAndRemove(next);
         }
-        if (!held && !rules.marksItself()) {
+        if (!held && !rules.hasCustomDeletionMarking()) {
             return new Remove();
         }
-        mark(next, rules, 0, now);
+        markForDeletion(next, rules, 0, now);
         if (!held) {
             return new MarkAndRemove(next);
         }
@@ -63,11 +63,11 @@ sealed interface DeletionPlan {
         return request.gracePeriodSeconds() == null || grace >= running;
     }
 
-    private static void mark(ObjectNode object, DeletionRules rules, long grace, Instant now) {
+    private static void markForDeletion(ObjectNode object, DeletionRules rules, long grace, Instant now) {
         Meta meta = Meta.of(object);
         if (meta.isTerminating()) {
             Long before = meta.deletionGracePeriodSeconds();
-            if (before == null && grace == 0 && rules.finishesByUpdate(object)) {
+            if (before == null && grace == 0 && rules.shouldDeleteDuringUpdate(object)) {
                 // an object that its own kind marked as terminating is now deleted like any other
                 meta.node().put("deletionGracePeriodSeconds", 0);
             }
@@ -81,7 +81,7 @@ sealed interface DeletionPlan {
         meta.set(
                 "deletionTimestamp",
                 now.plusSeconds(grace).truncatedTo(ChronoUnit.SECONDS).toString());
-        if (!rules.marksItself()) {
+        if (!rules.hasCustomDeletionMarking()) {
             meta.node().put("deletionGracePeriodSeconds", grace);
             if (meta.generation() > 0) {
                 meta.generation(meta.generation() + 1);
@@ -94,7 +94,7 @@ sealed interface DeletionPlan {
             List<String> existing, DeletionRules rules, DeleteRequest.@Nullable Propagation propagation) {
         List<String> next = new ArrayList<>(existing);
         next.removeAll(List.of("orphan", "foregroundDeletion"));
-        if (!rules.hasDependents()) {
+        if (!rules.canHaveDependents()) {
             return next.size() == existing.size() ? existing : next;
         }
         switch (propagation) {

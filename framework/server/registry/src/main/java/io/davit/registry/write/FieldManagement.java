@@ -26,7 +26,7 @@ record FieldManagement(Catalog catalog) {
         }
         ServedVersion servedVersion = target.servedVersion();
         VersionCodec codec = servedVersion.codec();
-        ObjectNode before = old == null ? codec.empty() : codec.workingToServed(old.deepCopy());
+        ObjectNode before = old == null ? codec.emptyObject() : codec.workingToServed(old.deepCopy());
         ObjectNode after = codec.workingToServed(object.deepCopy());
         JsonNode sent = object.path("metadata").get("managedFields");
         if (sent != null) {

@@ -16,7 +16,7 @@ public interface ObjectUpdater {
     Decoded apply(ObjectNode existing);
 
     /** Returns whether a missing object is created, starting from an empty object of its kind. */
-    default boolean creates() {
+    default boolean createsIfMissing() {
         return false;
     }
 }

@@ -35,7 +35,7 @@ public final class ObjectUpdaters {
         Decoded decoded = target.servedVersion().codec().decode(body);
         StrictDecoding.apply(target.servedVersion().definition().kind(), decoded, options);
         checkName(target, decoded.object());
-        return existing -> Decoded.clean(decoded.object().deepCopy());
+        return existing -> Decoded.withoutErrors(decoded.object().deepCopy());
     }
 
     /** Returns the update for a PATCH. Errors are detected on each attempt, but warnings are sent only once. */
@@ -65,14 +65,14 @@ public final class ObjectUpdaters {
         Supplier<String> errorValue = () -> patch.errorValue(kind.inApiOrder(before));
         Decoded decoded = decode(kind, patch, patched, errorValue);
         if (report) {
-            report(patched, patch, decoded, errorValue, options);
+            reportStrictErrors(patched, patch, decoded, errorValue, options);
         }
         return decoded;
     }
 
     /** Decodes the patched object. If it is invalid, the error blames the patch instead of the request body. */
     private static Decoded decode(TreeCodec kind, Patch patch, ObjectNode patched, Supplier<String> errorValue) {
-        if (isUnknown(kind, patch, patched)) {
+        if (lacksRequiredApiVersion(kind, patch, patched)) {
             List<String> unknown = patched.propertyNames().stream()
                     .filter(name -> !name.equals("apiVersion") && !name.equals("kind"))
                     .sorted()
@@ -97,7 +97,7 @@ public final class ObjectUpdaters {
     }
 
     /** Without an apiVersion, upstream treats all fields as unknown. */
-    private static boolean isUnknown(TreeCodec kind, Patch patch, ObjectNode patched) {
+    private static boolean lacksRequiredApiVersion(TreeCodec kind, Patch patch, ObjectNode patched) {
         JsonNode version = patched.path("apiVersion");
         boolean none = version.isMissingNode()
                 || version.isNull()
@@ -127,7 +127,7 @@ public final class ObjectUpdaters {
                 : BODY_ERROR_PREFIX.matcher(rejection).replaceFirst("");
     }
 
-    private static void report(
+    private static void reportStrictErrors(
             ObjectNode patched, Patch patch, Decoded decoded, Supplier<String> errorValue, WriteOptions options) {
         List<String> problems = Stream.concat(
                         patch.problems().stream(), decoded.warnings().stream().sorted())

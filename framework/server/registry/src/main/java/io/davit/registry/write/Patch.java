@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
 public sealed interface Patch {
 
     /** A Scale has no lists, so a strategic merge needs no schema details. */
-    Schema SCALE = Schema.builder().type("object").build();
+    Schema SCALE_SCHEMA = Schema.builder().type("object").build();
 
     ObjectNode applyTo(ObjectNode object);
 
@@ -49,30 +49,30 @@ public sealed interface Patch {
     /** Parses a patch for the scale subresource, which supports strategic merge patches if its resource does. */
     static Patch parseForScale(String mediaType, byte[] document, ServedVersion servedVersion) {
         return parse(
-                mediaType, document, servedVersion, servedVersion.definition().custom() ? null : SCALE);
+                mediaType, document, servedVersion, servedVersion.definition().custom() ? null : SCALE_SCHEMA);
     }
 
     private static Patch parse(
             String mediaType, byte[] document, ServedVersion servedVersion, @Nullable Schema schema) {
         return switch (mediaType) {
-            case "application/json-patch+json" -> readable(() -> Plain.of(JsonPatch.parse(document)));
-            case "application/merge-patch+json" -> readable(() -> Plain.of(MergePatch.parse(document)));
+            case "application/json-patch+json" -> deferParseError(() -> Schemaless.of(JsonPatch.parse(document)));
+            case "application/merge-patch+json" -> deferParseError(() -> Schemaless.of(MergePatch.parse(document)));
             case "application/strategic-merge-patch+json" -> {
                 if (schema == null) {
                     throw unsupported(servedVersion);
                 }
-                yield readable(() -> new Strategic(StrategicMergePatch.parse(document), schema));
+                yield deferParseError(() -> new Strategic(StrategicMergePatch.parse(document), schema));
             }
             default -> throw unsupported(servedVersion);
         };
     }
 
     /** Defers a parse error until the patch is applied, so that a missing object is reported first. */
-    private static Patch readable(Supplier<Patch> document) {
+    private static Patch deferParseError(Supplier<Patch> document) {
         try {
             return document.get();
         } catch (ApiException e) {
-            return new Unreadable(e);
+            return new Malformed(e);
         }
     }
 
@@ -87,7 +87,7 @@ public sealed interface Patch {
     }
 
     /** A patch that could not be parsed. */
-    record Unreadable(ApiException cause) implements Patch {
+    record Malformed(ApiException cause) implements Patch {
         @Override
         public ObjectNode applyTo(ObjectNode object) {
             throw cause;
@@ -105,15 +105,16 @@ public sealed interface Patch {
     }
 
     /** A patch that needs no schema: a JSON patch (RFC 6902) or a merge patch (RFC 7386). */
-    record Plain(UnaryOperator<ObjectNode> patch, Function<ObjectNode, String> shower, List<String> problems)
+    record Schemaless(
+            UnaryOperator<ObjectNode> patch, Function<ObjectNode, String> errorFormatter, List<String> problems)
             implements Patch {
 
-        static Plain of(JsonPatch patch) {
-            return new Plain(patch::applyTo, patch::shown, patch.problems());
+        static Schemaless of(JsonPatch patch) {
+            return new Schemaless(patch::applyTo, patch::shown, patch.problems());
         }
 
-        static Plain of(MergePatch patch) {
-            return new Plain(patch::applyTo, patch::shown, patch.problems());
+        static Schemaless of(MergePatch patch) {
+            return new Schemaless(patch::applyTo, patch::shown, patch.problems());
         }
 
         @Override
@@ -123,7 +124,7 @@ public sealed interface Patch {
 
         @Override
         public String errorValue(ObjectNode object) {
-            return shower.apply(object);
+            return errorFormatter.apply(object);
         }
     }
 
@@ -141,7 +142,7 @@ public sealed interface Patch {
 
         @Override
         public String problem(ObjectNode patched, TreeCodec kind) {
-            return kind.fit(patched);
+            return kind.coerce(patched);
         }
 
         @Override

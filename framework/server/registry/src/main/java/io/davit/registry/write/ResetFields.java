@@ -18,7 +18,7 @@ final class ResetFields {
     private static final FieldSet SPEC_AND_METADATA = FieldSet.ofFields("spec", "metadata");
 
     /** The groups in which all status writes preserve the metadata. */
-    private static final Set<String> KEEP_METADATA = Set.of(
+    private static final Set<String> METADATA_PRESERVING_GROUPS = Set.of(
             "resource.k8s.io",
             "flowcontrol.apiserver.k8s.io",
             "internal.apiserver.k8s.io",
@@ -27,7 +27,7 @@ final class ResetFields {
             "storagemigration.k8s.io");
 
     /** The status writes that reset other fields than just the spec. */
-    private static final Map<GroupResource, FieldSet> STATUS_WRITES = Map.of(
+    private static final Map<GroupResource, FieldSet> STATUS_RESET_FIELDS = Map.of(
             new GroupResource("apps", "deployments"),
             FieldSet.ofFields("spec", "metadata.labels"),
             new GroupResource("", "pods"),
@@ -48,11 +48,12 @@ final class ResetFields {
         boolean requests = resource.equals(new GroupResource("certificates.k8s.io", "certificatesigningrequests"));
         return switch (target.subresource()) {
             case "status" -> {
-                FieldSet other = STATUS_WRITES.get(resource);
+                FieldSet other = STATUS_RESET_FIELDS.get(resource);
                 if (other != null) {
                     yield other;
                 }
-                boolean all = target.servedVersion().definition().custom() || KEEP_METADATA.contains(resource.group());
+                boolean all = target.servedVersion().definition().custom()
+                        || METADATA_PRESERVING_GROUPS.contains(resource.group());
                 yield all ? SPEC_AND_METADATA : SPEC;
             }
             case "approval" -> FieldSet.ofFields("spec", "status.certificate");

@@ -17,13 +17,13 @@ final class SizeLimits {
     /** The headroom for updates, so that a status or finalizer can be added to an object of the maximum size. */
     private static final int UPDATE_HEADROOM = 64 * 1024;
 
-    private static final int MAX_ON_ETCD = 3 * 1024 * 1024 / 2;
+    private static final int MAX_ETCD_BYTES = 3 * 1024 * 1024 / 2;
 
-    private volatile boolean asOnEtcd;
+    private volatile boolean etcdLimitEnforced;
 
     /** Rejects objects that exceed etcd's limit, instead of warning about them. */
-    void rejectAsOnEtcd() {
-        asOnEtcd = true;
+    void enforceEtcdLimit() {
+        etcdLimitEnforced = true;
     }
 
     void checkNew(byte[] stored, WriteOptions options) {
@@ -41,13 +41,13 @@ final class SizeLimits {
                     "Request entity too large: the object is " + stored.length
                             + " bytes with its defaults and managed fields, limit is " + max);
         }
-        if (stored.length > MAX_ON_ETCD) {
-            if (asOnEtcd && !options.dryRun()) {
+        if (stored.length > MAX_ETCD_BYTES) {
+            if (etcdLimitEnforced && !options.dryRun()) {
                 throw new ApiException(Reason.UNKNOWN, "etcdserver: request is too large");
             }
             options.warn()
                     .accept("the object is " + stored.length + " bytes: etcd-backed clusters reject more than "
-                            + MAX_ON_ETCD);
+                            + MAX_ETCD_BYTES);
         }
     }
 }

@@ -26,13 +26,13 @@ import tools.jackson.databind.node.ObjectNode;
 /** One attempt to update an object. */
 final class UpdateAttempt extends WriteSteps {
 
-    static final String MODIFIED =
+    static final String CONFLICT_MESSAGE =
             "the object has been modified; please apply your changes to the latest version and try again";
     private static final List<String> SYSTEM_FIELDS = List.of("uid", "deletionTimestamp", "deletionGracePeriodSeconds");
 
     private final CachedObject current;
     private final ObjectNode old;
-    private final boolean put;
+    private final boolean isPut;
     private final @Nullable SubresourceView subresourceView;
     private boolean unchanged;
 
@@ -46,8 +46,8 @@ final class UpdateAttempt extends WriteSteps {
         super(context, request.target(), strategy, object, old, request.options());
         this.current = current;
         this.old = old;
-        this.put = request.put();
-        this.subresourceView = request.facet();
+        this.isPut = request.isPut();
+        this.subresourceView = request.subresourceView();
     }
 
     /** Computes the new object from the current one. */
@@ -57,24 +57,24 @@ final class UpdateAttempt extends WriteSteps {
         ObjectNode old = codec.storedToWorking(current.tree());
         request.precondition().check(old, target.servedVersion().definition().kind(), target.name());
         ObjectNode changed =
-                request.change().apply(codec.workingToServed(old.deepCopy())).object();
+                request.updater().apply(codec.workingToServed(old.deepCopy())).object();
         return new UpdateAttempt(context, request, strategy, current, old, codec.servedToWorking(changed));
     }
 
     /** Checks the resourceVersion, UID, name and namespace that the client sent. */
     @Override
-    void identify() {
-        OwnerReferences.dropDuplicates(object, put, options.warn());
+    void checkIdentity() {
+        OwnerReferences.dropDuplicates(object, isPut, options.warn());
         Meta sent = Meta.of(object);
         requireNamespace(target, sent);
-        if (put && !sent.uid().isEmpty() && !sent.uid().equals(Meta.of(old).uid())) {
+        if (isPut && !sent.uid().isEmpty() && !sent.uid().equals(Meta.of(old).uid())) {
             throw uidConflict(target, sent.uid(), Meta.of(old).uid());
         }
         String version = sent.resourceVersion();
         if (version.isEmpty() || version.equals("0")) {
-            requireUnconditional();
+            requireUnconditionalUpdateAllowed();
         } else if (!version.equals(Long.toString(current.revision()))) {
-            throw ApiException.conflict(target.groupResource(), target.name(), MODIFIED);
+            throw ApiException.conflict(target.groupResource(), target.name(), CONFLICT_MESSAGE);
         }
     }
 
@@ -87,8 +87,8 @@ final class UpdateAttempt extends WriteSteps {
                         + ", UID in object meta: " + actual);
     }
 
-    private void requireUnconditional() {
-        if (servedVersion.definition().needsVersion()) {
+    private void requireUnconditionalUpdateAllowed() {
+        if (servedVersion.definition().requiresResourceVersion()) {
             FieldErrors errors = new FieldErrors();
             errors.invalid(FieldPath.of("metadata", "resourceVersion"), 0, "must be specified for an update");
             GroupResource resource = target.groupResource();
@@ -97,7 +97,7 @@ final class UpdateAttempt extends WriteSteps {
     }
 
     @Override
-    void admitAndChange() {
+    void runMutatingAdmission() {
         Attributes attributes = attributes();
         context.admission().admit(attributes);
         mergeIntoParent(attributes.object());
@@ -120,7 +120,7 @@ final class UpdateAttempt extends WriteSteps {
 
     /** Carries over the server-generated metadata, which clients may omit. */
     @Override
-    void completeMetadata() {
+    void fillSystemMetadata() {
         ObjectNode now = Meta.of(object).node();
         ObjectNode was = Meta.of(old).node();
         for (String field : SYSTEM_FIELDS) {
@@ -164,7 +164,7 @@ final class UpdateAttempt extends WriteSteps {
         if (unchanged || options.dryRun()) {
             return new Outcome.Committed(current.revision());
         }
-        boolean finished = isFinished();
+        boolean finished = completesDeletion();
         if (!finished) {
             context.limits().checkUpdate(bytes, options);
         }
@@ -176,13 +176,13 @@ final class UpdateAttempt extends WriteSteps {
     }
 
     /** Returns whether this update removes the last finalizer of a terminating object. */
-    private boolean isFinished() {
+    private boolean completesDeletion() {
         Meta meta = Meta.of(object);
         Long grace = meta.deletionGracePeriodSeconds();
         return meta.isTerminating()
                 && meta.finalizers().isEmpty()
                 && (grace == null || grace == 0)
-                && DeletionRules.of(servedVersion.strategy()).finishesByUpdate(object);
+                && DeletionRules.of(servedVersion.strategy()).shouldDeleteDuringUpdate(object);
     }
 
     private boolean isUnchanged() {
@@ -213,10 +213,13 @@ final class UpdateAttempt extends WriteSteps {
         return subresourceView == null
                 ? options.attributes(Operation.UPDATE, target, object, old)
                 : options.attributes(
-                        Operation.UPDATE, target, part(subresourceView, object), part(subresourceView, old));
+                        Operation.UPDATE,
+                        target,
+                        extractSubresource(subresourceView, object),
+                        extractSubresource(subresourceView, old));
     }
 
-    private ObjectNode part(SubresourceView of, ObjectNode parent) {
+    private ObjectNode extractSubresource(SubresourceView of, ObjectNode parent) {
         return of.of(codec.workingToServed(parent.deepCopy()));
     }
 
@@ -224,10 +227,10 @@ final class UpdateAttempt extends WriteSteps {
         byte[] json;
         // kube-apiserver drops selfLink in its storage layer, which a dry run does not reach.
         if (unchanged && !(options.dryRun() && object.path("metadata").has("selfLink"))) {
-            json = servedVersion.bytes(current);
+            json = servedVersion.render(current);
         } else if (options.dryRun()) {
             json = WriteResponses.renderUnstored(servedVersion, object, bytes, Long.toString(revision));
-        } else if (isFinished()) {
+        } else if (completesDeletion()) {
             // an object that an update deletes keeps its last stored resourceVersion
             json = WriteResponses.renderUnstored(servedVersion, object, bytes, Long.toString(current.revision()));
         } else {

@@ -6,15 +6,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * A request to update an existing object.
  *
- * @param change computes the new object from the current one; called again after a conflict
+ * @param updater computes the new object from the current one; called again after a conflict
  * @param precondition the preconditions on the current object
- * @param put whether the client sent the whole object, in which case its UID is a precondition and it may be created
- * @param facet the subresource view that admission sees; null for the object itself
+ * @param isPut whether the client sent the whole object, in which case its UID is a precondition and it may be created
+ * @param subresourceView the subresource view that admission sees; null for the object itself
  */
 record UpdateRequest(
         ResourceTarget target,
-        ObjectUpdater change,
+        ObjectUpdater updater,
         Precondition precondition,
-        boolean put,
-        @Nullable SubresourceView facet,
+        boolean isPut,
+        @Nullable SubresourceView subresourceView,
         WriteOptions options) {}

@@ -13,8 +13,8 @@ import java.util.Map;
 record WriteContext(
         AdmissionChain admission,
         Map<GroupResource, WriteHook> hooks,
-        NewMetadata metadata,
-        FieldManagement managers,
+        MetadataInitializer metadata,
+        FieldManagement fieldManagement,
         SizeLimits limits,
         RevisionAuthors authors) {
 

@@ -19,7 +19,7 @@ final class WriteResponses {
     static byte[] renderStored(ServedVersion servedVersion, ObjectNode working, byte[] stored, long revision) {
         ObjectView view = servedVersion.codec().view();
         if (!view.rendersStored()) {
-            if (!servedVersion.codec().readsBackUnchanged(working)) {
+            if (!servedVersion.codec().roundTrips(working)) {
                 ObjectNode response = servedVersion.codec().toResponse(working, stored);
                 if (!Arrays.equals(Json.bytes(response), stored)) {
                     return bytes(response, Long.toString(revision));

@@ -22,17 +22,17 @@ abstract sealed class WriteSteps permits CreateAttempt, UpdateAttempt {
 
     /** The steps of a write, in order. */
     private static final List<Consumer<WriteSteps>> STEPS = List.of(
-            WriteSteps::identify,
-            WriteSteps::fillDefaults,
-            WriteSteps::recordManager,
-            WriteSteps::admitAndChange,
-            WriteSteps::fillDefaults,
-            WriteSteps::completeMetadata,
+            WriteSteps::checkIdentity,
+            WriteSteps::setDefaults,
+            WriteSteps::updateManagedFields,
+            WriteSteps::runMutatingAdmission,
+            WriteSteps::setDefaults,
+            WriteSteps::fillSystemMetadata,
             WriteSteps::reserve,
             WriteSteps::prepare,
             WriteSteps::validate,
             WriteSteps::warn,
-            WriteSteps::admit,
+            WriteSteps::runValidatingAdmission,
             WriteSteps::store);
 
     final WriteContext context;
@@ -46,7 +46,7 @@ abstract sealed class WriteSteps permits CreateAttempt, UpdateAttempt {
     final ObjectNode object;
 
     /** The existing object; null for a create. */
-    final @Nullable ObjectNode before;
+    final @Nullable ObjectNode oldObject;
 
     /** The bytes that were written, or would have been in a dry run. */
     byte[] bytes = {};
@@ -62,7 +62,7 @@ abstract sealed class WriteSteps permits CreateAttempt, UpdateAttempt {
             ResourceTarget target,
             Strategy strategy,
             ObjectNode object,
-            @Nullable ObjectNode before,
+            @Nullable ObjectNode oldObject,
             WriteOptions options) {
         this.context = context;
         this.target = target;
@@ -70,7 +70,7 @@ abstract sealed class WriteSteps permits CreateAttempt, UpdateAttempt {
         this.codec = servedVersion.codec();
         this.strategy = strategy;
         this.object = object;
-        this.before = before;
+        this.oldObject = oldObject;
         this.options = options;
     }
 
@@ -100,33 +100,33 @@ abstract sealed class WriteSteps permits CreateAttempt, UpdateAttempt {
     }
 
     /** Checks the object's identity and preconditions. */
-    abstract void identify();
+    abstract void checkIdentity();
 
-    private void fillDefaults() {
-        strategy.defaults(object);
+    private void setDefaults() {
+        strategy.setDefaults(object);
     }
 
-    private void recordManager() {
-        context.managers()
-                .record(target, before, object, options, context.metadata().now());
+    private void updateManagedFields() {
+        context.fieldManagement()
+                .record(target, oldObject, object, options, context.metadata().now());
     }
 
     /** Mutating admission. */
-    void admitAndChange() {
+    void runMutatingAdmission() {
         context.admission().admit(attributes());
         requireNamespace(target, Meta.of(object));
     }
 
     /** Sets the server-generated metadata. */
-    abstract void completeMetadata();
+    abstract void fillSystemMetadata();
 
     /** Reserves external resources, such as a Service's cluster IP. */
     private void reserve() {
         if (target.subresource().isEmpty()) {
             WriteHook hook = context.hook(target);
-            undo = before == null
+            undo = oldObject == null
                     ? hook.beforeCreate(object, options.dryRun())
-                    : hook.beforeUpdate(object, before, options.dryRun());
+                    : hook.beforeUpdate(object, oldObject, options.dryRun());
         }
     }
 
@@ -146,11 +146,11 @@ abstract sealed class WriteSteps permits CreateAttempt, UpdateAttempt {
     abstract void validate(FieldErrors errors);
 
     private void warn() {
-        strategy.warnings(object, before, options.warn());
+        strategy.addWarnings(object, oldObject, options.warn());
     }
 
     /** Validating admission. */
-    private void admit() {
+    private void runValidatingAdmission() {
         context.admission().validate(attributes());
     }
 

@@ -30,7 +30,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class Writer {
 
-    private static final int NAME_ATTEMPTS = 8;
+    private static final int MAX_GENERATE_NAME_ATTEMPTS = 8;
     private static final int MAX_CONFLICT_RETRIES = 100;
 
     private final WriteContext context;
@@ -45,7 +45,12 @@ public final class Writer {
             RevisionAuthors authors,
             Clock clock) {
         this(new WriteContext(
-                admission, hooks, new NewMetadata(clock), new FieldManagement(catalog), new SizeLimits(), authors));
+                admission,
+                hooks,
+                new MetadataInitializer(clock),
+                new FieldManagement(catalog),
+                new SizeLimits(),
+                authors));
     }
 
     private Writer(WriteContext context) {
@@ -58,14 +63,14 @@ public final class Writer {
                 AdmissionChain.NONE,
                 context.hooks(),
                 context.metadata(),
-                context.managers(),
+                context.fieldManagement(),
                 new SizeLimits(),
                 context.authors()));
     }
 
     /** Rejects objects that exceed etcd's size limit from now on. */
     public void enforceEtcdSizeLimit() {
-        context.limits().rejectAsOnEtcd();
+        context.limits().enforceEtcdLimit();
     }
 
     /** Stores a new object. */
@@ -86,7 +91,7 @@ public final class Writer {
         Attributes attributes = options.attributes(Operation.CREATE, target, object, null);
         context.admission().admit(attributes);
         context.admission().validate(attributes);
-        context.managers()
+        context.fieldManagement()
                 .record(target, null, object, options, context.metadata().now());
         return codec.workingToServed(object);
     }
@@ -126,8 +131,8 @@ public final class Writer {
         CachedObject current = target.servedVersion().stored().cache().get(target.key());
         for (int race = 0; race < MAX_CONFLICT_RETRIES; race++) {
             if (current == null) {
-                if (request.change().creates()) {
-                    CreateAttempt createAttempt = creation(request);
+                if (request.updater().createsIfMissing()) {
+                    CreateAttempt createAttempt = toCreateAttempt(request);
                     switch (createAttempt.run()) {
                         case Outcome.Committed committed -> {
                             return createAttempt.toResult(committed.revision());
@@ -136,10 +141,10 @@ public final class Writer {
                     }
                     continue;
                 }
-                if (request.put()
-                        && target.servedVersion().definition().createdByPut()
+                if (request.isPut()
+                        && target.servedVersion().definition().allowCreateOnUpdate()
                         && target.subresource().isEmpty()) {
-                    return createByPut(request);
+                    return createOnUpdate(request);
                 }
                 throw ApiException.notFound(target.groupResource(), target.name());
             }
@@ -151,7 +156,7 @@ public final class Writer {
                 case Outcome.Stale stale -> current = CachedObject.of(stale);
             }
         }
-        throw ApiException.conflict(target.groupResource(), target.name(), UpdateAttempt.MODIFIED);
+        throw ApiException.conflict(target.groupResource(), target.name(), UpdateAttempt.CONFLICT_MESSAGE);
     }
 
     /**
@@ -160,15 +165,16 @@ public final class Writer {
      * @param force whether to take ownership of conflicting fields
      */
     public WriteResult apply(ResourceTarget target, AppliedBody body, boolean force, WriteOptions options) {
-        ObjectUpdater change = context.managers()
+        ObjectUpdater change = context.fieldManagement()
                 .apply(target, body, force, options, context.metadata().now());
         return update(target, change, Precondition.NONE, false, options.withoutFieldManager());
     }
 
-    private CreateAttempt creation(UpdateRequest request) {
+    private CreateAttempt toCreateAttempt(UpdateRequest request) {
         ResourceTarget target = request.target();
-        ObjectNode object =
-                request.change().apply(target.servedVersion().codec().empty()).object();
+        ObjectNode object = request.updater()
+                .apply(target.servedVersion().codec().emptyObject())
+                .object();
         OwnerReferences.dropDuplicates(object, false, request.options().warn());
         WriteSteps.requireNamespace(target, Meta.of(object));
         Meta.of(object).resourceVersion("");
@@ -196,8 +202,8 @@ public final class Writer {
         return strategy;
     }
 
-    private WriteResult createByPut(UpdateRequest request) {
-        ObjectNode object = request.change().apply(Json.object()).object();
+    private WriteResult createOnUpdate(UpdateRequest request) {
+        ObjectNode object = request.updater().apply(Json.object()).object();
         Meta meta = Meta.of(object);
         if (!meta.uid().isEmpty()) {
             throw UpdateAttempt.uidConflict(request.target(), meta.uid(), "");
@@ -218,7 +224,7 @@ public final class Writer {
                     return createAttempt.toResult(committed.revision());
                 }
                 case Outcome.Stale stale -> {
-                    if (!generated || !sent.name().isEmpty() || tried == NAME_ATTEMPTS) {
+                    if (!generated || !sent.name().isEmpty() || tried == MAX_GENERATE_NAME_ATTEMPTS) {
                         throw alreadyExists(
                                 target.groupResource(), createAttempt.name(), CachedObject.of(stale), generated);
                     }

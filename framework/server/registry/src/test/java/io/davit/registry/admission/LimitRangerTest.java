@@ -71,7 +71,7 @@ class LimitRangerTest {
     }
 
     @Test
-    void addsUpTheContainersOfAPod() {
+    void appliesPodLimitsToTheSumOfContainers() {
         String container = "{\"name\":\"%s\",\"image\":\"i\",\"resources\":{\"limits\":{\"memory\":\"600Mi\"}}}";
         assertThatThrownBy(() -> create(
                         "pods",
@@ -81,7 +81,7 @@ class LimitRangerTest {
     }
 
     @Test
-    void boundsTheStorageOfClaims() {
+    void enforcesPvcStorageLimits() {
         assertThatThrownBy(() -> create("persistentvolumeclaims", """
                         {"apiVersion":"v1","kind":"PersistentVolumeClaim","metadata":{"name":"big"},"spec":{
                           "accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"6Gi"}}}}"""))
@@ -100,7 +100,7 @@ class LimitRangerTest {
         ServedVersion claims = Objects.requireNonNull(
                 registry.catalog().find(new GroupVersionResource("", "v1", "persistentvolumeclaims")));
         ResourceTarget claim = ResourceTarget.of(claims, "default", "old");
-        registry.deleter().delete(claim, DeleteRequest.PLAIN, WriteOptions.system());
+        registry.deleter().delete(claim, DeleteRequest.DEFAULT, WriteOptions.system());
 
         registry.writer()
                 .update(
@@ -108,7 +108,7 @@ class LimitRangerTest {
                         object -> {
                             ObjectNode free = object.deepCopy();
                             free.withObjectProperty("metadata").remove("finalizers");
-                            return Decoded.clean(free);
+                            return Decoded.withoutErrors(free);
                         },
                         Precondition.NONE,
                         false,

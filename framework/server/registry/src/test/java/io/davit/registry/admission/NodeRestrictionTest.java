@@ -21,12 +21,12 @@ class NodeRestrictionTest {
     private static final String NODE = "{'apiVersion':'v1','kind':'Node','metadata':{'name':'%s','labels':{'%s':'x'}}}";
     private static final String STATUS = "{'status':{'phase':'Running'}}";
 
-    private final LocalRegistry local = new LocalRegistry();
+    private final LocalRegistry localRegistry = new LocalRegistry();
 
     @BeforeEach
     void putPodsOnNodes() {
         for (String node : List.of("mine", "other")) {
-            local.create(pod(""), """
+            localRegistry.create(pod(""), """
                     {'apiVersion':'v1','kind':'Pod','metadata':{'name':'on-%s'},
                      'spec':{'nodeName':'%s','containers':[{'name':'c','image':'i'}]}}""".formatted(node, node));
         }
@@ -34,10 +34,10 @@ class NodeRestrictionTest {
 
     @BeforeEach
     void grantNodesAllPermissions() {
-        local.create(local.target("rbac.authorization.k8s.io/v1/clusterroles", "", ""), """
+        localRegistry.create(localRegistry.target("rbac.authorization.k8s.io/v1/clusterroles", "", ""), """
                 {'apiVersion':'rbac.authorization.k8s.io/v1','kind':'ClusterRole','metadata':{'name':'any'},
                  'rules':[{'apiGroups':['*'],'resources':['*'],'verbs':['*']}]}""");
-        local.create(local.target("rbac.authorization.k8s.io/v1/clusterrolebindings", "", ""), """
+        localRegistry.create(localRegistry.target("rbac.authorization.k8s.io/v1/clusterrolebindings", "", ""), """
                 {'apiVersion':'rbac.authorization.k8s.io/v1','kind':'ClusterRoleBinding','metadata':{'name':'any'},
                  'roleRef':{'apiGroup':'rbac.authorization.k8s.io','kind':'ClusterRole','name':'any'},
                  'subjects':[{'apiGroup':'rbac.authorization.k8s.io','kind':'Group','name':'system:nodes'}]}""");
@@ -45,11 +45,11 @@ class NodeRestrictionTest {
 
     @AfterEach
     void close() {
-        local.close();
+        localRegistry.close();
     }
 
     private ResourceTarget pod(String name) {
-        return local.target("v1/pods", "default", name);
+        return localRegistry.target("v1/pods", "default", name);
     }
 
     private ResourceTarget status(String name) {
@@ -57,11 +57,11 @@ class NodeRestrictionTest {
     }
 
     private ResourceTarget node(String name) {
-        return local.target("v1/nodes", "", name);
+        return localRegistry.target("v1/nodes", "", name);
     }
 
     private WriteOptions asNode() {
-        WriteOptions options = local.options("");
+        WriteOptions options = localRegistry.options("");
         Caller mine = new Caller("system:node:mine", "", List.of("system:nodes"), Map.of());
         return new WriteOptions(false, options.fieldValidation(), "", mine, warning -> {});
     }
@@ -73,10 +73,10 @@ class NodeRestrictionTest {
     @Test
     void nodesRegisterOnlyThemselves() {
         String label = "kubernetes.io/os";
-        local.create(node(""), NODE.formatted("mine", label), asNode());
+        localRegistry.create(node(""), NODE.formatted("mine", label), asNode());
 
         assertForbidden(
-                () -> local.create(node(""), NODE.formatted("other", label), asNode()),
+                () -> localRegistry.create(node(""), NODE.formatted("other", label), asNode()),
                 "node \"mine\" is not allowed to modify node \"other\"");
     }
 
@@ -84,39 +84,40 @@ class NodeRestrictionTest {
     void nodesCannotSetRestrictedFieldsOnThemselves() {
         String secure = "node-restriction.kubernetes.io/secure";
         assertForbidden(
-                () -> local.create(node(""), NODE.formatted("mine", secure), asNode()),
+                () -> localRegistry.create(node(""), NODE.formatted("mine", secure), asNode()),
                 "node \"mine\" is not allowed to set the following labels: " + secure);
 
-        local.create(node(""), NODE.formatted("mine", "example.com/any"), asNode());
+        localRegistry.create(node(""), NODE.formatted("mine", "example.com/any"), asNode());
         assertForbidden(
-                () -> local.patch(node("mine"), "{'spec':{'taints':[]}}", Precondition.NONE, asNode()),
+                () -> localRegistry.patch(node("mine"), "{'spec':{'taints':[]}}", Precondition.NONE, asNode()),
                 "node \"mine\" is not allowed to modify taints");
     }
 
     @Test
-    void nodesReportOnlyTheirPods() {
-        assertThat(local.patch(status("on-mine"), STATUS, Precondition.NONE, asNode())
+    void nodesUpdateOnlyTheirOwnPodsStatus() {
+        assertThat(localRegistry
+                        .patch(status("on-mine"), STATUS, Precondition.NONE, asNode())
                         .path("status")
                         .path("phase")
                         .asString())
                 .isEqualTo("Running");
         assertForbidden(
-                () -> local.patch(status("on-other"), STATUS, Precondition.NONE, asNode()),
+                () -> localRegistry.patch(status("on-other"), STATUS, Precondition.NONE, asNode()),
                 "node \"mine\" can only update pod status for pods with spec.nodeName set to itself");
     }
 
     @Test
     void nodesDeleteOnlyTheirPods() {
         assertForbidden(
-                () -> local.registry().deleter().delete(pod("on-other"), DeleteRequest.PLAIN, asNode()),
+                () -> localRegistry.registry().deleter().delete(pod("on-other"), DeleteRequest.DEFAULT, asNode()),
                 "node \"mine\" can only delete pods with spec.nodeName set to itself");
-        local.registry().deleter().delete(pod("on-mine"), DeleteRequest.PLAIN, asNode());
+        localRegistry.registry().deleter().delete(pod("on-mine"), DeleteRequest.DEFAULT, asNode());
     }
 
     @Test
     void nodesCreateOnlyTheirOwnMirrorPods() {
         assertForbidden(
-                () -> local.create(
+                () -> localRegistry.create(
                         pod(""),
                         "{'apiVersion':'v1','kind':'Pod','metadata':{'name':'new'},'spec':{'containers':[{'name':'c','image':'i'}]}}",
                         asNode()),
@@ -125,10 +126,10 @@ class NodeRestrictionTest {
 
     @Test
     void nodesRenewOnlyTheirOwnLease() {
-        ResourceTarget lease = local.target("coordination.k8s.io/v1/leases", "default", "");
+        ResourceTarget lease = localRegistry.target("coordination.k8s.io/v1/leases", "default", "");
 
         assertForbidden(
-                () -> local.create(
+                () -> localRegistry.create(
                         lease,
                         "{'apiVersion':'coordination.k8s.io/v1','kind':'Lease','metadata':{'name':'mine'}}",
                         asNode()),

@@ -34,7 +34,7 @@ class PodSecurityTest {
     private final MemoryStore store = MemoryStore.create();
     private final Registry registry = Registry.open(store, Clock.systemUTC());
     private final List<String> warnings = new ArrayList<>();
-    private final Map<String, String> notes = new TreeMap<>();
+    private final Map<String, String> auditAnnotations = new TreeMap<>();
 
     @AfterEach
     void close() {
@@ -44,28 +44,29 @@ class PodSecurityTest {
 
     @Test
     void rejectsPodsAndRecordsAuditAnnotations() {
-        namespace("a", "'pod-security.kubernetes.io/enforce':'baseline'");
+        createNamespace("a", "'pod-security.kubernetes.io/enforce':'baseline'");
         assertThatThrownBy(() -> create("v1", "pods", "a", "Pod", HOST_PID))
                 .isInstanceOfSatisfying(
                         ApiException.class,
                         rejection -> assertThat(rejection.reason()).isEqualTo(Reason.FORBIDDEN))
                 .hasMessage("pods \"x\" is forbidden: violates PodSecurity \"baseline:latest\": host namespaces"
                         + " (hostPID=true)");
-        assertThat(notes).isEqualTo(Map.of("pod-security.kubernetes.io/enforce-policy", "baseline:latest"));
+        assertThat(auditAnnotations).isEqualTo(Map.of("pod-security.kubernetes.io/enforce-policy", "baseline:latest"));
         assertThat(warnings).isEmpty();
     }
 
     @Test
     void allowsAllPodsInUnlabeledNamespaces() {
-        namespace("a", "'other':'label'");
+        createNamespace("a", "'other':'label'");
         create("v1", "pods", "a", "Pod", HOST_PID);
         assertThat(warnings).isEmpty();
-        assertThat(notes).isEqualTo(Map.of("pod-security.kubernetes.io/enforce-policy", "privileged:latest"));
+        assertThat(auditAnnotations)
+                .isEqualTo(Map.of("pod-security.kubernetes.io/enforce-policy", "privileged:latest"));
     }
 
     @Test
     void warnsAboutAllWorkloadKinds() {
-        namespace("a", "'pod-security.kubernetes.io/enforce':'baseline'");
+        createNamespace("a", "'pod-security.kubernetes.io/enforce':'baseline'");
         String labels = "'metadata':{'labels':{'a':'b'}}";
         String template = "'template':{" + labels + ",'spec':{" + HOST_PID + "}}";
         String selected = "'selector':{'matchLabels':{'a':'b'}}," + template;
@@ -82,7 +83,7 @@ class PodSecurityTest {
 
     @Test
     void warnsAboutPodTemplates() {
-        namespace("a", "'pod-security.kubernetes.io/warn':'baseline'");
+        createNamespace("a", "'pod-security.kubernetes.io/warn':'baseline'");
         write(
                 "v1",
                 "podtemplates",
@@ -94,15 +95,15 @@ class PodSecurityTest {
 
     @Test
     void leavesControllersWithoutATemplateToValidation() {
-        namespace("a", "'pod-security.kubernetes.io/enforce':'restricted'");
+        createNamespace("a", "'pod-security.kubernetes.io/enforce':'restricted'");
         assertThatThrownBy(() -> create("v1", "replicationcontrollers", "a", "ReplicationController", "'replicas':1"))
                 .hasMessageContaining("spec.template: Required value");
         assertThat(warnings).isEmpty();
     }
 
     @Test
-    void rejectsWrongLabels() {
-        assertThatThrownBy(() -> namespace("a", "'pod-security.kubernetes.io/warn-version':'newest'"))
+    void rejectsInvalidNamespaceLabels() {
+        assertThatThrownBy(() -> createNamespace("a", "'pod-security.kubernetes.io/warn-version':'newest'"))
                 .isInstanceOfSatisfying(
                         ApiException.class,
                         rejection -> assertThat(rejection.reason()).isEqualTo(Reason.INVALID))
@@ -110,7 +111,7 @@ class PodSecurityTest {
                         + " Invalid value: \"newest\": must be \"latest\" or \"v1.x\"");
     }
 
-    private void namespace(String name, String labels) {
+    private void createNamespace(String name, String labels) {
         write(
                 "v1",
                 "namespaces",
@@ -138,6 +139,6 @@ class PodSecurityTest {
 
     private WriteOptions options() {
         return new WriteOptions(
-                false, FieldValidation.IGNORE, "", Caller.SYSTEM, Json.object(), warnings::add, notes::put);
+                false, FieldValidation.IGNORE, "", Caller.SYSTEM, Json.object(), warnings::add, auditAnnotations::put);
     }
 }

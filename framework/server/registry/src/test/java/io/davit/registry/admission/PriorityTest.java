@@ -9,29 +9,29 @@ import org.junit.jupiter.api.Test;
 
 class PriorityTest {
 
-    private final LocalRegistry local = new LocalRegistry();
+    private final LocalRegistry localRegistry = new LocalRegistry();
 
     @AfterEach
     void close() {
-        local.close();
+        localRegistry.close();
     }
 
     @Test
     void systemClassesCannotBeDeleted() {
-        assertThatThrownBy(() -> local.delete(priorityClass("system-node-critical")))
+        assertThatThrownBy(() -> localRegistry.delete(priorityClass("system-node-critical")))
                 .hasMessage("priorityclasses.scheduling.k8s.io \"system-node-critical\" is forbidden: this is a system"
                         + " priority class and cannot be deleted");
     }
 
     @Test
     void otherClassesCanBeDeleted() {
-        local.create(
+        localRegistry.create(
                 priorityClass(""),
                 "{'apiVersion':'scheduling.k8s.io/v1','kind':'PriorityClass','metadata':{'name':'high'},'value':5}");
-        local.delete(priorityClass("high"));
+        localRegistry.delete(priorityClass("high"));
     }
 
     private ResourceTarget priorityClass(String name) {
-        return local.target("scheduling.k8s.io/v1/priorityclasses", "", name);
+        return localRegistry.target("scheduling.k8s.io/v1/priorityclasses", "", name);
     }
 }

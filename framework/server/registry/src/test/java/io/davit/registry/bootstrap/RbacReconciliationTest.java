@@ -30,14 +30,14 @@ class RbacReconciliationTest {
                 {"metadata":{"name":"r","labels":{"a":"mine"}},
                  "rules":[{"verbs":["get"],"apiGroups":[""],"resources":["pods","secrets"]}]}""");
 
-        ObjectNode completed = RbacReconciliation.completed(existing, EXPECTED);
+        ObjectNode completed = RbacReconciliation.reconcile(existing, EXPECTED);
 
         assertThat(completed.path("rules").size()).isEqualTo(2);
         assertThat(completed.path("rules").get(0))
                 .isEqualTo(existing.path("rules").get(0));
         assertThat(completed.path("metadata").path("labels").path("a").asString())
                 .isEqualTo("mine");
-        assertThat(RbacReconciliation.completed(completed, EXPECTED)).isEqualTo(completed);
+        assertThat(RbacReconciliation.reconcile(completed, EXPECTED)).isEqualTo(completed);
     }
 
     @Test
@@ -45,7 +45,7 @@ class RbacReconciliationTest {
         ObjectNode existing = role("""
                 {"metadata":{"name":"r","annotations":{"rbac.authorization.kubernetes.io/autoupdate":"false"}},"rules":null}""");
 
-        assertThat(RbacReconciliation.completed(existing, EXPECTED)).isEqualTo(existing);
+        assertThat(RbacReconciliation.reconcile(existing, EXPECTED)).isEqualTo(existing);
     }
 
     @Test
@@ -78,7 +78,7 @@ class RbacReconciliationTest {
                         target(registry, resource, name),
                         existing -> {
                             change.accept(existing);
-                            return Decoded.clean(existing);
+                            return Decoded.withoutErrors(existing);
                         },
                         Precondition.NONE,
                         false,

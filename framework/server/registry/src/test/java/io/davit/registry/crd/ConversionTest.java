@@ -36,7 +36,7 @@ import tools.jackson.databind.node.ObjectNode;
 @Timeout(60)
 class ConversionTest {
 
-    private static final GroupVersionResource DEFINITIONS =
+    private static final GroupVersionResource CRDS =
             new GroupVersionResource("apiextensions.k8s.io", "v1", "customresourcedefinitions");
 
     private final MemoryStore store = MemoryStore.create();
@@ -53,7 +53,7 @@ class ConversionTest {
             Registry.open(store, (catalog, plugin) -> webhook, Extensions.NONE, Clock.systemUTC());
 
     @BeforeEach
-    void define() throws InterruptedException {
+    void createCrd() throws InterruptedException {
         ObjectNode crd = Json.parseObject("""
                 {"apiVersion":"apiextensions.k8s.io/v1","kind":"CustomResourceDefinition",
                  "metadata":{"name":"routes.example.com"},
@@ -67,7 +67,7 @@ class ConversionTest {
                       {"spec":{"type":"object","properties":{"host":{"type":"string"},"port":{"type":"string"},
                         "size":{"type":"integer"}}}}}}}]}}
                 """.getBytes(java.nio.charset.StandardCharsets.UTF_8));
-        create(DEFINITIONS, crd);
+        create(CRDS, crd);
         Await.atMost(Duration.ofMinutes(1))
                 .alias("v2 is served")
                 .until(() -> registry.catalog().find(resource("v2")) != null);
@@ -96,10 +96,10 @@ class ConversionTest {
         reviews.clear();
         ServedVersion v2 = served("v2");
         var objects = v2.stored().cache().list(v2.stored().prefix()).objects();
-        List<byte[]> first = v2.bytes(objects);
+        List<byte[]> first = v2.render(objects);
         assertThat(reviews).hasSize(1);
         assertThat(reviews.getFirst().path("request").path("objects")).hasSize(20);
-        List<byte[]> second = v2.bytes(objects);
+        List<byte[]> second = v2.render(objects);
         assertThat(reviews).hasSize(1);
         assertThat(second.getFirst()).isSameAs(first.getFirst());
         assertThat(new String(first.getLast(), java.nio.charset.StandardCharsets.UTF_8))
@@ -142,16 +142,16 @@ class ConversionTest {
     }
 
     @Test
-    void deletesTheObjectsOfADefinitionWhoseWebhookIsGone() throws InterruptedException {
+    void finalizesACrdWhoseConversionWebhookIsUnavailable() throws InterruptedException {
         create(resource("v1"), route("v1", "a", "{\"hostPort\":\"h:1\"}"));
         sideEffect = object -> {
             throw new WebhookCallException("gone");
         };
-        ServedVersion definitions = served(DEFINITIONS);
+        ServedVersion definitions = served(CRDS);
         registry.deleter()
                 .delete(
                         ResourceTarget.of(definitions, "", "routes.example.com"),
-                        io.davit.registry.write.DeleteRequest.PLAIN,
+                        io.davit.registry.write.DeleteRequest.DEFAULT,
                         WriteOptions.system());
         Await.atMost(Duration.ofMinutes(1))
                 .alias("v1 is not served")
@@ -196,8 +196,9 @@ class ConversionTest {
     }
 
     private VersionConverter converter() {
-        ServedVersion definitions = served(DEFINITIONS);
-        return new Crd(stored(definitions, definitions.stored().key("", "routes.example.com"))).conversions(webhook);
+        ServedVersion definitions = served(CRDS);
+        return new Crd(stored(definitions, definitions.stored().key("", "routes.example.com")))
+                .versionConverter(webhook);
     }
 
     private ObjectNode convert(ObjectNode review) {
@@ -251,7 +252,7 @@ class ConversionTest {
 
     private ObjectNode read(String version, String name) {
         ServedVersion servedVersion = served(version);
-        return Json.parseObject(servedVersion.bytes(stored(servedVersion, key(name))));
+        return Json.parseObject(servedVersion.render(stored(servedVersion, key(name))));
     }
 
     private static ObjectNode route(String version, String name, String spec) {

@@ -10,7 +10,7 @@ class SharedSchemasTest {
 
     @Test
     void keepsFieldsAndDefaultsThatAreNamedDescription() {
-        ObjectNode schema = plain("""
+        ObjectNode schema = withoutDescriptions("""
                 {"description":"a","default":{"description":"b"},"properties":{"description":{"type":"string","description":"c"}}}""");
 
         assertThat(schema).isEqualTo(Json.parse("""
@@ -18,16 +18,16 @@ class SharedSchemasTest {
     }
 
     @Test
-    void sharesPartsThatDifferOnlyInDescriptions() {
-        ObjectNode list = plain("""
+    void sharesSubschemasThatDifferOnlyInDescriptions() {
+        ObjectNode list = withoutDescriptions("""
                 {"type":"array","items":{"type":"string","maxLength":7,"description":"a"}}""");
-        ObjectNode map = plain("""
+        ObjectNode map = withoutDescriptions("""
                 {"type":"object","additionalProperties":{"type":"string","maxLength":7,"description":"b"}}""");
 
         assertThat(list.get("items")).isSameAs(map.get("additionalProperties"));
     }
 
-    private static ObjectNode plain(String schema) {
+    private static ObjectNode withoutDescriptions(String schema) {
         return SharedSchemas.withoutDescriptions((ObjectNode) Json.parse(schema))
                 .source();
     }

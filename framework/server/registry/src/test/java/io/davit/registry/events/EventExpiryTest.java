@@ -17,14 +17,14 @@ class EventExpiryTest {
 
     private static final Duration HOUR = Duration.ofHours(1);
 
-    private final LocalRegistry local = new LocalRegistry();
-    private final ResourceTarget events = local.target("v1/events", "default", "");
+    private final LocalRegistry localRegistry = new LocalRegistry();
+    private final ResourceTarget events = localRegistry.target("v1/events", "default", "");
     private Instant now = LocalRegistry.NOW;
     private final Clock clock = ((InstantSource) () -> now).withZone(ZoneOffset.UTC);
 
     @AfterEach
     void close() {
-        local.close();
+        localRegistry.close();
     }
 
     @Test
@@ -33,19 +33,19 @@ class EventExpiryTest {
             create("a", "");
             create("b", "");
             expiry.sweep();
-            pass(Duration.ofMinutes(40));
-            local.replace(local.target("v1/events", "default", "b"), event("b", ",'count':2"));
+            advanceClock(Duration.ofMinutes(40));
+            localRegistry.replace(localRegistry.target("v1/events", "default", "b"), event("b", ",'count':2"));
             expiry.sweep();
 
-            pass(Duration.ofMinutes(20));
-            expiry.sweep();
-            assertThat(names()).containsExactly("b");
-
-            pass(Duration.ofMinutes(39));
+            advanceClock(Duration.ofMinutes(20));
             expiry.sweep();
             assertThat(names()).containsExactly("b");
 
-            pass(Duration.ofMinutes(1));
+            advanceClock(Duration.ofMinutes(39));
+            expiry.sweep();
+            assertThat(names()).containsExactly("b");
+
+            advanceClock(Duration.ofMinutes(1));
             expiry.sweep();
             assertThat(names()).isEmpty();
         }
@@ -59,7 +59,7 @@ class EventExpiryTest {
         create("counted", ",'lastTimestamp':'" + LocalRegistry.NOW.plus(Duration.ofMinutes(50)) + "'");
         create("dated-ahead", ",'lastTimestamp':'2999-01-01T00:00:00Z'");
         for (int i = 0; i < 3; i++) {
-            pass(Duration.ofMinutes(20));
+            advanceClock(Duration.ofMinutes(20));
             try (EventExpiry expiry = open(HOUR)) {
                 expiry.sweep();
             }
@@ -70,14 +70,14 @@ class EventExpiryTest {
     @Test
     void givesEventsOfEarlierReleasesAFullTtl() {
         create("old", "");
-        pass(Duration.ofDays(30));
+        advanceClock(Duration.ofDays(30));
         open(HOUR).close();
-        pass(Duration.ofMinutes(59));
+        advanceClock(Duration.ofMinutes(59));
         try (EventExpiry expiry = open(HOUR)) {
             expiry.sweep();
             assertThat(names()).containsExactly("old");
 
-            pass(Duration.ofMinutes(1));
+            advanceClock(Duration.ofMinutes(1));
             expiry.sweep();
             assertThat(names()).isEmpty();
         }
@@ -87,7 +87,7 @@ class EventExpiryTest {
     void sweepsPeriodically() throws InterruptedException {
         create("a", "");
         try (EventExpiry expiry = EventExpiry.start(
-                local.store(), local.registry().catalog(), Duration.ofMillis(100), Clock.systemUTC())) {
+                localRegistry.store(), localRegistry.registry().catalog(), Duration.ofMillis(100), Clock.systemUTC())) {
             Await.atMost(Duration.ofSeconds(10))
                     .untilAsserted(
                             () -> assertThat(names()).as("after %s", expiry).isEmpty());
@@ -95,11 +95,11 @@ class EventExpiryTest {
     }
 
     private EventExpiry open(Duration retention) {
-        return EventExpiry.start(local.store(), local.registry().catalog(), retention, clock);
+        return EventExpiry.start(localRegistry.store(), localRegistry.registry().catalog(), retention, clock);
     }
 
     private void create(String name, String more) {
-        local.create(events, event(name, more));
+        localRegistry.create(events, event(name, more));
     }
 
     private static String event(String name, String more) {
@@ -119,7 +119,7 @@ class EventExpiryTest {
                 .toList();
     }
 
-    private void pass(Duration time) {
+    private void advanceClock(Duration time) {
         now = now.plus(time);
     }
 }

@@ -28,7 +28,7 @@ class PluginSettingsTest {
 
     private static final String MINIMAL_SPEC = "'containers':[{'name':'c','image':'i'}]";
     private static final String DEFAULT_TOLERATION = "{'key':'usual','operator':'Exists'}";
-    private static final String OF_ALL_PODS = "{'key':'node.kubernetes.io/not-ready','operator':'Exists'},"
+    private static final String COMMON_TOLERATIONS = "{'key':'node.kubernetes.io/not-ready','operator':'Exists'},"
             + "{'key':'node.kubernetes.io/unreachable','operator':'Exists'}";
 
     private static final PluginSettings SETTINGS = new PluginSettings(
@@ -39,30 +39,31 @@ class PluginSettingsTest {
                     Set.of("sandbox")),
             new PodNodeSelector.Settings(Map.of("zone", "a"), Map.of("kept", Map.of("zone", "a", "disk", "fast"))),
             new PodTolerationRestriction.Settings((ArrayNode) json("[" + DEFAULT_TOLERATION + "]"), (ArrayNode)
-                    json("[" + DEFAULT_TOLERATION + "," + OF_ALL_PODS + "]")),
+                    json("[" + DEFAULT_TOLERATION + "," + COMMON_TOLERATIONS + "]")),
             List.of(new EventLimit(EventLimit.Type.NAMESPACE, 1, 2, 10)),
             List.of(new LimitedResource(
                     new GroupResource("", "pods"),
                     List.of(),
                     List.of(json("{'scopeName':'PriorityClass','operator':'In','values':['system-node-critical']}")))));
 
-    private static LocalRegistry local;
+    private static LocalRegistry localRegistry;
 
     @BeforeAll
     static void start() {
-        local = new LocalRegistry(new Extensions(delegate -> delegate, List.of(), ImagePolicy.MISSING, SETTINGS));
+        localRegistry =
+                new LocalRegistry(new Extensions(delegate -> delegate, List.of(), ImagePolicy.MISSING, SETTINGS));
         for (String plugin : List.of("PodNodeSelector", "PodTolerationRestriction", "EventRateLimit")) {
-            local.registry().enableAdmission(plugin);
+            localRegistry.registry().enableAdmission(plugin);
         }
-        namespace("kept", "{}");
-        namespace("own", """
+        createNamespace("kept", "{}");
+        createNamespace("own", """
                 {'scheduler.alpha.kubernetes.io/node-selector':'zone=b','scheduler.alpha.kubernetes.io/defaultTolerations':'',
                  'scheduler.alpha.kubernetes.io/tolerationsWhitelist':''}""");
     }
 
     @AfterAll
     static void close() {
-        local.close();
+        localRegistry.close();
     }
 
     @Test
@@ -70,7 +71,7 @@ class PluginSettingsTest {
         String host = "'hostPID':true," + MINIMAL_SPEC;
         assertThatThrownBy(() -> pod("default", host)).hasMessageContaining("violates PodSecurity \"baseline:latest\"");
         pod("kube-system", host);
-        local.create(local.target("node.k8s.io/v1/runtimeclasses", "", ""), """
+        localRegistry.create(localRegistry.target("node.k8s.io/v1/runtimeclasses", "", ""), """
                 {'apiVersion':'node.k8s.io/v1','kind':'RuntimeClass','metadata':{'name':'sandbox'},'handler':'s'}""");
         pod("default", "'runtimeClassName':'sandbox'," + host);
     }
@@ -89,11 +90,11 @@ class PluginSettingsTest {
 
     @Test
     void appliesTheNamespacesTolerations() {
-        assertThat(tolerated(pod("default", MINIMAL_SPEC)))
+        assertThat(tolerationKeys(pod("default", MINIMAL_SPEC)))
                 .containsExactly("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable", "usual");
         String other = "'tolerations':[{'key':'other','operator':'Exists'}]," + MINIMAL_SPEC;
         assertThatThrownBy(() -> pod("default", other)).hasMessageContaining("conflict with its cluster whitelist");
-        assertThat(tolerated(pod("own", other))).contains("other").doesNotContain("usual");
+        assertThat(tolerationKeys(pod("own", other))).contains("other").doesNotContain("usual");
     }
 
     @Test
@@ -102,7 +103,7 @@ class PluginSettingsTest {
         assertThatThrownBy(() -> pod("default", important))
                 .hasMessageContaining(
                         "insufficient quota to match these scopes: [{PriorityClass In [system-node-critical]}]");
-        local.create(local.target("v1/resourcequotas", "kept", ""), """
+        localRegistry.create(localRegistry.target("v1/resourcequotas", "kept", ""), """
                 {'apiVersion':'v1','kind':'ResourceQuota','metadata':{'name':'q'},'spec':{'hard':{'pods':'1'},
                  'scopeSelector':{'matchExpressions':[{'scopeName':'PriorityClass','operator':'Exists'}]}}}""");
         pod("kept", important);
@@ -110,32 +111,32 @@ class PluginSettingsTest {
 
     @Test
     void eventsAreRateLimited() {
-        ResourceTarget events = local.target("v1/events", "default", "");
+        ResourceTarget events = localRegistry.target("v1/events", "default", "");
         String event = """
                 {'apiVersion':'v1','kind':'Event','metadata':{'generateName':'e'},'involvedObject':{'namespace':'default'}}""";
-        local.create(events, event);
+        localRegistry.create(events, event);
         assertThatThrownBy(() -> {
                     for (int i = 0; i < 1000; i++) {
-                        local.create(events, event);
+                        localRegistry.create(events, event);
                     }
                 })
                 .hasMessage("Too many requests: limit reached on type Namespace for key default");
     }
 
-    private static void namespace(String name, String annotations) {
-        local.create(
-                local.target("v1/namespaces", "", ""),
+    private static void createNamespace(String name, String annotations) {
+        localRegistry.create(
+                localRegistry.target("v1/namespaces", "", ""),
                 "{'apiVersion':'v1','kind':'Namespace','metadata':{'name':'%s','annotations':%s}}"
                         .formatted(name, annotations));
     }
 
     private static ObjectNode pod(String namespace, String spec) {
-        return local.create(
-                local.target("v1/pods", namespace, ""),
+        return localRegistry.create(
+                localRegistry.target("v1/pods", namespace, ""),
                 "{'apiVersion':'v1','kind':'Pod','metadata':{'generateName':'p'},'spec':{" + spec + "}}");
     }
 
-    private static List<String> tolerated(ObjectNode pod) {
+    private static List<String> tolerationKeys(ObjectNode pod) {
         return pod.path("spec")
                 .path("tolerations")
                 .valueStream()

@@ -55,7 +55,7 @@ class ServiceAllocationTest {
     }
 
     @Test
-    void anAddressIsHeldByOneServiceOnly() {
+    void rejectsAnAlreadyAllocatedClusterIp() {
         registry.create(service("a"), spec("a", "'clusterIP':'10.0.7.7','ports':[{'port':80}]"));
 
         assertThatThrownBy(
@@ -73,7 +73,7 @@ class ServiceAllocationTest {
                 .isInstanceOf(UnknownOutcomeException.class);
 
         assertThat(registry.get(service("a"))).isNotNull();
-        assertThat(held()).contains("10.0.7.7");
+        assertThat(allocatedAddresses()).contains("10.0.7.7");
         assertThatThrownBy(() -> registry.create(
                         service("b"), spec("b", "'type':'NodePort','ports':[{'port':80,'nodePort':30777}]")))
                 .hasMessageContaining("provided port is already allocated");
@@ -89,26 +89,26 @@ class ServiceAllocationTest {
 
     @Test
     void aHeadlessServiceAllocatesNothing() {
-        Set<String> before = held();
+        Set<String> before = allocatedAddresses();
         registry.create(service("a"), spec("a", "'clusterIP':'None','ports':[{'port':80}]"));
 
-        assertThat(held()).isEqualTo(before);
+        assertThat(allocatedAddresses()).isEqualTo(before);
     }
 
     @Test
     void deletionReleasesAllAllocations() {
-        Set<String> before = held();
+        Set<String> before = allocatedAddresses();
         registry.create(service("a"), spec("a", "'type':'NodePort','ports':[{'port':80,'nodePort':30123}]"));
-        assertThat(held()).hasSize(before.size() + 1);
+        assertThat(allocatedAddresses()).hasSize(before.size() + 1);
         registry.delete(service("a"));
 
-        assertThat(held()).isEqualTo(before);
+        assertThat(allocatedAddresses()).isEqualTo(before);
         assertThat(isFree(30123)).isTrue();
     }
 
     @Test
     void aTypeChangeReleasesUnneededAllocations() {
-        Set<String> before = held();
+        Set<String> before = allocatedAddresses();
         registry.create(service("a"), spec("a", "'type':'NodePort','ports':[{'port':80,'nodePort':30123}]"));
         registry.patch(service("a"), "{'spec':{'type':'ClusterIP','ports':[{'port':80}]}}");
         assertThat(isFree(30123)).isTrue();
@@ -116,7 +116,7 @@ class ServiceAllocationTest {
         registry.patch(
                 service("a"),
                 "{'spec':{'type':'ExternalName','externalName':'x.example.com','clusterIP':null,'clusterIPs':null}}");
-        assertThat(held()).isEqualTo(before);
+        assertThat(allocatedAddresses()).isEqualTo(before);
     }
 
     @Test
@@ -138,20 +138,20 @@ class ServiceAllocationTest {
 
     @Test
     void aDryRunAllocatesNothing() {
-        Set<String> before = held();
+        Set<String> before = allocatedAddresses();
         long revision = registry.store().revision();
         registry.create(
                 service("a"),
                 spec("a", "'type':'NodePort','ports':[{'name':'x','port':80},{'name':'y','port':81}]"),
                 registry.options("").dryRun(true));
 
-        assertThat(held()).isEqualTo(before);
+        assertThat(allocatedAddresses()).isEqualTo(before);
         assertThat(registry.store().revision()).isEqualTo(revision);
     }
 
     @Test
     void aRejectedServiceAllocatesNothing() {
-        Set<String> before = held();
+        Set<String> before = allocatedAddresses();
         assertThatThrownBy(() -> registry.create(
                         service("a"),
                         spec(
@@ -159,19 +159,19 @@ class ServiceAllocationTest {
                                 "'type':'NodePort','sessionAffinity':'Bogus','ports':[{'port':80,'nodePort':30123}]")))
                 .isInstanceOf(ApiException.class);
 
-        assertThat(held()).isEqualTo(before);
+        assertThat(allocatedAddresses()).isEqualTo(before);
         assertThat(isFree(30123)).isTrue();
     }
 
     @Test
     void aNameConflictAllocatesNothing() {
         registry.create(service("a"), spec("a", "'ports':[{'port':80}]"));
-        Set<String> before = held();
+        Set<String> before = allocatedAddresses();
         assertThatThrownBy(() -> registry.create(
                         service("a"), spec("a", "'type':'NodePort','ports':[{'port':80,'nodePort':30123}]")))
                 .isInstanceOf(ApiException.class);
 
-        assertThat(held()).isEqualTo(before);
+        assertThat(allocatedAddresses()).isEqualTo(before);
         assertThat(isFree(30123)).isTrue();
     }
 
@@ -179,12 +179,12 @@ class ServiceAllocationTest {
     void aRejectedUpdateKeepsAllocations() {
         ObjectNode created =
                 registry.create(service("a"), spec("a", "'type':'NodePort','ports':[{'port':80,'nodePort':30123}]"));
-        Set<String> before = held();
+        Set<String> before = allocatedAddresses();
         assertThatThrownBy(() -> registry.patch(
                         service("a"), "{'spec':{'sessionAffinity':'Bogus','ports':[{'port':80,'nodePort':30124}]}}"))
                 .isInstanceOf(ApiException.class);
 
-        assertThat(held()).isEqualTo(before);
+        assertThat(allocatedAddresses()).isEqualTo(before);
         assertThat(isFree(30123)).isFalse();
         assertThat(isFree(30124)).isTrue();
         assertThat(registry.get(service("a"))).isEqualTo(created);
@@ -286,7 +286,7 @@ class ServiceAllocationTest {
         return "{'metadata':{'name':'" + name + "'},'spec':{" + fields + "}}";
     }
 
-    private Set<String> held() {
+    private Set<String> allocatedAddresses() {
         Set<String> held = new HashSet<>();
         registry.list(addresses).forEach(each -> held.add(Meta.of(each).name()));
         return held;

@@ -18,71 +18,74 @@ class PolicyIndexTest {
     private static final GroupResource PODS = new GroupResource("", "pods");
     private static final String GROUP = "admissionregistration.k8s.io/v1/";
 
-    private final LocalRegistry local = new LocalRegistry();
-    private final List<String> read = new ArrayList<>();
+    private final LocalRegistry localRegistry = new LocalRegistry();
+    private final List<String> parsedPolicies = new ArrayList<>();
     private final PolicyIndex<ValidatingPolicy> index = new PolicyIndex<>(
             storedResource("validatingadmissionpolicies"),
             storedResource("validatingadmissionpolicybindings"),
             object -> {
                 ValidatingPolicy policy = ValidatingPolicy.of(object);
-                read.add(policy.name());
+                parsedPolicies.add(policy.name());
                 return policy;
             });
 
     @AfterEach
     void close() {
-        local.close();
+        localRegistry.close();
     }
 
     @Test
-    void listsPoliciesThatAreBoundByName() {
-        policy("b");
-        policy("a");
-        policy("unbound");
+    void listsBoundPoliciesSortedByName() {
+        createPolicy("b");
+        createPolicy("a");
+        createPolicy("unbound");
         bind("one", "b");
         bind("two", "a");
         bind("three", "a");
         bind("four", "missing");
-        assertThat(index.bound(PODS)).extracting(each -> each.policy().name()).containsExactly("a", "b");
-        assertThat(index.bound(PODS).getFirst().bindings())
+        assertThat(index.boundPolicies(PODS))
+                .extracting(each -> each.policy().name())
+                .containsExactly("a", "b");
+        assertThat(index.boundPolicies(PODS).getFirst().bindings())
                 .extracting(PolicyBinding::name)
                 .containsExactly("three", "two");
     }
 
     @Test
     void readsAPolicyOncePerChange() {
-        policy("a");
-        policy("b");
+        createPolicy("a");
+        createPolicy("b");
         bind("a", "a");
         bind("b", "b");
-        index.bound(PODS);
-        index.bound(PODS);
+        index.boundPolicies(PODS);
+        index.boundPolicies(PODS);
         bind("more", "a");
-        index.bound(PODS);
-        assertThat(read).containsExactly("a", "b");
-        local.patch(target("validatingadmissionpolicies", "b"), "{'spec':{'failurePolicy':'Ignore'}}");
-        index.bound(PODS);
-        assertThat(read).containsExactly("a", "b", "b");
+        index.boundPolicies(PODS);
+        assertThat(parsedPolicies).containsExactly("a", "b");
+        localRegistry.patch(target("validatingadmissionpolicies", "b"), "{'spec':{'failurePolicy':'Ignore'}}");
+        index.boundPolicies(PODS);
+        assertThat(parsedPolicies).containsExactly("a", "b", "b");
     }
 
     @Test
-    void doesNotReadAPolicyAgainForItsStatus() {
-        policy("a");
+    void doesNotReparseAPolicyOnStatusUpdates() {
+        createPolicy("a");
         bind("a", "a");
-        index.bound(PODS);
+        index.boundPolicies(PODS);
         ResourceTarget status =
                 new ResourceTarget(target("validatingadmissionpolicies", "a").servedVersion(), "", "a", "status");
-        local.patch(status, "{'status':{'observedGeneration':1}}");
-        local.patch(target("validatingadmissionpolicies", "a"), "{'metadata':{'labels':{'new':'label'}}}");
-        index.bound(PODS);
-        assertThat(read).containsExactly("a");
+        localRegistry.patch(status, "{'status':{'observedGeneration':1}}");
+        localRegistry.patch(target("validatingadmissionpolicies", "a"), "{'metadata':{'labels':{'new':'label'}}}");
+        index.boundPolicies(PODS);
+        assertThat(parsedPolicies).containsExactly("a");
     }
 
     @Test
-    void staysTheSameWhileNothingChanges() {
-        policy("a");
+    void reusesTheIndexWhileNothingChanges() {
+        createPolicy("a");
         bind("a", "a");
-        assertThat(index.bound(PODS).getFirst()).isSameAs(index.bound(PODS).getFirst());
+        assertThat(index.boundPolicies(PODS).getFirst())
+                .isSameAs(index.boundPolicies(PODS).getFirst());
     }
 
     private StoredResource storedResource(String resource) {
@@ -90,18 +93,18 @@ class PolicyIndexTest {
     }
 
     private ResourceTarget target(String resource, String name) {
-        return local.target(GROUP + resource, "", name);
+        return localRegistry.target(GROUP + resource, "", name);
     }
 
-    private void policy(String name) {
-        local.create(target("validatingadmissionpolicies", ""), """
+    private void createPolicy(String name) {
+        localRegistry.create(target("validatingadmissionpolicies", ""), """
                 {'apiVersion':'admissionregistration.k8s.io/v1','kind':'ValidatingAdmissionPolicy','metadata':{'name':'%s'},
                  'spec':{'validations':[{'expression':'true'}],'matchConstraints':{'resourceRules':[
                   {'apiGroups':[''],'apiVersions':['v1'],'operations':['CREATE'],'resources':['pods']}]}}}""".formatted(name));
     }
 
     private void bind(String name, String policy) {
-        local.create(target("validatingadmissionpolicybindings", ""), """
+        localRegistry.create(target("validatingadmissionpolicybindings", ""), """
                 {'apiVersion':'admissionregistration.k8s.io/v1','kind':'ValidatingAdmissionPolicyBinding',
                  'metadata':{'name':'%s'},'spec':{'policyName':'%s','validationActions':['Deny']}}""".formatted(name, policy));
     }

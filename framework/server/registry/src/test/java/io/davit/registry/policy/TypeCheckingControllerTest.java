@@ -18,20 +18,20 @@ class TypeCheckingControllerTest {
 
     private static final String DEPLOYMENTS = rule("apps", "v1", "deployments");
 
-    private final LocalRegistry local = new LocalRegistry();
+    private final LocalRegistry localRegistry = new LocalRegistry();
     private Instant now = LocalRegistry.NOW;
-    private final TypeCheckingController checks = new TypeCheckingController(
-            local.registry().catalog(), local.registry().writer(), () -> now);
+    private final TypeCheckingController controller = new TypeCheckingController(
+            localRegistry.registry().catalog(), localRegistry.registry().writer(), () -> now);
 
     @AfterEach
     void close() {
-        checks.close();
-        local.close();
+        controller.close();
+        localRegistry.close();
     }
 
     @Test
     void reportsTypeErrorsOfAnExpression() {
-        policy(DEPLOYMENTS, "{'expression':'object.spec.replicas > 1'},{'expression':'object.replicas > 1'}");
+        createPolicy(DEPLOYMENTS, "{'expression':'object.spec.replicas > 1'},{'expression':'object.replicas > 1'}");
         JsonNode warnings = warnings();
         assertThat(warnings).hasSize(1);
         assertThat(warnings.path(0).path("fieldRef").asString()).isEqualTo("spec.validations[1].expression");
@@ -44,7 +44,7 @@ class TypeCheckingControllerTest {
 
     @Test
     void reportsPerKindAndChecksMessageExpressions() {
-        policy(
+        createPolicy(
                 rule("", "v1", "pods", "configmaps"),
                 "{'expression':'object.spec.nodeName != oldObject.spec.nodeName',"
                         + "'messageExpression':'string(object.data.a) + object.spec.nodeName'}");
@@ -59,15 +59,15 @@ class TypeCheckingControllerTest {
     }
 
     @Test
-    void theCoreGroupStandsForAnyGroupThatHasTheVersion() {
-        policy(rule("", "v1", "events"), "{'expression':'object.nothing == 1'}");
+    void anEmptyGroupMatchesAnyGroupWithThatVersion() {
+        createPolicy(rule("", "v1", "events"), "{'expression':'object.nothing == 1'}");
         assertThat(warnings()).hasSize(1);
         assertThat(warning(0)).contains("/v1, Kind=Event: ERROR", "events.k8s.io/v1, Kind=Event: ERROR");
     }
 
     @Test
-    void wildcardsAndSubresourcesNameNoKind() {
-        policy(
+    void skipsWildcardsAndSubresources() {
+        createPolicy(
                 rule("*", "v1", "pods") + "," + rule("apps", "*", "deployments") + ","
                         + rule("apps", "v1", "replicasets/*", "deployments/status", "unheard"),
                 "{'expression':'object.nothing == 1'}");
@@ -78,7 +78,7 @@ class TypeCheckingControllerTest {
 
     @Test
     void infersVariableTypesAndUsesDynOnErrors() {
-        policy(DEPLOYMENTS, """
+        createPolicy(DEPLOYMENTS, """
                 {'expression':'variables.count.size() > 1'},{'expression':'variables.wrong.size() > 1'},
                 {'expression':'variables.object.anything == 1'}""", """
                 ,'variables':[{'name':'count','expression':'object.spec.replicas'},
@@ -89,13 +89,13 @@ class TypeCheckingControllerTest {
 
     @Test
     void quantityFieldsAreInaccessible() {
-        policy(rule("", "v1", "pods"), "{'expression':'object.spec.containers[0].resources.limits.size() > 0'}");
+        createPolicy(rule("", "v1", "pods"), "{'expression':'object.spec.containers[0].resources.limits.size() > 0'}");
         assertThat(warning(0)).contains("undefined field 'limits'");
     }
 
     @Test
     void parametersAreCheckedByTheirKind() {
-        policy(
+        createPolicy(
                 DEPLOYMENTS,
                 "{'expression':'object.spec.replicas > params.data.most'}",
                 ",'paramKind':{'apiVersion':'v1','kind':'ConfigMap'}");
@@ -105,7 +105,7 @@ class TypeCheckingControllerTest {
 
     @Test
     void parametersOfAnUnknownKindAreDynamic() {
-        policy(
+        createPolicy(
                 DEPLOYMENTS,
                 "{'expression':'object.spec.replicas > params.data.most'}",
                 ",'paramKind':{'apiVersion':'example.com/v1','kind':'Limit'}");
@@ -114,35 +114,35 @@ class TypeCheckingControllerTest {
 
     @Test
     void debouncesPolicyChanges() {
-        policy(DEPLOYMENTS, "{'expression':'true'}");
-        assertThat(checks.checkAll()).isTrue();
-        pass();
-        local.patch(target(), "{'spec':{'failurePolicy':'Ignore'}}");
-        assertThat(checks.checkAll()).isTrue();
+        createPolicy(DEPLOYMENTS, "{'expression':'true'}");
+        assertThat(controller.checkAll()).isTrue();
+        advancePastDebounce();
+        localRegistry.patch(target(), "{'spec':{'failurePolicy':'Ignore'}}");
+        assertThat(controller.checkAll()).isTrue();
         assertThat(status().has("observedGeneration")).isFalse();
-        pass();
-        assertThat(checks.checkAll()).isFalse();
+        advancePastDebounce();
+        assertThat(controller.checkAll()).isFalse();
         assertThat(status().path("observedGeneration").asInt()).isEqualTo(2);
     }
 
     @Test
-    void checksAgainWhenTheSpecHasChangedAndNotOtherwise() {
-        policy(DEPLOYMENTS, "{'expression':'object.replicas > 1'}");
+    void rechecksOnlyWhenTheSpecChanges() {
+        createPolicy(DEPLOYMENTS, "{'expression':'object.replicas > 1'}");
         assertThat(warnings()).hasSize(1);
-        local.patch(target(), "{'metadata':{'labels':{'a':'b'}}}");
-        assertThat(checks.checkAll()).isFalse();
-        local.patch(target(), "{'spec':{'validations':[{'expression':'object.spec.replicas > 1'}]}}");
-        assertThat(checks.checkAll()).isTrue();
-        pass();
-        assertThat(checks.checkAll()).isFalse();
+        localRegistry.patch(target(), "{'metadata':{'labels':{'a':'b'}}}");
+        assertThat(controller.checkAll()).isFalse();
+        localRegistry.patch(target(), "{'spec':{'validations':[{'expression':'object.spec.replicas > 1'}]}}");
+        assertThat(controller.checkAll()).isTrue();
+        advancePastDebounce();
+        assertThat(controller.checkAll()).isFalse();
         assertThat(status()).isEqualTo(LocalRegistry.parse("{'observedGeneration':2}"));
     }
 
     @Test
     void appliesTheStatusWithItsOwnFieldManager() {
-        policy(DEPLOYMENTS, "{'expression':'true'}");
+        createPolicy(DEPLOYMENTS, "{'expression':'true'}");
         warnings();
-        JsonNode manager = Objects.requireNonNull(local.get(target()))
+        JsonNode manager = Objects.requireNonNull(localRegistry.get(target()))
                 .path("metadata")
                 .path("managedFields")
                 .path(0);
@@ -153,11 +153,14 @@ class TypeCheckingControllerTest {
 
     @Test
     void yieldsToAConcurrentUpdate() {
-        policy(DEPLOYMENTS, "{'expression':'object.replicas > 1'}");
-        checks.checkAll();
-        pass();
-        local.store().beforeNextWrite(() -> local.patch(target(), "{'spec':{'validations':[{'expression':'true'}]}}"));
-        checks.checkAll();
+        createPolicy(DEPLOYMENTS, "{'expression':'object.replicas > 1'}");
+        controller.checkAll();
+        advancePastDebounce();
+        localRegistry
+                .store()
+                .beforeNextWrite(
+                        () -> localRegistry.patch(target(), "{'spec':{'validations':[{'expression':'true'}]}}"));
+        controller.checkAll();
         assertThat(status().has("observedGeneration")).isFalse();
         assertThat(warnings()).isEmpty();
         assertThat(status().path("observedGeneration").asInt()).isEqualTo(2);
@@ -166,20 +169,20 @@ class TypeCheckingControllerTest {
     @Test
     void usesTheCrdSchemaAndMetadata() throws InterruptedException {
         CountDownLatch served = new CountDownLatch(1);
-        Catalog catalog = local.registry().catalog();
+        Catalog catalog = localRegistry.registry().catalog();
         catalog.onChange(() -> {
             if (catalog.any("example.com", "boats") != null) {
                 served.countDown();
             }
         });
-        local.create(local.target("apiextensions.k8s.io/v1/customresourcedefinitions", "", ""), """
+        localRegistry.create(localRegistry.target("apiextensions.k8s.io/v1/customresourcedefinitions", "", ""), """
                 {'apiVersion':'apiextensions.k8s.io/v1','kind':'CustomResourceDefinition',
                  'metadata':{'name':'boats.example.com'},
                  'spec':{'group':'example.com','scope':'Namespaced','names':{'plural':'boats','kind':'Boat'},
                   'versions':[{'name':'v1','served':true,'storage':true,'schema':{'openAPIV3Schema':{'type':'object',
                    'properties':{'spec':{'type':'object','properties':{'length':{'type':'integer'}}}}}}}]}}""");
         assertThat(served.await(30, TimeUnit.SECONDS)).isTrue();
-        policy(rule("example.com", "v1", "boats"), """
+        createPolicy(rule("example.com", "v1", "boats"), """
                 {'expression':'object.spec.length > 1 && object.metadata.generation > 1'},
                 {'expression':'object.spec.width > 1'},{'expression':'object.metadata.name > 1'}""");
         assertThat(warnings()).hasSize(2);
@@ -188,9 +191,9 @@ class TypeCheckingControllerTest {
     }
 
     private JsonNode warnings() {
-        checks.checkAll();
-        pass();
-        assertThat(checks.checkAll()).isFalse();
+        controller.checkAll();
+        advancePastDebounce();
+        assertThat(controller.checkAll()).isFalse();
         return status().path("typeChecking").path("expressionWarnings");
     }
 
@@ -202,24 +205,24 @@ class TypeCheckingControllerTest {
                 .asString("");
     }
 
-    private void pass() {
+    private void advancePastDebounce() {
         now = now.plus(TypeCheckingController.DEBOUNCE_DELAY);
     }
 
     private ObjectNode status() {
-        return (ObjectNode) Objects.requireNonNull(local.get(target())).path("status");
+        return (ObjectNode) Objects.requireNonNull(localRegistry.get(target())).path("status");
     }
 
     private ResourceTarget target() {
-        return local.target("admissionregistration.k8s.io/v1/validatingadmissionpolicies", "", "p");
+        return localRegistry.target("admissionregistration.k8s.io/v1/validatingadmissionpolicies", "", "p");
     }
 
-    private void policy(String rules, String validations) {
-        policy(rules, validations, "");
+    private void createPolicy(String rules, String validations) {
+        createPolicy(rules, validations, "");
     }
 
-    private void policy(String rules, String validations, String more) {
-        local.create(target().withName(""), """
+    private void createPolicy(String rules, String validations, String more) {
+        localRegistry.create(target().withName(""), """
                 {'apiVersion':'admissionregistration.k8s.io/v1','kind':'ValidatingAdmissionPolicy','metadata':{'name':'p'},
                  'spec':{'matchConstraints':{'resourceRules':[%s]},'validations':[%s]%s}}""".formatted(rules, validations, more));
     }

@@ -16,20 +16,20 @@ import org.junit.jupiter.api.Test;
 class OwnerReferencesPermissionEnforcementTest {
 
     private static final Caller JANE = Caller.of("jane", "system:authenticated");
-    private static final String OWNED =
+    private static final String OWNED_OBJECT =
             "{'metadata':{'name':'%s','ownerReferences':[{'apiVersion':'v1','kind':'Secret','name':'owner','uid':'u'%s}]}}";
 
-    private final LocalRegistry local = new LocalRegistry();
+    private final LocalRegistry localRegistry = new LocalRegistry();
 
     @BeforeEach
     void enable() {
         allow("creating", "{'apiGroups':[''],'resources':['configmaps'],'verbs':['create','patch']}");
-        local.registry().enableAdmission("OwnerReferencesPermissionEnforcement");
+        localRegistry.registry().enableAdmission("OwnerReferencesPermissionEnforcement");
     }
 
     @AfterEach
     void close() {
-        local.close();
+        localRegistry.close();
     }
 
     @Test
@@ -46,31 +46,32 @@ class OwnerReferencesPermissionEnforcementTest {
 
     @Test
     void settingAnOwnerRequiresDeletePermission() {
-        local.create(map("plain"), "{'metadata':{'name':'plain'}}");
-        assertThatThrownBy(() -> local.patch(map("plain"), OWNED.formatted("plain", ""), Precondition.NONE, by(JANE)))
+        localRegistry.create(configMap("plain"), "{'metadata':{'name':'plain'}}");
+        assertThatThrownBy(() -> localRegistry.patch(
+                        configMap("plain"), OWNED_OBJECT.formatted("plain", ""), Precondition.NONE, optionsFor(JANE)))
                 .hasMessageContaining("cannot set an ownerRef on a resource you can't delete");
     }
 
     /** Gives Jane a rule everywhere. */
     private void allow(String name, String rule) {
         String rbac = "rbac.authorization.k8s.io/v1/";
-        local.create(
-                local.target(rbac + "clusterroles", "", name),
+        localRegistry.create(
+                localRegistry.target(rbac + "clusterroles", "", name),
                 "{'metadata':{'name':'" + name + "'},'rules':[" + rule + "]}");
-        local.create(local.target(rbac + "clusterrolebindings", "", name), """
+        localRegistry.create(localRegistry.target(rbac + "clusterrolebindings", "", name), """
                 {'metadata':{'name':'%s'},'subjects':[{'kind':'User','name':'jane'}],
                  'roleRef':{'kind':'ClusterRole','name':'%s'}}""".formatted(name, name));
     }
 
     private Object create(String name, String more) {
-        return local.create(map(name), OWNED.formatted(name, more), by(JANE));
+        return localRegistry.create(configMap(name), OWNED_OBJECT.formatted(name, more), optionsFor(JANE));
     }
 
-    private ResourceTarget map(String name) {
-        return local.target("v1/configmaps", "default", name);
+    private ResourceTarget configMap(String name) {
+        return localRegistry.target("v1/configmaps", "default", name);
     }
 
-    private static WriteOptions by(Caller caller) {
+    private static WriteOptions optionsFor(Caller caller) {
         return new WriteOptions(false, FieldValidation.WARN, "", caller, warning -> {});
     }
 }

@@ -17,11 +17,11 @@ class StoredRbacAuthorizerTest {
 
     private static final Caller JANE = Caller.of("jane", "system:authenticated");
 
-    private final LocalRegistry local = new LocalRegistry();
+    private final LocalRegistry localRegistry = new LocalRegistry();
 
     @AfterEach
     void close() {
-        local.close();
+        localRegistry.close();
     }
 
     @Test
@@ -36,9 +36,9 @@ class StoredRbacAuthorizerTest {
         assertThat(isAllowed(JANE, "get", "", "pods", "default")).isTrue();
         assertThat(isAllowed(JANE, "get", "", "pods", "kube-system")).isFalse();
 
-        local.patch(rbac("roles", "default", "reader"), "{'rules':[]}");
+        localRegistry.patch(rbac("roles", "default", "reader"), "{'rules':[]}");
         assertThat(isAllowed(JANE, "get", "", "pods", "default")).isFalse();
-        local.delete(rbac("rolebindings", "default", "jane"));
+        localRegistry.delete(rbac("rolebindings", "default", "jane"));
         assertThat(isAllowed(JANE, "get", "", "pods", "default")).isFalse();
     }
 
@@ -84,7 +84,8 @@ class StoredRbacAuthorizerTest {
 
     private boolean isAllowed(Caller caller, String verb, String group, String description, String namespace) {
         String[] resource = description.split("/", 2);
-        return local.registry()
+        return localRegistry
+                .registry()
                 .authorizer()
                 .decide(
                         caller,
@@ -102,11 +103,11 @@ class StoredRbacAuthorizerTest {
         String json = "{'apiVersion':'" + target.servedVersion().definition().groupVersion() + "','kind':'"
                 + target.servedVersion().definition().kind().kind() + "','metadata':{'name':'" + name + "'}," + fields
                 + "}";
-        local.create(target, json, new WriteOptions(false, FieldValidation.WARN, "", caller, warning -> {}));
+        localRegistry.create(target, json, new WriteOptions(false, FieldValidation.WARN, "", caller, warning -> {}));
     }
 
     private ResourceTarget rbac(String resource, String namespace, String name) {
         String group = resource.equals("leases") ? "coordination.k8s.io" : "rbac.authorization.k8s.io";
-        return local.target(group + "/v1/" + resource, namespace, name);
+        return localRegistry.target(group + "/v1/" + resource, namespace, name);
     }
 }

@@ -15,14 +15,14 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(30)
 class RetryLoopTest {
 
-    private final BlockingQueue<Long> steps = new LinkedBlockingQueue<>();
+    private final BlockingQueue<Long> runTimes = new LinkedBlockingQueue<>();
 
     @Test
     void runsWheneverTriggered() throws InterruptedException {
         try (RetryLoop loop = loop(() -> false)) {
             loop.trigger();
             next();
-            assertThat(steps.poll(200, TimeUnit.MILLISECONDS)).isNull();
+            assertThat(runTimes.poll(200, TimeUnit.MILLISECONDS)).isNull();
             loop.trigger();
             next();
         }
@@ -52,7 +52,7 @@ class RetryLoopTest {
         try (RetryLoop loop = new RetryLoop(
                 "test",
                 () -> {
-                    steps.add(System.nanoTime());
+                    runTimes.add(System.nanoTime());
                     return true;
                 },
                 Duration.ofHours(1),
@@ -88,7 +88,7 @@ class RetryLoopTest {
         return new RetryLoop(
                 "test",
                 () -> {
-                    steps.add(System.nanoTime());
+                    runTimes.add(System.nanoTime());
                     return step.attempt();
                 },
                 Duration.ofMillis(20),
@@ -96,7 +96,7 @@ class RetryLoopTest {
     }
 
     private long next() throws InterruptedException {
-        Long at = steps.poll(10, TimeUnit.SECONDS);
+        Long at = runTimes.poll(10, TimeUnit.SECONDS);
         assertThat(at).as("a step").isNotNull();
         return at == null ? 0 : at;
     }

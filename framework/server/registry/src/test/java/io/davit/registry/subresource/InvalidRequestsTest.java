@@ -20,14 +20,14 @@ class InvalidRequestsTest {
 
     private static final String POD_SPEC = "{'containers':[{'name':'c','image':'i'}]}";
 
-    private final LocalRegistry local = new LocalRegistry();
-    private final ResourceTarget pod = local.target("v1/pods", "default", "a");
-    private final ResourceTarget controller = local.target("v1/replicationcontrollers", "default", "a");
+    private final LocalRegistry localRegistry = new LocalRegistry();
+    private final ResourceTarget pod = localRegistry.target("v1/pods", "default", "a");
+    private final ResourceTarget controller = localRegistry.target("v1/replicationcontrollers", "default", "a");
 
     @BeforeAll
     void create() {
-        local.create(pod.withName(""), "{'metadata':{'name':'a'},'spec':%s}".formatted(POD_SPEC));
-        local.create(
+        localRegistry.create(pod.withName(""), "{'metadata':{'name':'a'},'spec':%s}".formatted(POD_SPEC));
+        localRegistry.create(
                 controller.withName(""),
                 "{'metadata':{'name':'a'},'spec':{'template':{'metadata':{'labels':{'a':'b'}},'spec':%s}}}"
                         .formatted(POD_SPEC));
@@ -35,7 +35,7 @@ class InvalidRequestsTest {
 
     @AfterAll
     void close() {
-        local.close();
+        localRegistry.close();
     }
 
     @ParameterizedTest
@@ -52,29 +52,32 @@ class InvalidRequestsTest {
         ResourceTarget owner = subresource.equals("scale") ? controller : pod;
         ResourceTarget target = new ResourceTarget(owner.servedVersion(), "default", "a", subresource);
         Body body = Body.of(LocalRegistry.parse("{'metadata':{%s},%s}".formatted(metadata, fields)));
-        var before = local.get(owner);
+        var before = localRegistry.get(owner);
 
         assertThatThrownBy(() -> {
                     switch (subresource) {
-                        case "binding" -> local.registry().binding().bind(target, pod, body, local.options(""));
-                        case "eviction" -> local.registry().eviction().evict(target, body, local.options(""));
-                        default -> local.registry().scales().replace(target, body, local.options(""));
+                        case "binding" ->
+                            localRegistry.registry().binding().bind(target, pod, body, localRegistry.options(""));
+                        case "eviction" ->
+                            localRegistry.registry().eviction().evict(target, body, localRegistry.options(""));
+                        default -> localRegistry.registry().scales().replace(target, body, localRegistry.options(""));
                     }
                 })
                 .hasMessageContaining(message)
                 .isInstanceOfSatisfying(
                         ApiException.class, e -> assertThat(e.code()).isEqualTo(code));
-        assertThat(local.get(owner)).isEqualTo(before);
+        assertThat(localRegistry.get(owner)).isEqualTo(before);
     }
 
     @Test
     void rejectsAnAllocationWithAdminAccessInAnUnlabeledNamespace() {
-        ResourceTarget claims = local.target("resource.k8s.io/v1/resourceclaims", "default", "");
-        local.create(
+        ResourceTarget claims = localRegistry.target("resource.k8s.io/v1/resourceclaims", "default", "");
+        localRegistry.create(
                 claims,
                 "{'metadata':{'name':'a'},'spec':{'devices':{'requests':[{'name':'a','exactly':{'deviceClassName':'a'}}]}}}");
 
-        assertThatThrownBy(() -> local.patch(new ResourceTarget(claims.servedVersion(), "default", "a", "status"), """
+        assertThatThrownBy(() ->
+                        localRegistry.patch(new ResourceTarget(claims.servedVersion(), "default", "a", "status"), """
                         {'status':{'allocation':{'devices':{'results':[{'request':'a','driver':'a','pool':'a','device':'a','adminAccess':true}]}}}}"""))
                 .hasMessageContaining("status.allocation.devices.results[0].adminAccess: Forbidden");
     }
@@ -82,7 +85,7 @@ class InvalidRequestsTest {
     @Test
     void rejectsAnEmptyPreemptionPolicy() {
         assertThatThrownBy(
-                        () -> local.create(
+                        () -> localRegistry.create(
                                 pod.withName(""),
                                 "{'metadata':{'name':'b'},'spec':{'preemptionPolicy':'','containers':[{'name':'c','image':'i'}]}}"))
                 .hasMessageContaining("PreemptionPolicy () must not be provided");
@@ -90,8 +93,8 @@ class InvalidRequestsTest {
 
     @Test
     void rejectsAnEmptyKeywordAtTheRootOfASchemaWithStatus() {
-        assertThatThrownBy(() ->
-                        local.create(local.target("apiextensions.k8s.io/v1/customresourcedefinitions", "", ""), """
+        assertThatThrownBy(() -> localRegistry.create(
+                        localRegistry.target("apiextensions.k8s.io/v1/customresourcedefinitions", "", ""), """
                         {'metadata':{'name':'as.example.com'},'spec':{'group':'example.com','scope':'Cluster','names':{'plural':'as','kind':'A'},
                          'versions':[{'name':'v1','served':true,'storage':true,'subresources':{'status':{}},
                                       'schema':{'openAPIV3Schema':{'type':'object','not':{}}}}]}}"""))

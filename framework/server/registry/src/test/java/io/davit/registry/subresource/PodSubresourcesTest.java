@@ -16,27 +16,28 @@ import tools.jackson.databind.node.ObjectNode;
 /** What binding and eviction leave behind on a pod. */
 class PodSubresourcesTest {
 
-    private final LocalRegistry local = new LocalRegistry();
+    private final LocalRegistry localRegistry = new LocalRegistry();
 
     @BeforeEach
     void bind() {
-        local.create(local.target("v1/nodes", "", ""), """
+        localRegistry.create(localRegistry.target("v1/nodes", "", ""), """
                 {'apiVersion':'v1','kind':'Node','metadata':{'name':'n',
                  'labels':{'topology.kubernetes.io/zone':'z1','kubernetes.io/os':'linux'}}}""");
-        local.create(pod(""), """
+        localRegistry.create(pod(""), """
                 {'apiVersion':'v1','kind':'Pod','metadata':{'name':'p','labels':{'a':'old','own':'label'}},
                  'spec':{'containers':[{'name':'c','image':'i'}]}}""");
         ResourceTarget binding = new ResourceTarget(pod("p").servedVersion(), "default", "p", "binding");
-        local.registry()
+        localRegistry
+                .registry()
                 .binding()
                 .bind(binding, pod("p"), Body.of(LocalRegistry.parse("""
                 {'apiVersion':'v1','kind':'Binding','metadata':{'name':'p','labels':{'a':'new'},'annotations':{'b':'c'}},
-                 'target':{'kind':'Node','name':'n'}}""")), local.options("scheduler"));
+                 'target':{'kind':'Node','name':'n'}}""")), localRegistry.options("scheduler"));
     }
 
     @AfterEach
     void close() {
-        local.close();
+        localRegistry.close();
     }
 
     @Test
@@ -49,8 +50,11 @@ class PodSubresourcesTest {
     @Test
     void evictionSetsDisruptionTargetWithoutABudget() {
         ResourceTarget eviction = new ResourceTarget(pod("p").servedVersion(), "default", "p", "eviction");
-        local.registry().eviction().evict(eviction, Body.of(LocalRegistry.parse("""
-                {'apiVersion':'policy/v1','kind':'Eviction','metadata':{'name':'p'}}""")), local.options(""));
+        localRegistry
+                .registry()
+                .eviction()
+                .evict(eviction, Body.of(LocalRegistry.parse("""
+                {'apiVersion':'policy/v1','kind':'Eviction','metadata':{'name':'p'}}""")), localRegistry.options(""));
         assertThat(Meta.of(livePod()).isTerminating()).isTrue();
         assertThat(livePod().path("status").path("conditions")).anySatisfy(condition -> {
             assertThat(condition.path("type").asString()).isEqualTo("DisruptionTarget");
@@ -59,10 +63,10 @@ class PodSubresourcesTest {
     }
 
     private ObjectNode livePod() {
-        return Objects.requireNonNull(local.get(pod("p")));
+        return Objects.requireNonNull(localRegistry.get(pod("p")));
     }
 
     private ResourceTarget pod(String name) {
-        return local.target("v1/pods", "default", name);
+        return localRegistry.target("v1/pods", "default", name);
     }
 }

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 
 class CacheCompressionTest {
 
-    private static final int TEXT = 2_000;
-    private static final int MANY = (int) (CacheCompression.THRESHOLD / TEXT) + 1_000;
+    private static final int TEXT_LENGTH = 2_000;
+    private static final int OBJECT_COUNT = (int) (CacheCompression.THRESHOLD / TEXT_LENGTH) + 1_000;
 
     private final CacheCompression compression = new CacheCompression();
 
@@ -22,21 +22,21 @@ class CacheCompressionTest {
 
         assertThat(isCompressed(retained.getFirst())).isFalse();
         assertThat(isCompressed(retained.getLast())).isTrue();
-        assertThat(IntStream.range(0, MANY).parallel().boxed())
+        assertThat(IntStream.range(0, OBJECT_COUNT).parallel().boxed())
                 .allSatisfy(i ->
                         assertThat(retained.get(i).json()).isEqualTo(object(i).json()));
         assertThat(retained.getLast().size()).isEqualTo(retained.getLast().json().length);
-        assertThat(retained.getLast().labels()).containsEntry("n", Integer.toString(MANY - 1));
+        assertThat(retained.getLast().labels()).containsEntry("n", Integer.toString(OBJECT_COUNT - 1));
     }
 
     @Test
-    void aCacheThatHasShrunkCompressesNoMore() {
+    void stopsCompressingWhenTheCacheShrinks() {
         List<CachedObject> retained = fill();
 
-        retained.subList(0, MANY - 1).forEach(compression::remove);
+        retained.subList(0, OBJECT_COUNT - 1).forEach(compression::remove);
 
         assertThat(isCompressed(compression.add(object(0)))).isFalse();
-        assertThat(retained.getLast().json()).isEqualTo(object(MANY - 1).json());
+        assertThat(retained.getLast().json()).isEqualTo(object(OBJECT_COUNT - 1).json());
     }
 
     @Test
@@ -52,7 +52,7 @@ class CacheCompressionTest {
 
     private List<CachedObject> fill() {
         List<CachedObject> retained = new ArrayList<>();
-        IntStream.range(0, MANY).forEach(i -> retained.add(compression.add(object(i))));
+        IntStream.range(0, OBJECT_COUNT).forEach(i -> retained.add(compression.add(object(i))));
         return retained;
     }
 
@@ -64,7 +64,7 @@ class CacheCompressionTest {
     }
 
     private static CachedObject object(int number) {
-        return object(number, TEXT);
+        return object(number, TEXT_LENGTH);
     }
 
     private static CachedObject object(int number, int length) {

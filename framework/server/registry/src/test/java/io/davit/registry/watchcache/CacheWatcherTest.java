@@ -56,7 +56,7 @@ class CacheWatcherTest {
     }
 
     @Test
-    void anEventKeepsItsFirstThreeFrames() {
+    void anEventCachesUpToThreeEncodings() {
         CacheEvent event = new CacheEvent(1, "/registry/things/a", null, null, 0, 1);
         List<String> created = new ArrayList<>();
 
@@ -79,7 +79,7 @@ class CacheWatcherTest {
             CacheWatcher watcher = cache.watch(before, () -> {});
             store.compareAndSet("/registry/definitions/things", 0, OBJECT);
 
-            cache.restart(store.revision());
+            cache.restartWatches(store.revision());
 
             assertThat(watcher.isTerminated()).isTrue();
             assertThatThrownBy(() -> cache.watch(before, () -> {}))
@@ -124,7 +124,7 @@ class CacheWatcherTest {
             long before = Metrics.TERMINATED_WATCHERS.total();
 
             for (int i = 0; i < 50; i++) {
-                assertThat(store.compareAndSet("/registry/things/a", i == 0 ? 0 : store.revision(), large()))
+                assertThat(store.compareAndSet("/registry/things/a", i == 0 ? 0 : store.revision(), largeObject()))
                         .isInstanceOf(Outcome.Committed.class);
                 assertThat(reading.next()).isNotNull();
             }
@@ -143,10 +143,10 @@ class CacheWatcherTest {
                 WatchCache few = WatchCache.open(store, "/registry/few/", budget)) {
             CacheWatcher ofMany = many.watch(many.revision(), () -> {});
             for (int i = 0; i < 9; i++) {
-                store.compareAndSet("/registry/many/" + i, 0, large());
+                store.compareAndSet("/registry/many/" + i, 0, largeObject());
             }
             CacheWatcher ofFew = few.watch(few.revision(), () -> {});
-            store.compareAndSet("/registry/few/a", 0, large());
+            store.compareAndSet("/registry/few/a", 0, largeObject());
 
             assertThat(ofMany.fellBehind()).isTrue();
             assertThat(ofFew.fellBehind()).isFalse();
@@ -161,7 +161,7 @@ class CacheWatcherTest {
                 WatchCache cache = WatchCache.open(writingAtEachWatch(inner, watches), "/registry/things/")) {
             long start = cache.revision();
             for (int i = 0; i < 400; i++) { // more than the log keeps
-                inner.compareAndSet("/registry/things/" + i, 0, large());
+                inner.compareAndSet("/registry/things/" + i, 0, largeObject());
             }
             watches.set(0);
 
@@ -180,14 +180,14 @@ class CacheWatcherTest {
             @Override
             public Subscription watch(String prefix, long revision, WatchListener listener) {
                 if (watches.incrementAndGet() < 10) {
-                    inner.compareAndSet("/registry/things/after-" + inner.revision(), 0, large());
+                    inner.compareAndSet("/registry/things/after-" + inner.revision(), 0, largeObject());
                 }
                 return super.watch(prefix, revision, listener);
             }
         };
     }
 
-    private static byte[] large() {
+    private static byte[] largeObject() {
         String text = "x".repeat(50_000);
         return ("{\"apiVersion\":\"v1\",\"kind\":\"Thing\",\"metadata\":{\"name\":\"a\"},\"text\":\"" + text + "\"}")
                 .getBytes(StandardCharsets.UTF_8);

@@ -8,18 +8,18 @@ import org.junit.jupiter.api.Test;
 
 class RenderCacheTest {
 
-    private static final ObjectView ONE = object -> new byte[0];
-    private static final ObjectView OTHER = object -> new byte[1];
+    private static final ObjectView VIEW = object -> new byte[0];
+    private static final ObjectView OTHER_VIEW = object -> new byte[1];
 
     @Test
     void cachesPerView() {
         RenderCache renderCache = new RenderCache(10_000);
         CachedObject object = object("a");
-        renderCache.put(object, ONE, new byte[10]);
-        renderCache.put(object, OTHER, new byte[20]);
-        assertThat(renderCache.get(object, ONE)).hasSize(10);
-        assertThat(renderCache.get(object, OTHER)).hasSize(20);
-        assertThat(renderCache.get(object("a"), ONE)).as("another state").isNull();
+        renderCache.put(object, VIEW, new byte[10]);
+        renderCache.put(object, OTHER_VIEW, new byte[20]);
+        assertThat(renderCache.get(object, VIEW)).hasSize(10);
+        assertThat(renderCache.get(object, OTHER_VIEW)).hasSize(20);
+        assertThat(renderCache.get(object("a"), VIEW)).as("another state").isNull();
     }
 
     @Test
@@ -28,21 +28,21 @@ class RenderCacheTest {
         CachedObject first = object("first");
         CachedObject second = object("second");
         CachedObject third = object("third");
-        renderCache.put(first, ONE, new byte[1_000]);
-        renderCache.put(second, ONE, new byte[1_000]);
-        assertThat(renderCache.get(first, ONE)).isNotNull();
-        renderCache.put(third, ONE, new byte[1_000]);
-        assertThat(renderCache.get(second, ONE)).isNull();
-        assertThat(renderCache.get(first, ONE)).isNotNull();
-        assertThat(renderCache.get(third, ONE)).isNotNull();
+        renderCache.put(first, VIEW, new byte[1_000]);
+        renderCache.put(second, VIEW, new byte[1_000]);
+        assertThat(renderCache.get(first, VIEW)).isNotNull();
+        renderCache.put(third, VIEW, new byte[1_000]);
+        assertThat(renderCache.get(second, VIEW)).isNull();
+        assertThat(renderCache.get(first, VIEW)).isNotNull();
+        assertThat(renderCache.get(third, VIEW)).isNotNull();
     }
 
     @Test
     void neverExceedsItsCapacity() {
         RenderCache renderCache = new RenderCache(3_000);
         CachedObject object = object("large");
-        renderCache.put(object, ONE, new byte[5_000]);
-        assertThat(renderCache.get(object, ONE)).isNull();
+        renderCache.put(object, VIEW, new byte[5_000]);
+        assertThat(renderCache.get(object, VIEW)).isNull();
     }
 
     private static CachedObject object(String name) {

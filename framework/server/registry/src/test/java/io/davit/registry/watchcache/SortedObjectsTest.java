@@ -70,16 +70,16 @@ class SortedObjectsTest {
         for (int i = 0; i < 20; i++) {
             String key = "/registry/x/" + random.nextInt(3_000);
             assertThat(objects.get(key)).isSameAs(model.get(key));
-            assertThat(objects.before(key)).isEqualTo(model.headMap(key).size());
+            assertThat(objects.countBefore(key)).isEqualTo(model.headMap(key).size());
             List<CachedObject> tail = new ArrayList<>();
-            objects.from(key, tail::add);
+            objects.visitFrom(key, tail::add);
             assertThat(tail).isEqualTo(List.copyOf(model.tailMap(key).values()));
         }
     }
 
     private static List<CachedObject> all(SortedObjects objects) {
         List<CachedObject> all = new ArrayList<>();
-        objects.from("", all::add);
+        objects.visitFrom("", all::add);
         return all;
     }
 

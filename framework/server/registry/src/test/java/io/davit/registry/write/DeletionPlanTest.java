@@ -15,10 +15,10 @@ import tools.jackson.databind.node.ObjectNode;
 class DeletionPlanTest {
 
     private static final Instant NOW = Instant.parse("2026-01-02T03:04:05.678Z");
-    private static final DeletionRules PLAIN = DeletionRules.DEFAULT;
+    private static final DeletionRules DEFAULT_RULES = DeletionRules.DEFAULT;
 
     /** Waits as long as it is asked to, else 30 seconds. */
-    private static final DeletionRules GRACEFUL = new DeletionRules() {
+    private static final DeletionRules GRACEFUL_RULES = new DeletionRules() {
         @Override
         public Long gracePeriod(ObjectNode object, @Nullable Long asked) {
             return asked == null ? 30 : asked;
@@ -27,12 +27,12 @@ class DeletionPlanTest {
 
     @Test
     void deletesImmediatelyWithoutFinalizers() {
-        assertThat(plan(object(), PLAIN, null, null)).isInstanceOf(DeletionPlan.Remove.class);
+        assertThat(plan(object(), DEFAULT_RULES, null, null)).isInstanceOf(DeletionPlan.Remove.class);
     }
 
     @Test
     void setsTheDeletionTimestampWithFinalizers() {
-        Meta marked = marked(plan(object("example.com/f"), PLAIN, null, null));
+        Meta marked = markedMetadata(plan(object("example.com/f"), DEFAULT_RULES, null, null));
 
         assertThat(marked.deletionTimestamp()).isEqualTo("2026-01-02T03:04:05Z");
         assertThat(marked.deletionGracePeriodSeconds()).isZero();
@@ -44,47 +44,52 @@ class DeletionPlanTest {
     void doesNotModifyItsInput() {
         ObjectNode object = object("example.com/f");
         ObjectNode copy = object.deepCopy();
-        plan(object, GRACEFUL, null, Propagation.FOREGROUND);
+        plan(object, GRACEFUL_RULES, null, Propagation.FOREGROUND);
 
         assertThat(object).isEqualTo(copy);
     }
 
     @Test
     void aSecondDeletionChangesNothing() {
-        DeletionPlan first = plan(object("example.com/f"), PLAIN, null, null);
+        DeletionPlan first = plan(object("example.com/f"), DEFAULT_RULES, null, null);
 
-        assertThat(plan(tree(first), PLAIN, null, null)).isInstanceOf(DeletionPlan.Leave.class);
+        assertThat(plan(tree(first), DEFAULT_RULES, null, null)).isInstanceOf(DeletionPlan.Leave.class);
     }
 
     @Test
     void foregroundDeletionWaitsForDependents() {
-        assertThat(marked(plan(object(), PLAIN, null, Propagation.FOREGROUND)).finalizers())
+        assertThat(markedMetadata(plan(object(), DEFAULT_RULES, null, Propagation.FOREGROUND))
+                        .finalizers())
                 .containsExactly("foregroundDeletion");
-        assertThat(marked(plan(object("example.com/f"), PLAIN, null, Propagation.ORPHAN))
+        assertThat(markedMetadata(plan(object("example.com/f"), DEFAULT_RULES, null, Propagation.ORPHAN))
                         .finalizers())
                 .containsExactly("example.com/f", "orphan");
     }
 
     @Test
     void backgroundDeletionDoesNotWait() {
-        assertThat(plan(object("orphan"), PLAIN, null, Propagation.BACKGROUND)).isInstanceOf(DeletionPlan.Remove.class);
-        assertThat(plan(object("foregroundDeletion"), PLAIN, null, Propagation.BACKGROUND))
+        assertThat(plan(object("orphan"), DEFAULT_RULES, null, Propagation.BACKGROUND))
+                .isInstanceOf(DeletionPlan.Remove.class);
+        assertThat(plan(object("foregroundDeletion"), DEFAULT_RULES, null, Propagation.BACKGROUND))
                 .isInstanceOf(DeletionPlan.Remove.class);
     }
 
     @Test
     void aLaterPropagationPolicyReplacesTheFirst() {
-        ObjectNode first = tree(plan(object("example.com/f"), PLAIN, null, Propagation.FOREGROUND));
+        ObjectNode first = tree(plan(object("example.com/f"), DEFAULT_RULES, null, Propagation.FOREGROUND));
 
-        assertThat(marked(plan(first, PLAIN, null, Propagation.ORPHAN)).finalizers())
+        assertThat(markedMetadata(plan(first, DEFAULT_RULES, null, Propagation.ORPHAN))
+                        .finalizers())
                 .containsExactly("example.com/f", "orphan");
     }
 
     @Test
     void keepsExistingFinalizersWithoutAPolicy() {
-        assertThat(marked(plan(object("orphan"), PLAIN, null, null)).finalizers())
+        assertThat(markedMetadata(plan(object("orphan"), DEFAULT_RULES, null, null))
+                        .finalizers())
                 .containsExactly("orphan");
-        assertThat(marked(plan(object("foregroundDeletion"), PLAIN, null, null)).finalizers())
+        assertThat(markedMetadata(plan(object("foregroundDeletion"), DEFAULT_RULES, null, null))
+                        .finalizers())
                 .containsExactly("foregroundDeletion");
     }
 
@@ -97,39 +102,39 @@ class DeletionPlanTest {
             }
         };
 
-        assertThat(marked(plan(object(), old, null, null)).finalizers()).containsExactly("orphan");
+        assertThat(markedMetadata(plan(object(), old, null, null)).finalizers()).containsExactly("orphan");
         assertThat(plan(object(), old, null, Propagation.BACKGROUND)).isInstanceOf(DeletionPlan.Remove.class);
     }
 
     @Test
     void honorsTheGracePeriod() {
-        DeletionPlan plan = plan(object(), GRACEFUL, null, null);
+        DeletionPlan plan = plan(object(), GRACEFUL_RULES, null, null);
 
         assertThat(plan).isInstanceOf(DeletionPlan.Mark.class);
-        assertThat(marked(plan).deletionTimestamp()).isEqualTo("2026-01-02T03:04:35Z");
-        assertThat(marked(plan).deletionGracePeriodSeconds()).isEqualTo(30);
+        assertThat(markedMetadata(plan).deletionTimestamp()).isEqualTo("2026-01-02T03:04:35Z");
+        assertThat(markedMetadata(plan).deletionGracePeriodSeconds()).isEqualTo(30);
     }
 
     @Test
     void aZeroGracePeriodMarksAndDeletes() {
-        DeletionPlan plan = plan(object(), GRACEFUL, 0L, null);
+        DeletionPlan plan = plan(object(), GRACEFUL_RULES, 0L, null);
 
         assertThat(plan).isInstanceOf(DeletionPlan.MarkAndRemove.class);
-        assertThat(marked(plan).deletionTimestamp()).isEqualTo("2026-01-02T03:04:05Z");
+        assertThat(markedMetadata(plan).deletionTimestamp()).isEqualTo("2026-01-02T03:04:05Z");
     }
 
     @Test
     void aFinalizerBlocksDespiteAZeroGracePeriod() {
-        assertThat(plan(object("example.com/f"), GRACEFUL, 0L, null)).isInstanceOf(DeletionPlan.Mark.class);
+        assertThat(plan(object("example.com/f"), GRACEFUL_RULES, 0L, null)).isInstanceOf(DeletionPlan.Mark.class);
     }
 
     @Test
     void theGracePeriodCanOnlyBeShortened() {
-        ObjectNode going = tree(plan(object(), GRACEFUL, null, null));
+        ObjectNode going = tree(plan(object(), GRACEFUL_RULES, null, null));
 
-        assertThat(plan(going, GRACEFUL, 60L, null)).isInstanceOf(DeletionPlan.Leave.class);
-        assertThat(plan(going, GRACEFUL, null, null)).isInstanceOf(DeletionPlan.Leave.class);
-        Meta sooner = marked(plan(going, GRACEFUL, 10L, null));
+        assertThat(plan(going, GRACEFUL_RULES, 60L, null)).isInstanceOf(DeletionPlan.Leave.class);
+        assertThat(plan(going, GRACEFUL_RULES, null, null)).isInstanceOf(DeletionPlan.Leave.class);
+        Meta sooner = markedMetadata(plan(going, GRACEFUL_RULES, 10L, null));
         assertThat(sooner.deletionTimestamp()).isEqualTo("2026-01-02T03:04:15Z");
         assertThat(sooner.deletionGracePeriodSeconds()).isEqualTo(10);
     }
@@ -154,7 +159,7 @@ class DeletionPlanTest {
         };
     }
 
-    private static Meta marked(DeletionPlan plan) {
+    private static Meta markedMetadata(DeletionPlan plan) {
         return Meta.of(tree(plan));
     }
 }

@@ -22,7 +22,7 @@ class SizeLimitsTest {
     }
 
     @Test
-    void warnsOfObjectsThatClustersOnEtcdReject() {
+    void warnsAboutObjectsOverTheEtcdSizeLimit() {
         registry.create(template, object(14 * MIB / 10));
         assertThat(registry.warnings()).isEmpty();
 

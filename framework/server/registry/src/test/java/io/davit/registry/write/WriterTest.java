@@ -19,11 +19,11 @@ import tools.jackson.databind.node.ObjectNode;
 /** What every write goes through, seen on kinds with few rules of their own. */
 class WriterTest {
 
-    private static final String MODIFIED =
+    private static final String CONFLICT_MESSAGE =
             "the object has been modified; please apply your changes to the latest version and try again";
 
     private final LocalRegistry registry = new LocalRegistry();
-    private final ResourceTarget map = registry.target("v1/configmaps", "default", "m");
+    private final ResourceTarget configMap = registry.target("v1/configmaps", "default", "m");
     private final ResourceTarget deployment = registry.target("apps/v1/deployments", "default", "web");
 
     @AfterEach
@@ -34,20 +34,20 @@ class WriterTest {
     @Test
     void createPopulatesSystemMetadata() {
         ObjectNode created = registry.create(
-                map, "{'metadata':{'name':'m','uid':'mine','creationTimestamp':'1999-01-01T00:00:00Z'}}");
+                configMap, "{'metadata':{'name':'m','uid':'mine','creationTimestamp':'1999-01-01T00:00:00Z'}}");
 
         Meta meta = Meta.of(created);
         assertThat(meta.uid()).hasSize(36).isNotEqualTo("mine");
         assertThat(meta.creationTimestamp()).isEqualTo(LocalRegistry.NOW.toString());
         assertThat(meta.namespace()).isEqualTo("default");
         assertThat(LocalRegistry.revision(created)).isEqualTo(registry.store().revision());
-        assertThat(registry.get(map)).isEqualTo(created);
+        assertThat(registry.get(configMap)).isEqualTo(created);
     }
 
     @Test
     void createRecordsTheFieldManager() {
         ObjectNode created =
-                registry.create(map, "{'metadata':{'name':'m'},'data':{'a':'1'}}", registry.options("maker"));
+                registry.create(configMap, "{'metadata':{'name':'m'},'data':{'a':'1'}}", registry.options("maker"));
 
         assertThat(created.at("/metadata/managedFields/0/manager").asString()).isEqualTo("maker");
         assertThat(created.at("/metadata/managedFields/0/fieldsV1/f:data/f:a").isObject())
@@ -56,24 +56,24 @@ class WriterTest {
 
     @Test
     void rejectsAnExistingName() {
-        registry.create(map, "{'metadata':{'name':'m'}}");
+        registry.create(configMap, "{'metadata':{'name':'m'}}");
 
-        rejected(() -> registry.create(map, "{'metadata':{'name':'m'}}"), Reason.ALREADY_EXISTS)
+        assertRejected(() -> registry.create(configMap, "{'metadata':{'name':'m'}}"), Reason.ALREADY_EXISTS)
                 .hasMessage("configmaps \"m\" already exists");
     }
 
     @Test
     void reportsThatAnExistingObjectIsBeingDeleted() {
-        registry.create(map, "{'metadata':{'name':'m','finalizers':['example.com/f']}}");
-        registry.delete(map);
+        registry.create(configMap, "{'metadata':{'name':'m','finalizers':['example.com/f']}}");
+        registry.delete(configMap);
 
-        rejected(() -> registry.create(map, "{'metadata':{'name':'m'}}"), Reason.ALREADY_EXISTS)
+        assertRejected(() -> registry.create(configMap, "{'metadata':{'name':'m'}}"), Reason.ALREADY_EXISTS)
                 .hasMessage("object is being deleted: configmaps \"m\" already exists");
     }
 
     @Test
     void generatesANameFromItsPrefix() {
-        ObjectNode created = registry.create(map.withName(""), "{'metadata':{'generateName':'box-'}}");
+        ObjectNode created = registry.create(configMap.withName(""), "{'metadata':{'generateName':'box-'}}");
 
         assertThat(Meta.of(created).name()).startsWith("box-").hasSize("box-".length() + 5);
         assertThat(Meta.of(created).generateName()).isEqualTo("box-");
@@ -81,7 +81,7 @@ class WriterTest {
 
     @Test
     void retriesAGeneratedNameOnCollision() {
-        ResourceTarget any = map.withName("");
+        ResourceTarget any = configMap.withName("");
         registry.store().collideOnNextCreates(2);
         ObjectNode created = registry.create(any, "{'metadata':{'generateName':'box-'}}");
 
@@ -96,7 +96,7 @@ class WriterTest {
     void suggestsARetryWhenGeneratedNamesKeepColliding() {
         registry.store().collideOnNextCreates(1000);
 
-        assertThatThrownBy(() -> registry.create(map.withName(""), "{'metadata':{'generateName':'box-'}}"))
+        assertThatThrownBy(() -> registry.create(configMap.withName(""), "{'metadata':{'generateName':'box-'}}"))
                 .hasMessageEndingWith(
                         "already exists, the server was not able to generate a unique name for the object")
                 .isInstanceOfSatisfying(ApiException.class, rejection -> {
@@ -107,19 +107,22 @@ class WriterTest {
 
     @Test
     void createRejectsAResourceVersion() {
-        rejected(() -> registry.create(map, "{'metadata':{'name':'m','resourceVersion':'5'}}"), Reason.BAD_REQUEST)
+        assertRejected(
+                        () -> registry.create(configMap, "{'metadata':{'name':'m','resourceVersion':'5'}}"),
+                        Reason.BAD_REQUEST)
                 .hasMessage("resourceVersion should not be set on objects to be created");
     }
 
     @Test
     void validatesBeforeCheckingTheResourceVersion() {
-        rejected(() -> registry.create(map, "{'metadata':{'name':'M_','resourceVersion':'5'}}"), Reason.INVALID);
+        assertRejected(
+                () -> registry.create(configMap, "{'metadata':{'name':'M_','resourceVersion':'5'}}"), Reason.INVALID);
     }
 
     @Test
     void aDryRunCreateAcceptsAResourceVersion() {
         ObjectNode shown = registry.create(
-                map,
+                configMap,
                 "{'metadata':{'name':'m','resourceVersion':'5'}}",
                 registry.options("").dryRun(true));
 
@@ -129,7 +132,7 @@ class WriterTest {
     @Test
     void droppedFieldsHaveNoManager() {
         ObjectNode created = registry.create(
-                map,
+                configMap,
                 "{'metadata':{'name':'m','uid':'u','selfLink':'/m','creationTimestamp':'1999-01-01T00:00:00Z',"
                         + "'deletionTimestamp':'1999-01-01T00:00:00Z','deletionGracePeriodSeconds':0},'data':{'a':'1'}}",
                 registry.options("maker"));
@@ -141,14 +144,16 @@ class WriterTest {
 
     @Test
     void rejectsANamespaceThatDiffersFromThePath() {
-        rejected(() -> registry.create(map, "{'metadata':{'name':'m','namespace':'other'}}"), Reason.BAD_REQUEST)
+        assertRejected(
+                        () -> registry.create(configMap, "{'metadata':{'name':'m','namespace':'other'}}"),
+                        Reason.BAD_REQUEST)
                 .hasMessage("the namespace of the provided object does not match the namespace sent on the request");
     }
 
     @Test
     void everyProblemIsReportedAtOnce() {
-        assertThatThrownBy(
-                        () -> registry.create(map, "{'metadata':{'name':'M_','labels':{'-':'x'}},'data':{'a/b':'1'}}"))
+        assertThatThrownBy(() ->
+                        registry.create(configMap, "{'metadata':{'name':'M_','labels':{'-':'x'}},'data':{'a/b':'1'}}"))
                 .isInstanceOfSatisfying(ApiException.class, rejection -> {
                     assertThat(rejection.reason()).isEqualTo(Reason.INVALID);
                     assertThat(rejection.details().causes())
@@ -161,38 +166,40 @@ class WriterTest {
     void aRejectedObjectIsNotStored() {
         long before = registry.store().revision();
 
-        rejected(() -> registry.create(map, "{'metadata':{'name':'M_'}}"), Reason.INVALID);
+        assertRejected(() -> registry.create(configMap, "{'metadata':{'name':'M_'}}"), Reason.INVALID);
         assertThat(registry.store().revision()).isEqualTo(before);
     }
 
     @Test
-    void aDryRunShowsTheObjectAndStoresNothing() {
+    void aDryRunReturnsTheObjectWithoutStoringIt() {
         long before = registry.store().revision();
         ObjectNode shown = registry.create(
-                map,
+                configMap,
                 "{'metadata':{'name':'m'},'data':{'a':'1'}}",
                 registry.options("").dryRun(true));
 
         assertThat(shown.at("/data/a").asString()).isEqualTo("1");
         assertThat(Meta.of(shown).uid()).isNotEmpty();
         assertThat(registry.store().revision()).isEqualTo(before);
-        assertThat(registry.get(map)).isNull();
+        assertThat(registry.get(configMap)).isNull();
     }
 
     @Test
     void aDryRunDetectsNameConflicts() {
-        registry.create(map, "{'metadata':{'name':'m'}}");
+        registry.create(configMap, "{'metadata':{'name':'m'}}");
 
-        rejected(
+        assertRejected(
                 () -> registry.create(
-                        map, "{'metadata':{'name':'m'}}", registry.options("").dryRun(true)),
+                        configMap,
+                        "{'metadata':{'name':'m'}}",
+                        registry.options("").dryRun(true)),
                 Reason.ALREADY_EXISTS);
     }
 
     @Test
     void updateKeepsSystemMetadata() {
-        ObjectNode created = registry.create(map, "{'metadata':{'name':'m'},'data':{'a':'1'}}");
-        ObjectNode replaced = registry.replace(map, "{'metadata':{'name':'m'},'data':{'b':'2'}}");
+        ObjectNode created = registry.create(configMap, "{'metadata':{'name':'m'},'data':{'a':'1'}}");
+        ObjectNode replaced = registry.replace(configMap, "{'metadata':{'name':'m'},'data':{'b':'2'}}");
 
         assertThat(replaced.get("data")).isEqualTo(LocalRegistry.parse("{'b':'2'}"));
         assertThat(Meta.of(replaced).uid()).isEqualTo(Meta.of(created).uid());
@@ -203,29 +210,29 @@ class WriterTest {
 
     @Test
     void updateRejectsAStaleResourceVersion() {
-        ObjectNode created = registry.create(map, "{'metadata':{'name':'m'}}");
-        registry.patch(map, "{'data':{'a':'1'}}");
+        ObjectNode created = registry.create(configMap, "{'metadata':{'name':'m'}}");
+        registry.patch(configMap, "{'data':{'a':'1'}}");
 
-        rejected(
+        assertRejected(
                         () -> registry.replace(
-                                map,
+                                configMap,
                                 "{'metadata':{'name':'m','resourceVersion':'" + LocalRegistry.revision(created)
                                         + "'}}"),
                         Reason.CONFLICT)
-                .hasMessage("Operation cannot be fulfilled on configmaps \"m\": " + MODIFIED);
+                .hasMessage("Operation cannot be fulfilled on configmaps \"m\": " + CONFLICT_MESSAGE);
     }
 
     @Test
     void updateRejectsADifferentUid() {
-        registry.create(map, "{'metadata':{'name':'m'}}");
+        registry.create(configMap, "{'metadata':{'name':'m'}}");
 
-        rejected(() -> registry.replace(map, "{'metadata':{'name':'m','uid':'another'}}"), Reason.CONFLICT)
+        assertRejected(() -> registry.replace(configMap, "{'metadata':{'name':'m','uid':'another'}}"), Reason.CONFLICT)
                 .hasMessageContaining("UID in precondition: another, UID in object meta: ");
     }
 
     @Test
     void updateOfAMissingObjectIsNotFound() {
-        rejected(() -> registry.replace(map, "{'metadata':{'name':'m'}}"), Reason.NOT_FOUND);
+        assertRejected(() -> registry.replace(configMap, "{'metadata':{'name':'m'}}"), Reason.NOT_FOUND);
     }
 
     @Test
@@ -241,94 +248,94 @@ class WriterTest {
         ResourceTarget lease = registry.target("coordination.k8s.io/v1/leases", "default", "l");
         registry.create(lease, "{'metadata':{'name':'l'}}");
 
-        rejected(() -> registry.replace(lease, "{'metadata':{'name':'l'}}"), Reason.INVALID)
+        assertRejected(() -> registry.replace(lease, "{'metadata':{'name':'l'}}"), Reason.INVALID)
                 .hasMessageContaining("metadata.resourceVersion: Invalid value: 0: must be specified for an update");
     }
 
     @Test
     void skipsNoOpUpdates() {
-        ObjectNode created = registry.create(map, "{'metadata':{'name':'m'},'data':{'a':'1'}}");
+        ObjectNode created = registry.create(configMap, "{'metadata':{'name':'m'},'data':{'a':'1'}}");
         long before = registry.store().revision();
 
-        assertThat(registry.patch(map, "{'data':{'a':'1'}}")).isEqualTo(created);
-        assertThat(registry.replace(map, "{'metadata':{'name':'m'},'data':{'a':'1'}}"))
+        assertThat(registry.patch(configMap, "{'data':{'a':'1'}}")).isEqualTo(created);
+        assertThat(registry.replace(configMap, "{'metadata':{'name':'m'},'data':{'a':'1'}}"))
                 .isEqualTo(created);
         assertThat(registry.store().revision()).isEqualTo(before);
     }
 
     @Test
     void retriesAPatchOnConflict() {
-        registry.create(map, "{'metadata':{'name':'m'}}");
-        registry.store().beforeNextWrite(() -> registry.patch(map, "{'data':{'theirs':'1'}}"));
+        registry.create(configMap, "{'metadata':{'name':'m'}}");
+        registry.store().beforeNextWrite(() -> registry.patch(configMap, "{'data':{'theirs':'1'}}"));
 
-        ObjectNode patched = registry.patch(map, "{'data':{'ours':'1'}}");
+        ObjectNode patched = registry.patch(configMap, "{'data':{'ours':'1'}}");
         assertThat(patched.get("data")).isEqualTo(LocalRegistry.parse("{'theirs':'1','ours':'1'}"));
     }
 
     @Test
     void aConditionalUpdateFailsOnConflict() {
-        ObjectNode created = registry.create(map, "{'metadata':{'name':'m'}}");
-        registry.store().beforeNextWrite(() -> registry.patch(map, "{'data':{'theirs':'1'}}"));
+        ObjectNode created = registry.create(configMap, "{'metadata':{'name':'m'}}");
+        registry.store().beforeNextWrite(() -> registry.patch(configMap, "{'data':{'theirs':'1'}}"));
 
         String version = "'resourceVersion':'" + LocalRegistry.revision(created) + "'";
-        rejected(
-                () -> registry.replace(map, "{'metadata':{'name':'m'," + version + "},'data':{'ours':'1'}}"),
+        assertRejected(
+                () -> registry.replace(configMap, "{'metadata':{'name':'m'," + version + "},'data':{'ours':'1'}}"),
                 Reason.CONFLICT);
     }
 
     @Test
     void retriesAnUnconditionalUpdateOnConflict() {
-        registry.create(map, "{'metadata':{'name':'m'}}");
-        registry.store().beforeNextWrite(() -> registry.patch(map, "{'data':{'theirs':'1'}}"));
+        registry.create(configMap, "{'metadata':{'name':'m'}}");
+        registry.store().beforeNextWrite(() -> registry.patch(configMap, "{'data':{'theirs':'1'}}"));
 
-        ObjectNode replaced = registry.replace(map, "{'metadata':{'name':'m'},'data':{'ours':'1'}}");
+        ObjectNode replaced = registry.replace(configMap, "{'metadata':{'name':'m'},'data':{'ours':'1'}}");
         assertThat(replaced.get("data")).isEqualTo(LocalRegistry.parse("{'ours':'1'}"));
     }
 
     @Test
     void anObjectDeletedDuringAPatchIsNotFound() {
-        registry.create(map, "{'metadata':{'name':'m'}}");
-        registry.store().beforeNextWrite(() -> registry.delete(map));
+        registry.create(configMap, "{'metadata':{'name':'m'}}");
+        registry.store().beforeNextWrite(() -> registry.delete(configMap));
 
-        rejected(() -> registry.patch(map, "{'data':{'a':'1'}}"), Reason.NOT_FOUND);
+        assertRejected(() -> registry.patch(configMap, "{'data':{'a':'1'}}"), Reason.NOT_FOUND);
     }
 
     @Test
     void suggestsARetryAfterRepeatedConflicts() {
-        registry.create(map, "{'metadata':{'name':'m'}}");
+        registry.create(configMap, "{'metadata':{'name':'m'}}");
         int[] writes = new int[1];
-        registry.store().beforeEachWrite(() -> registry.patch(map, "{'data':{'theirs':'" + writes[0]++ + "'}}"));
+        registry.store().beforeEachWrite(() -> registry.patch(configMap, "{'data':{'theirs':'" + writes[0]++ + "'}}"));
 
-        rejected(() -> registry.patch(map, "{'data':{'ours':'1'}}"), Reason.CONFLICT)
-                .hasMessageEndingWith(MODIFIED);
+        assertRejected(() -> registry.patch(configMap, "{'data':{'ours':'1'}}"), Reason.CONFLICT)
+                .hasMessageEndingWith(CONFLICT_MESSAGE);
         assertThat(writes[0]).isGreaterThan(1);
     }
 
     @Test
     void anUnmetPreconditionIsAConflict() {
-        ObjectNode created = registry.create(map, "{'metadata':{'name':'m'}}");
+        ObjectNode created = registry.create(configMap, "{'metadata':{'name':'m'}}");
 
-        rejected(
+        assertRejected(
                         () -> registry.patch(
-                                map, "{'data':{'a':'1'}}", new Precondition("other", ""), registry.options("")),
+                                configMap, "{'data':{'a':'1'}}", new Precondition("other", ""), registry.options("")),
                         Reason.CONFLICT)
                 .hasMessageContaining("the UID in the precondition (other) does not match the UID in record ("
                         + Meta.of(created).uid() + "). The object might have been deleted and then recreated");
-        rejected(
+        assertRejected(
                         () -> registry.patch(
-                                map, "{'data':{'a':'1'}}", new Precondition("", "7"), registry.options("")),
+                                configMap, "{'data':{'a':'1'}}", new Precondition("", "7"), registry.options("")),
                         Reason.CONFLICT)
                 .hasMessageContaining("The object might have been modified");
         Precondition met =
                 new Precondition(Meta.of(created).uid(), Meta.of(created).resourceVersion());
-        assertThat(registry.patch(map, "{'data':{'a':'1'}}", met, registry.options(""))
+        assertThat(registry.patch(configMap, "{'data':{'a':'1'}}", met, registry.options(""))
                         .at("/data/a")
                         .asString())
                 .isEqualTo("1");
     }
 
     @Test
-    void theGenerationCountsChangesOfTheSpec() {
+    void specChangesIncrementTheGeneration() {
         registry.create(deployment, deployment(1, "i"));
         assertThat(generation()).isEqualTo(1);
         registry.patch(deployment, "{'metadata':{'labels':{'a':'b'}}}");
@@ -351,38 +358,41 @@ class WriterTest {
 
     @Test
     void removingTheLastFinalizerCompletesDeletion() {
-        registry.create(map, "{'metadata':{'name':'m','finalizers':['example.com/a','example.com/b']}}");
-        registry.delete(map);
-        registry.patch(map, "{'metadata':{'finalizers':['example.com/b']}}");
-        assertThat(registry.get(map)).isNotNull();
+        registry.create(configMap, "{'metadata':{'name':'m','finalizers':['example.com/a','example.com/b']}}");
+        registry.delete(configMap);
+        registry.patch(configMap, "{'metadata':{'finalizers':['example.com/b']}}");
+        assertThat(registry.get(configMap)).isNotNull();
 
-        registry.patch(map, "{'metadata':{'finalizers':null}}");
-        assertThat(registry.get(map)).isNull();
+        registry.patch(configMap, "{'metadata':{'finalizers':null}}");
+        assertThat(registry.get(configMap)).isNull();
     }
 
     @Test
     void rejectsNewFinalizersDuringDeletion() {
-        registry.create(map, "{'metadata':{'name':'m','finalizers':['example.com/a']}}");
-        registry.delete(map);
+        registry.create(configMap, "{'metadata':{'name':'m','finalizers':['example.com/a']}}");
+        registry.delete(configMap);
 
-        rejected(
-                        () -> registry.patch(map, "{'metadata':{'finalizers':['example.com/a','example.com/b']}}"),
+        assertRejected(
+                        () -> registry.patch(
+                                configMap, "{'metadata':{'finalizers':['example.com/a','example.com/b']}}"),
                         Reason.INVALID)
                 .hasMessageContaining("no new finalizers can be added if the object is being deleted");
     }
 
     @Test
     void aPatchedResourceVersionIsAPrecondition() {
-        registry.create(map, "{'metadata':{'name':'m'}}");
+        registry.create(configMap, "{'metadata':{'name':'m'}}");
 
-        rejected(() -> registry.patch(map, "{'metadata':{'resourceVersion':'1'},'data':{'a':'1'}}"), Reason.CONFLICT);
+        assertRejected(
+                () -> registry.patch(configMap, "{'metadata':{'resourceVersion':'1'},'data':{'a':'1'}}"),
+                Reason.CONFLICT);
     }
 
     @Test
     void warnsOfUnknownFieldsOnceAcrossRetries() {
-        registry.create(map, "{'metadata':{'name':'m'}}");
-        registry.store().beforeNextWrite(() -> registry.patch(map, "{'data':{'theirs':'1'}}"));
-        registry.patch(map, "{'data':{'ours':'1'},'bogus':1}");
+        registry.create(configMap, "{'metadata':{'name':'m'}}");
+        registry.store().beforeNextWrite(() -> registry.patch(configMap, "{'data':{'theirs':'1'}}"));
+        registry.patch(configMap, "{'data':{'ours':'1'},'bogus':1}");
 
         assertThat(registry.warnings()).containsExactly("unknown field \"bogus\"");
     }
@@ -397,7 +407,7 @@ class WriterTest {
                 + "'}]}}}}";
     }
 
-    private static AbstractThrowableAssert<?, ?> rejected(ThrowingCallable write, Reason reason) {
+    private static AbstractThrowableAssert<?, ?> assertRejected(ThrowingCallable write, Reason reason) {
         return assertThatThrownBy(write)
                 .isInstanceOfSatisfying(
                         ApiException.class,

@@ -36,7 +36,7 @@ public final class CompactionSchedule implements AutoCloseable {
     private final Duration retention;
     private final RevisionTimeline revisionTimeline;
 
-    private @Nullable Future<?> running;
+    private @Nullable Future<?> scheduledTask;
     private @Nullable ScheduledExecutorService ownedExecutor;
     private boolean started;
     private boolean closed;
@@ -61,7 +61,7 @@ public final class CompactionSchedule implements AutoCloseable {
         InstantSource steady = () -> Instant.EPOCH.plusNanos(System.nanoTime());
         CompactionSchedule schedule = new CompactionSchedule(store, Clock.systemUTC(), steady, retention);
         schedule.ownedExecutor = thread;
-        return schedule.every(every, thread);
+        return schedule.scheduleEvery(every, thread);
     }
 
     /**
@@ -69,11 +69,11 @@ public final class CompactionSchedule implements AutoCloseable {
      */
     public static CompactionSchedule start(
             Store store, Duration every, Duration retention, Clock clock, ScheduledExecutorService scheduler) {
-        return new CompactionSchedule(store, clock, clock, retention).every(every, scheduler);
+        return new CompactionSchedule(store, clock, clock, retention).scheduleEvery(every, scheduler);
     }
 
-    private CompactionSchedule every(Duration every, ScheduledExecutorService scheduler) {
-        running = scheduler.scheduleWithFixedDelay(this::run, 0, every.toMillis(), TimeUnit.MILLISECONDS);
+    private CompactionSchedule scheduleEvery(Duration every, ScheduledExecutorService scheduler) {
+        scheduledTask = scheduler.scheduleWithFixedDelay(this::run, 0, every.toMillis(), TimeUnit.MILLISECONDS);
         return this;
     }
 
@@ -81,8 +81,8 @@ public final class CompactionSchedule implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
-        if (running != null) {
-            running.cancel(false);
+        if (scheduledTask != null) {
+            scheduledTask.cancel(false);
         }
         if (ownedExecutor != null) {
             ownedExecutor.shutdown();

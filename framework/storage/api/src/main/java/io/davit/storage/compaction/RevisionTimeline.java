@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RevisionTimeline {
 
-    private static final int SIZE = 2 * Long.BYTES;
+    private static final int SAMPLE_BYTES = 2 * Long.BYTES;
 
     private final InstantSource clock;
     private final Deque<Sample> samples = new ArrayDeque<>();
@@ -24,9 +24,9 @@ final class RevisionTimeline {
     private Duration elapsed = Duration.ZERO;
 
     /**
-     * @param at the elapsed time when the revision was recorded
+     * @param recordedAt the elapsed time when the revision was recorded
      */
-    private record Sample(Duration at, long revision) {}
+    private record Sample(Duration recordedAt, long revision) {}
 
     /**
      * @param clock the time source; only its forward movement counts
@@ -48,7 +48,7 @@ final class RevisionTimeline {
     Long pollOlderThan(Duration age) {
         Duration limit = elapsed().minus(age);
         Long found = null;
-        while (!samples.isEmpty() && samples.getFirst().at().compareTo(limit) <= 0) {
+        while (!samples.isEmpty() && samples.getFirst().recordedAt().compareTo(limit) <= 0) {
             found = samples.removeFirst().revision();
         }
         return found;
@@ -56,9 +56,9 @@ final class RevisionTimeline {
 
     /** Serializes the records with wall-clock times, for the next process. */
     byte[] write(Instant now) {
-        ByteBuffer bytes = ByteBuffer.allocate(samples.size() * SIZE);
+        ByteBuffer bytes = ByteBuffer.allocate(samples.size() * SAMPLE_BYTES);
         for (Sample sample : samples) {
-            bytes.putLong(now.minus(elapsed().minus(sample.at())).toEpochMilli())
+            bytes.putLong(now.minus(elapsed().minus(sample.recordedAt())).toEpochMilli())
                     .putLong(sample.revision());
         }
         return bytes.array();
@@ -67,7 +67,7 @@ final class RevisionTimeline {
     /** Loads the records that an earlier process wrote, up to revision {@code newest}. */
     void read(byte[] written, Instant now, long newest) {
         ByteBuffer bytes = ByteBuffer.wrap(written);
-        while (bytes.remaining() >= SIZE) {
+        while (bytes.remaining() >= SAMPLE_BYTES) {
             Duration age = Duration.between(Instant.ofEpochMilli(bytes.getLong()), now);
             long revision = bytes.getLong();
             if (revision <= newest) {

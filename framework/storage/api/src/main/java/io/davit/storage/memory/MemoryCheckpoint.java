@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A checkpoint of an in-memory store, saved as one file in a directory.
  *
- * @param before the entries that existed at the compacted revision
+ * @param baseEntries the entries that existed at the compacted revision
  * @param log every change after that revision
  */
-record MemoryCheckpoint(long revision, long compacted, List<Entry> before, List<Change> log) {
+record MemoryCheckpoint(long revision, long compactedRevision, List<Entry> baseEntries, List<Change> log) {
 
     private static final String FILE = "davit-memory-store";
     private static final int FORMAT_VERSION = 1;
@@ -35,9 +35,9 @@ record MemoryCheckpoint(long revision, long compacted, List<Entry> before, List<
                     new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(directory.resolve(FILE))))) {
                 out.writeInt(FORMAT_VERSION);
                 out.writeLong(revision);
-                out.writeLong(compacted);
-                out.writeInt(before.size());
-                for (Entry entry : before) {
+                out.writeLong(compactedRevision);
+                out.writeInt(baseEntries.size());
+                for (Entry entry : baseEntries) {
                     writeEntry(out, entry);
                 }
                 out.writeInt(log.size());
@@ -65,7 +65,7 @@ record MemoryCheckpoint(long revision, long compacted, List<Entry> before, List<
             Map<String, Entry> newest = new HashMap<>();
             List<Entry> before = new ArrayList<>();
             for (int left = in.readInt(); left > 0; left--) {
-                Entry entry = new Entry(text(in), bytes(in), in.readLong(), in.readLong());
+                Entry entry = new Entry(readString(in), readBytes(in), in.readLong(), in.readLong());
                 newest.put(entry.key(), entry);
                 before.add(entry);
             }
@@ -100,8 +100,8 @@ record MemoryCheckpoint(long revision, long compacted, List<Entry> before, List<
 
     private static Change readChange(DataInputStream in, Map<String, Entry> newest) throws IOException {
         long revision = in.readLong();
-        String key = text(in);
-        @Nullable Entry entry = in.readBoolean() ? new Entry(key, bytes(in), in.readLong(), revision) : null;
+        String key = readString(in);
+        @Nullable Entry entry = in.readBoolean() ? new Entry(key, readBytes(in), in.readLong(), revision) : null;
         @Nullable Entry previous = entry == null ? newest.remove(key) : newest.put(key, entry);
         return new Change(key, revision, entry, previous);
     }
@@ -111,11 +111,11 @@ record MemoryCheckpoint(long revision, long compacted, List<Entry> before, List<
         out.write(bytes);
     }
 
-    private static byte[] bytes(DataInputStream in) throws IOException {
+    private static byte[] readBytes(DataInputStream in) throws IOException {
         return in.readNBytes(in.readInt());
     }
 
-    private static String text(DataInputStream in) throws IOException {
-        return new String(bytes(in), StandardCharsets.UTF_8);
+    private static String readString(DataInputStream in) throws IOException {
+        return new String(readBytes(in), StandardCharsets.UTF_8);
     }
 }

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MemoryStore implements Store {
 
-    private static final long MAX_PAST =
+    private static final long DEFAULT_MAX_HISTORY_BYTES =
             Math.max(16L << 20, Runtime.getRuntime().maxMemory() / 8);
 
     private final ReentrantLock lock = new ReentrantLock();
@@ -46,19 +46,19 @@ public final class MemoryStore implements Store {
     private long historyBytes;
 
     private volatile long revision;
-    private volatile long compacted;
+    private volatile long compactedRevision;
     private volatile boolean closed;
 
-    private MemoryStore(long revision, long compacted, long maxHistoryBytes) {
+    private MemoryStore(long revision, long compactedRevision, long maxHistoryBytes) {
         this.maxHistoryBytes = maxHistoryBytes;
         this.revision = revision;
-        this.compacted = compacted;
+        this.compactedRevision = compactedRevision;
         this.watches = new Watches(revision, this::replay);
     }
 
     /** Creates an empty store at revision 1. */
     public static MemoryStore create() {
-        return withHistoryLimit(MAX_PAST);
+        return withHistoryLimit(DEFAULT_MAX_HISTORY_BYTES);
     }
 
     /**
@@ -71,8 +71,9 @@ public final class MemoryStore implements Store {
     /** Opens the store that {@link #checkpoint} wrote to this directory. */
     public static MemoryStore open(Path checkpoint) {
         MemoryCheckpoint memoryCheckpoint = MemoryCheckpoint.read(checkpoint);
-        MemoryStore store = new MemoryStore(memoryCheckpoint.revision(), memoryCheckpoint.compacted(), MAX_PAST);
-        memoryCheckpoint.before().forEach(entry -> store.putVersion(entry.key(), entry.modRevision(), entry));
+        MemoryStore store = new MemoryStore(
+                memoryCheckpoint.revision(), memoryCheckpoint.compactedRevision(), DEFAULT_MAX_HISTORY_BYTES);
+        memoryCheckpoint.baseEntries().forEach(entry -> store.putVersion(entry.key(), entry.modRevision(), entry));
         memoryCheckpoint.log().forEach(change -> {
             store.log.put(change.revision(), change);
             store.putVersion(change.key(), change.revision(), change.entry());
@@ -90,23 +91,23 @@ public final class MemoryStore implements Store {
     @Override
     public long compactedRevision() {
         requireOpen();
-        return compacted;
+        return compactedRevision;
     }
 
     @Override
     public Optional<Entry> get(String key) {
-        return newest(at -> versions(key).at(at));
+        return readLatest(at -> versions(key).at(at));
     }
 
     @Override
     public Optional<Entry> get(String key, long revision) {
-        return asOf(revision, at -> versions(key).at(at));
+        return readAt(revision, at -> versions(key).at(at));
     }
 
     @Override
     public Page list(String prefix, @Nullable String after, int limit, long revision) {
         LongFunction<Page> page = at -> page(prefix, after, limit, at);
-        return revision == 0 ? newest(page) : asOf(revision, page);
+        return revision == 0 ? readLatest(page) : readAt(revision, page);
     }
 
     @Override
@@ -129,8 +130,8 @@ public final class MemoryStore implements Store {
     @Override
     public Subscription watch(String prefix, long revision, WatchListener listener) {
         requireOpen();
-        if (revision < compacted) {
-            throw new CompactedException(revision, compacted);
+        if (revision < compactedRevision) {
+            throw new CompactedException(revision, compactedRevision);
         }
         return watches.start(prefix, revision, listener);
     }
@@ -143,8 +144,8 @@ public final class MemoryStore implements Store {
             if (revision > this.revision) {
                 throw new FutureRevisionException(revision, this.revision);
             }
-            if (revision > compacted) {
-                compacted = revision;
+            if (revision > compactedRevision) {
+                compactedRevision = revision;
                 historyBytes -= log.headMap(revision, true).values().stream()
                         .mapToLong(MemoryStore::supersededBytes)
                         .sum();
@@ -163,8 +164,8 @@ public final class MemoryStore implements Store {
         try {
             requireOpen();
             List<Entry> before = new ArrayList<>();
-            keys.values().forEach(versions -> versions.at(compacted).ifPresent(before::add));
-            new MemoryCheckpoint(revision, compacted, before, List.copyOf(log.values())).write(directory);
+            keys.values().forEach(versions -> versions.at(compactedRevision).ifPresent(before::add));
+            new MemoryCheckpoint(revision, compactedRevision, before, List.copyOf(log.values())).write(directory);
         } finally {
             lock.unlock();
         }
@@ -193,12 +194,12 @@ public final class MemoryStore implements Store {
         watches.publish(List.of(change), publishedRevision -> revision = publishedRevision);
         historyBytes += supersededBytes(change);
         if (historyBytes > maxHistoryBytes) {
-            forgetOlderHalf();
+            compactOlderHalf();
         }
         return next;
     }
 
-    private void forgetOlderHalf() {
+    private void compactOlderHalf() {
         long older = 0;
         for (Change change : log.values()) {
             older += supersededBytes(change);
@@ -243,32 +244,32 @@ public final class MemoryStore implements Store {
 
     private void replay(long after, long upTo, Consumer<Change> to) {
         List<Change> changes = List.copyOf(log.subMap(after, false, upTo, true).values());
-        if (compacted > after) {
-            throw new CompactedException(after, compacted);
+        if (compactedRevision > after) {
+            throw new CompactedException(after, compactedRevision);
         }
         changes.forEach(to);
     }
 
     /* A compaction may overtake a read. What is compacted beyond the revision that was read may be torn, so it is read again. */
-    private <T> T newest(LongFunction<T> read) {
+    private <T> T readLatest(LongFunction<T> read) {
         while (true) {
             requireOpen();
             long at = revision;
             T result = read.apply(at);
-            if (compacted <= at) {
+            if (compactedRevision <= at) {
                 return result;
             }
         }
     }
 
-    private <T> T asOf(long requested, LongFunction<T> read) {
+    private <T> T readAt(long requested, LongFunction<T> read) {
         requireOpen();
         if (requested > revision) {
             throw new FutureRevisionException(requested, revision);
         }
         T result = read.apply(requested);
-        if (requested <= compacted) {
-            throw new CompactedException(requested, compacted);
+        if (requested <= compactedRevision) {
+            throw new CompactedException(requested, compactedRevision);
         }
         return result;
     }

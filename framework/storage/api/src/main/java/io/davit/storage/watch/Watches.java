@@ -25,7 +25,7 @@ public final class Watches {
     private static final Logger LOG = System.getLogger(Watches.class.getName());
 
     private final ReentrantLock deliveryLock = new ReentrantLock();
-    private final CopyOnWriteArrayList<Watch> running = new CopyOnWriteArrayList<>();
+    private final CopyOnWriteArrayList<Watch> activeWatches = new CopyOnWriteArrayList<>();
     private final History history;
 
     private long publishedRevision;
@@ -61,9 +61,9 @@ public final class Watches {
         try {
             publishedRevision = reached;
             visible.accept(publishedRevision);
-            for (Watch watch : running) {
+            for (Watch watch : activeWatches) {
                 watch.deliver(changes);
-                watch.reach(publishedRevision);
+                watch.notifyProgress(publishedRevision);
             }
         } finally {
             deliveryLock.unlock();
@@ -81,7 +81,7 @@ public final class Watches {
             }
             watch.catchUp(publishedRevision);
             if (watch.open) {
-                running.add(watch);
+                activeWatches.add(watch);
             }
         } finally {
             deliveryLock.unlock();
@@ -102,7 +102,7 @@ public final class Watches {
         deliveryLock.lock();
         try {
             failure = cause;
-            running.forEach(watch -> watch.fail(cause));
+            activeWatches.forEach(watch -> watch.fail(cause));
         } finally {
             deliveryLock.unlock();
         }
@@ -122,24 +122,24 @@ public final class Watches {
         private final String prefix;
         private final WatchListener listener;
         private volatile boolean open = true;
-        private long last;
+        private long lastRevision;
 
-        Watch(String prefix, long last, WatchListener listener) {
+        Watch(String prefix, long lastRevision, WatchListener listener) {
             this.prefix = prefix;
-            this.last = last;
+            this.lastRevision = lastRevision;
             this.listener = listener;
         }
 
         void catchUp(long upTo) {
-            if (last < upTo && open) {
-                history.replay(last, upTo, this::deliver);
-                reach(upTo);
+            if (lastRevision < upTo && open) {
+                history.replay(lastRevision, upTo, this::deliver);
+                notifyProgress(upTo);
             }
         }
 
         void deliver(List<Change> changes) {
             for (Change change : changes) {
-                if (change.revision() > last) {
+                if (change.revision() > lastRevision) {
                     deliver(change);
                 }
             }
@@ -151,9 +151,9 @@ public final class Watches {
             }
         }
 
-        void reach(long revision) {
-            if (open && revision >= last) {
-                last = revision;
+        void notifyProgress(long revision) {
+            if (open && revision >= lastRevision) {
+                lastRevision = revision;
                 runGuarded(() -> listener.progress(revision));
             }
         }
@@ -184,7 +184,7 @@ public final class Watches {
         @Override
         public void close() {
             open = false;
-            running.remove(this);
+            activeWatches.remove(this);
         }
     }
 }

@@ -21,12 +21,12 @@ import org.junit.jupiter.api.Test;
 class CompactionScheduleTest {
 
     private final MemoryStore store = MemoryStore.create();
-    private final Time time = new Time();
+    private final FakeTime time = new FakeTime();
     private final CompactionSchedule schedule =
             CompactionSchedule.start(store, Duration.ofMinutes(5), Duration.ofMinutes(5), time.clock, time.scheduler);
 
     @AfterEach
-    void end() {
+    void tearDown() {
         schedule.close();
         store.close();
         time.scheduler.shutdownNow();
@@ -41,13 +41,13 @@ class CompactionScheduleTest {
 
     @Test
     void compactsRevisionsOlderThanFiveMinutes() {
-        time.passes(Duration.ZERO);
+        time.advance(Duration.ZERO);
         long first = write("/a");
         long second = write("/b");
-        time.passes(Duration.ofMinutes(5));
+        time.advance(Duration.ofMinutes(5));
         long third = write("/c");
         assertThat(store.list("", null, 0, first).entries()).hasSize(1);
-        time.passes(Duration.ofMinutes(5));
+        time.advance(Duration.ofMinutes(5));
         assertThat(store.compactedRevision()).isEqualTo(first);
         assertThat(store.list("", null, 0, second).entries()).hasSize(2);
         assertThat(store.list("", null, 0, third).entries()).hasSize(3);
@@ -58,7 +58,7 @@ class CompactionScheduleTest {
     void keepsTheNewestRevisionOfAnIdleStoreReadable() {
         long only = write("/a");
         for (int i = 0; i < 10; i++) {
-            time.passes(Duration.ofMinutes(5));
+            time.advance(Duration.ofMinutes(5));
         }
         assertThat(store.list("", null, 0, only).entries()).hasSize(1);
         assertThat(store.compactedRevision()).isEqualTo(only - 1);
@@ -66,12 +66,12 @@ class CompactionScheduleTest {
 
     @Test
     void compactsAfterTheClockIsSetBack() {
-        time.passes(Duration.ZERO);
+        time.advance(Duration.ZERO);
         write("/a");
-        time.passes(Duration.ofDays(-365));
+        time.advance(Duration.ofDays(-365));
         long second = write("/b");
-        time.passes(Duration.ofMinutes(5));
-        time.passes(Duration.ofMinutes(5));
+        time.advance(Duration.ofMinutes(5));
+        time.advance(Duration.ofMinutes(5));
         assertThat(store.compactedRevision()).isEqualTo(second - 1);
     }
 
@@ -79,16 +79,16 @@ class CompactionScheduleTest {
     void theTimelineSurvivesARestart() {
         RevisionTimeline revisionTimeline = new RevisionTimeline(time.clock);
         revisionTimeline.add(7);
-        time.passes(Duration.ofMinutes(3));
+        time.advance(Duration.ofMinutes(3));
         revisionTimeline.add(8);
         byte[] written = revisionTimeline.write(time.now);
 
-        time.passes(Duration.ofMinutes(2));
+        time.advance(Duration.ofMinutes(2));
         RevisionTimeline next = new RevisionTimeline(time.clock);
         next.read(written, time.now, 100);
         assertThat(next.pollOlderThan(Duration.ofMinutes(5))).isEqualTo(7);
         assertThat(next.pollOlderThan(Duration.ofMinutes(5))).isNull();
-        time.passes(Duration.ofMinutes(3));
+        time.advance(Duration.ofMinutes(3));
         assertThat(next.pollOlderThan(Duration.ofMinutes(5))).isEqualTo(8);
     }
 
@@ -101,7 +101,7 @@ class CompactionScheduleTest {
         RevisionTimeline next = new RevisionTimeline(time.clock);
         next.read(written, time.now, 100);
         assertThat(next.pollOlderThan(Duration.ofMinutes(5))).isNull();
-        time.passes(Duration.ofMinutes(5));
+        time.advance(Duration.ofMinutes(5));
         assertThat(next.pollOlderThan(Duration.ofMinutes(5))).isEqualTo(7);
     }
 
@@ -111,7 +111,7 @@ class CompactionScheduleTest {
         revisionTimeline.add(7);
         byte[] written = revisionTimeline.write(time.now);
 
-        time.passes(Duration.ofMinutes(5));
+        time.advance(Duration.ofMinutes(5));
         RevisionTimeline next = new RevisionTimeline(time.clock);
         next.read(written, time.now, 6);
         assertThat(next.pollOlderThan(Duration.ofMinutes(5))).isNull();
@@ -119,20 +119,20 @@ class CompactionScheduleTest {
 
     @Test
     void doesNothingOnceClosed() {
-        time.passes(Duration.ZERO);
+        time.advance(Duration.ZERO);
         write("/a");
         schedule.close();
-        time.passes(Duration.ofMinutes(5));
-        time.passes(Duration.ofMinutes(5));
+        time.advance(Duration.ofMinutes(5));
+        time.advance(Duration.ofMinutes(5));
         assertThat(store.compactedRevision()).isZero();
     }
 
     @Test
     void continuesAfterAFailure() {
-        time.passes(Duration.ZERO);
+        time.advance(Duration.ZERO);
         store.close();
-        time.passes(Duration.ofMinutes(5));
-        time.passes(Duration.ofMinutes(5));
+        time.advance(Duration.ofMinutes(5));
+        time.advance(Duration.ofMinutes(5));
         assertThat(time.runs).isEqualTo(3);
     }
 
@@ -141,7 +141,7 @@ class CompactionScheduleTest {
     }
 
     /** A clock that only moves when told, and a scheduler that runs its one task whenever it has moved. */
-    private static final class Time {
+    private static final class FakeTime {
 
         private Instant now = Instant.EPOCH;
         private final Clock clock = ((InstantSource) () -> now).withZone(ZoneOffset.UTC);
@@ -157,7 +157,7 @@ class CompactionScheduleTest {
             }
         };
 
-        void passes(Duration duration) {
+        void advance(Duration duration) {
             now = now.plus(duration);
             if (task != null) {
                 task.run();

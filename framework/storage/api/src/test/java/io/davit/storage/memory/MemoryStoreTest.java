@@ -36,9 +36,9 @@ class MemoryStoreTest extends StoreContract {
 
     @Test
     void rejectsADirectoryWithoutACheckpoint() {
-        assertThatThrownBy(() -> MemoryStore.open(scratch))
+        assertThatThrownBy(() -> MemoryStore.open(tempDir))
                 .isInstanceOf(StoreException.class)
-                .hasMessageContaining(scratch.toString())
+                .hasMessageContaining(tempDir.toString())
                 .hasMessageContaining("does not contain a readable checkpoint");
     }
 }

@@ -24,17 +24,17 @@ final class CompactionSweep {
 
     /** Sweeps up to and including this revision, which readers already treat as compacted. */
     void sweepUpTo(long revision) {
-        long swept = rocks.use(db -> RowFormat.number(db.get(RowFormat.SWEPT)));
+        long swept = rocks.execute(db -> RowFormat.decodeLong(db.get(RowFormat.SWEPT_KEY)));
         while (swept < revision) {
-            List<RowFormat.Logged> step = readLog(swept, revision);
+            List<RowFormat.LogEntry> step = readLog(swept, revision);
             swept = step.size() < BATCH_SIZE ? revision : step.getLast().revision();
             remove(step, swept);
         }
     }
 
-    private List<RowFormat.Logged> readLog(long after, long upTo) {
+    private List<RowFormat.LogEntry> readLog(long after, long upTo) {
         return rocks.iterate(rows -> {
-            List<RowFormat.Logged> step = new ArrayList<>(BATCH_SIZE);
+            List<RowFormat.LogEntry> step = new ArrayList<>(BATCH_SIZE);
             for (rows.seek(RowFormat.logKey(after + 1)); rows.isValid() && step.size() < BATCH_SIZE; rows.next()) {
                 byte[] row = rows.key();
                 if (!RowFormat.isLogKey(row) || RowFormat.logRevision(row) > upTo) {
@@ -46,19 +46,19 @@ final class CompactionSweep {
         });
     }
 
-    private void remove(List<RowFormat.Logged> step, long swept) {
+    private void remove(List<RowFormat.LogEntry> step, long swept) {
         try (WriteBatch rows = new WriteBatch()) {
-            for (RowFormat.Logged logged : step) {
+            for (RowFormat.LogEntry logged : step) {
                 rows.delete(RowFormat.logKey(logged.revision()));
-                if (logged.previous() != 0) {
-                    rows.delete(RowFormat.versionKey(logged.key(), logged.previous()));
+                if (logged.previousRevision() != 0) {
+                    rows.delete(RowFormat.versionKey(logged.key(), logged.previousRevision()));
                 }
                 if (!logged.present()) {
                     rows.delete(RowFormat.versionKey(logged.key(), logged.revision()));
                 }
             }
-            rows.put(RowFormat.SWEPT, RowFormat.number(swept));
-            rocks.writeLazily(rows);
+            rows.put(RowFormat.SWEPT_KEY, RowFormat.encodeLong(swept));
+            rocks.writeWithoutSync(rows);
         } catch (RocksDBException e) {
             throw new IllegalStateException("cannot build a RocksDB write batch", e);
         }

@@ -7,17 +7,18 @@ public final class DamagedException extends StoreException {
 
     private static final long serialVersionUID = 1L;
 
-    private static final String ADVICE = "; restore a snapshot, or recover the data up to its last readable revision";
+    private static final String RECOVERY_HINT =
+            "; restore a snapshot, or recover the data up to its last readable revision";
 
     private final String problem;
 
     DamagedException(String problem) {
-        super(problem + ADVICE);
+        super(problem + RECOVERY_HINT);
         this.problem = problem;
     }
 
     DamagedException(String problem, Throwable cause) {
-        super(problem + ADVICE, cause);
+        super(problem + RECOVERY_HINT, cause);
         this.problem = problem;
     }
 

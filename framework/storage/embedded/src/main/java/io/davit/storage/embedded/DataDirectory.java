@@ -35,13 +35,13 @@ final class DataDirectory implements AutoCloseable {
     static final int FORMAT_VERSION = 1;
 
     /** The name prefix of temporary directories. */
-    static final String UNFINISHED = "unfinished";
+    static final String TEMP_PREFIX = "unfinished";
 
     private static final String NAME = "davit-store ";
-    private static final Set<String> COUNTS_AS_EMPTY = Set.of("lost+found", "lock", "format.new");
+    private static final Set<String> IGNORED_ENTRIES = Set.of("lost+found", "lock", "format.new");
 
     /* The operating system's lock is the process's: a second open in this process would get it too, and lose it for both when it closes. */
-    private static final Set<Path> IN_USE = ConcurrentHashMap.newKeySet();
+    private static final Set<Path> LOCKED_DIRECTORIES = ConcurrentHashMap.newKeySet();
 
     private final Path path;
     private final FileChannel lock;
@@ -59,12 +59,12 @@ final class DataDirectory implements AutoCloseable {
      */
     static DataDirectory acquire(Path directory) {
         Path path = ensureExists(directory);
-        if (!IN_USE.add(path)) {
+        if (!LOCKED_DIRECTORIES.add(path)) {
             throw inUseError(path);
         }
         FileChannel lock = null;
         try {
-            rejectForeign(path);
+            rejectForeignDirectory(path);
             lock = FileChannel.open(path.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             FileLock held = lock.tryLock();
             if (held == null) {
@@ -73,12 +73,12 @@ final class DataDirectory implements AutoCloseable {
             if (Files.notExists(path.resolve("format"))) {
                 writeFormat(path);
             }
-            removeUnfinished(path);
+            removeTempDirectories(path);
             return new DataDirectory(path, lock);
         } catch (IOException | StoreException e) {
-            IN_USE.remove(path);
+            LOCKED_DIRECTORIES.remove(path);
             closeAfter(lock, e);
-            throw e instanceof IOException io ? unusable(path, io) : (StoreException) e;
+            throw e instanceof IOException io ? unusableError(path, io) : (StoreException) e;
         }
     }
 
@@ -86,7 +86,7 @@ final class DataDirectory implements AutoCloseable {
         return path.resolve("db");
     }
 
-    Path mark() {
+    Path markerFile() {
         return path.resolve("newest");
     }
 
@@ -102,7 +102,7 @@ final class DataDirectory implements AutoCloseable {
      *     which indicates corruption
      */
     boolean isNew() {
-        if (Files.exists(mark())) {
+        if (Files.exists(markerFile())) {
             return false;
         }
         if (Files.exists(database().resolve("CURRENT")) || !hasContent()) {
@@ -117,7 +117,7 @@ final class DataDirectory implements AutoCloseable {
     }
 
     /** Turns a directory that contains a complete database into a valid data directory. */
-    static void finish(Path path) throws IOException {
+    static void markInitialized(Path path) throws IOException {
         writeFormat(path);
         PortableFiles.syncDirectory(path);
     }
@@ -129,11 +129,11 @@ final class DataDirectory implements AutoCloseable {
         } catch (IOException e) {
             throw new StoreException("cannot unlock " + path + ": " + e, e);
         } finally {
-            IN_USE.remove(path);
+            LOCKED_DIRECTORIES.remove(path);
         }
     }
 
-    static StoreException unusable(Path path, IOException e) {
+    static StoreException unusableError(Path path, IOException e) {
         return new StoreException(
                 "cannot use " + path + " for data: " + reason(e) + "; specify a directory that this user can write to",
                 e);
@@ -153,7 +153,7 @@ final class DataDirectory implements AutoCloseable {
         }
     }
 
-    private static void rejectForeign(Path path) throws IOException {
+    private static void rejectForeignDirectory(Path path) throws IOException {
         Path format = path.resolve("format");
         if (Files.exists(format)) {
             rejectOtherFormats(path, Files.readString(format).strip());
@@ -161,7 +161,7 @@ final class DataDirectory implements AutoCloseable {
         }
         try (Stream<Path> content = Files.list(path)) {
             List<String> others = content.map(file -> file.getFileName().toString())
-                    .filter(name -> !COUNTS_AS_EMPTY.contains(name))
+                    .filter(name -> !IGNORED_ENTRIES.contains(name))
                     .sorted()
                     .toList();
             if (!others.isEmpty()) {
@@ -171,8 +171,8 @@ final class DataDirectory implements AutoCloseable {
         }
     }
 
-    private static void removeUnfinished(Path path) throws IOException {
-        try (DirectoryStream<Path> left = Files.newDirectoryStream(path, UNFINISHED + "*")) {
+    private static void removeTempDirectories(Path path) throws IOException {
+        try (DirectoryStream<Path> left = Files.newDirectoryStream(path, TEMP_PREFIX + "*")) {
             for (Path each : left) {
                 Archive.delete(each);
             }
@@ -211,7 +211,7 @@ final class DataDirectory implements AutoCloseable {
         try (Stream<Path> files = Files.list(database())) {
             return files.map(Path::toString).anyMatch(name -> name.endsWith(".sst"));
         } catch (IOException e) {
-            throw unusable(path, e);
+            throw unusableError(path, e);
         }
     }
 

@@ -16,7 +16,7 @@ final class DatabaseFiles {
     /** Copies the files into a new directory, and syncs them to disk. */
     static void copy(Path from, Path to) throws IOException {
         Files.createDirectory(to);
-        for (Path file : in(from)) {
+        for (Path file : list(from)) {
             Path copy = Files.copy(file, to.resolve(file.getFileName()));
             try (FileChannel channel = FileChannel.open(copy, StandardOpenOption.WRITE)) {
                 channel.force(true);
@@ -29,7 +29,7 @@ final class DatabaseFiles {
      */
     static void link(Path from, Path to) throws IOException {
         Files.createDirectory(to);
-        for (Path file : in(from)) {
+        for (Path file : list(from)) {
             Path copy = to.resolve(file.getFileName());
             if (file.toString().endsWith(".sst")) {
                 Files.createLink(copy, file);
@@ -48,7 +48,7 @@ final class DatabaseFiles {
         return Files.createDirectory(directory.resolve(name + "-" + number));
     }
 
-    private static List<Path> in(Path directory) throws IOException {
+    private static List<Path> list(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(Files::isRegularFile).toList();
         }

@@ -13,15 +13,15 @@ import org.rocksdb.RocksDBException;
  * Maintains a reserve of free disk space. Writes are rejected before the disk is too full for RocksDB to flush accepted
  * writes or compact its SST files, and are accepted again once space is available.
  */
-final class DiskSpace implements WriteSequencer.Space {
+final class DiskSpace implements WriteSequencer.SpaceCheck {
 
     private final DataDirectory directory;
     private final FileStore disk;
     private final RocksDatabase rocks;
-    private volatile Merge merge = new Merge(-1, 0);
+    private volatile CompactionEstimate compactionEstimate = new CompactionEstimate(-1, 0);
 
     /** The maximum output size of a RocksDB compaction, valid for one generation of SST files. */
-    private record Merge(long generation, long max) {}
+    private record CompactionEstimate(long generation, long maxBytes) {}
 
     private DiskSpace(DataDirectory directory, FileStore disk, RocksDatabase rocks) {
         this.directory = directory;
@@ -34,11 +34,11 @@ final class DiskSpace implements WriteSequencer.Space {
     }
 
     @Override
-    public @Nullable StoreException shortage() {
+    public @Nullable StoreException checkFreeSpace() {
         try {
             long free = disk.getUsableSpace();
-            long merge = maxMerged();
-            return free >= rocks.unwritten() + merge ? null : shortage(free, merge);
+            long merge = maxCompactionBytes();
+            return free >= rocks.unflushedBytes() + merge ? null : checkFreeSpace(free, merge);
         } catch (IOException | RocksDBException e) {
             return new StoreException(
                     "cannot determine the free disk space for " + directory.path() + ": " + e + "; check the disk", e);
@@ -46,19 +46,19 @@ final class DiskSpace implements WriteSequencer.Space {
     }
 
     /* A merge that is under way takes its space out of the reserve, which was kept for it. */
-    private @Nullable StoreException shortage(long free, long merge) throws IOException, RocksDBException {
-        long tables = rocks.tables();
+    private @Nullable StoreException checkFreeSpace(long free, long merge) throws IOException, RocksDBException {
+        long tables = rocks.sstBytes();
         long merging = Math.max(0, sstBytes() - tables);
-        long reserve = rocks.unwritten() + Math.max(0, Math.min(merge, tables) - merging);
-        return free >= reserve ? null : full(free, reserve);
+        long reserve = rocks.unflushedBytes() + Math.max(0, Math.min(merge, tables) - merging);
+        return free >= reserve ? null : diskFullError(free, reserve);
     }
 
-    private long maxMerged() throws RocksDBException {
+    private long maxCompactionBytes() throws RocksDBException {
         long generation = rocks.generation();
-        if (merge.generation() != generation) {
-            merge = new Merge(generation, rocks.maxMerged());
+        if (compactionEstimate.generation() != generation) {
+            compactionEstimate = new CompactionEstimate(generation, rocks.maxCompactionBytes());
         }
-        return merge.max();
+        return compactionEstimate.maxBytes();
     }
 
     /** Returns the total size of all SST files, including those that are still being written. */
@@ -72,7 +72,7 @@ final class DiskSpace implements WriteSequencer.Space {
         return size;
     }
 
-    private StoreException full(long free, long reserve) {
+    private StoreException diskFullError(long free, long reserve) {
         return new StoreException(
                 "the disk of " + directory.path() + " is full: " + (free >> 10) + " KiB are free, " + (reserve >> 10)
                         + " KiB must stay in reserve; free some space to resume writes (deletions are still accepted)");

@@ -19,8 +19,8 @@ import java.nio.file.StandardOpenOption;
 final class DurabilityMarker implements AutoCloseable {
 
     private static final int REVISION_OFFSET = 0;
-    private static final int CONTENTS_NUMBER = 8;
-    private static final int CONTENTS_SIZE = 16;
+    private static final int MANIFEST_NUMBER_OFFSET = 8;
+    private static final int MANIFEST_SIZE_OFFSET = 16;
     private static final int SIZE = 24;
 
     private final MappedByteBuffer buffer;
@@ -55,8 +55,8 @@ final class DurabilityMarker implements AutoCloseable {
         return buffer.getLong(REVISION_OFFSET);
     }
 
-    ManifestPosition contents() {
-        return new ManifestPosition(buffer.getLong(CONTENTS_NUMBER), buffer.getLong(CONTENTS_SIZE));
+    ManifestPosition manifestPosition() {
+        return new ManifestPosition(buffer.getLong(MANIFEST_NUMBER_OFFSET), buffer.getLong(MANIFEST_SIZE_OFFSET));
     }
 
     void advance(long revision) {
@@ -65,11 +65,11 @@ final class DurabilityMarker implements AutoCloseable {
 
     /* In this order a process that ends in between leaves a claim that is too small, never one that is too large. */
     void advance(ManifestPosition manifestPosition) {
-        if (manifestPosition.number() != buffer.getLong(CONTENTS_NUMBER)) {
-            buffer.putLong(CONTENTS_SIZE, 0);
-            buffer.putLong(CONTENTS_NUMBER, manifestPosition.number());
+        if (manifestPosition.number() != buffer.getLong(MANIFEST_NUMBER_OFFSET)) {
+            buffer.putLong(MANIFEST_SIZE_OFFSET, 0);
+            buffer.putLong(MANIFEST_NUMBER_OFFSET, manifestPosition.number());
         }
-        buffer.putLong(CONTENTS_SIZE, manifestPosition.size());
+        buffer.putLong(MANIFEST_SIZE_OFFSET, manifestPosition.size());
     }
 
     @Override

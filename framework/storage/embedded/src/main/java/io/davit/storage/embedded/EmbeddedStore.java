@@ -39,45 +39,46 @@ import org.rocksdb.RocksIterator;
 public final class EmbeddedStore implements Store {
 
     /* More writes than fit into the buffers that are not yet in sorted tables. Only those can have holes that RocksDB does not notice. */
-    private static final long MAX_UNFLUSHED = 500_000;
+    private static final long MAX_UNFLUSHED_REVISIONS = 500_000;
 
     private final DataDirectory directory;
     private final RocksDatabase rocks;
-    private final DurabilityMarker mark;
+    private final DurabilityMarker durabilityMarker;
     private final ReadableRevisions revisions;
     private final RevisionReader reader;
     private final Watches watches;
     private final WriteSequencer sequencer;
     private final CompactionSweep sweep;
-    private final WriteSequencer.Space space;
+    private final WriteSequencer.SpaceCheck space;
     private final Object compactionLock = new Object();
 
     private volatile boolean closed;
     private long markedGeneration;
 
-    private EmbeddedStore(DataDirectory directory, RocksDatabase rocks, DurabilityMarker mark, Seams seams)
+    private EmbeddedStore(
+            DataDirectory directory, RocksDatabase rocks, DurabilityMarker durabilityMarker, TestHooks seams)
             throws IOException, RocksDBException {
         this.directory = directory;
         this.rocks = rocks;
-        this.mark = mark;
-        this.revisions = horizon(directory, rocks, mark);
+        this.durabilityMarker = durabilityMarker;
+        this.revisions = recoverRevisions(directory, rocks, durabilityMarker);
         this.reader = new RevisionReader(rocks, revisions);
         this.watches = new Watches(revisions.visible, reader::replay);
         this.sweep = new CompactionSweep(rocks);
         this.space = seams.space(directory, rocks);
         this.sequencer = new WriteSequencer(
-                reader, revisions, watches, this::markDurable, seams.commit(rocks), space, this::failedWrite);
-        markContents();
+                reader, revisions, watches, this::markDurable, seams.commit(rocks), space, this::writeError);
+        recordManifestPosition();
     }
 
     /** Hooks with which tests inject disk failures. */
-    interface Seams {
+    interface TestHooks {
 
-        default WriteSequencer.Commit commit(RocksDatabase rocks) {
+        default WriteSequencer.Committer commit(RocksDatabase rocks) {
             return rocks::writeDurably;
         }
 
-        default WriteSequencer.Space space(DataDirectory directory, RocksDatabase rocks) throws IOException {
+        default WriteSequencer.SpaceCheck space(DataDirectory directory, RocksDatabase rocks) throws IOException {
             return DiskSpace.of(directory, rocks);
         }
     }
@@ -88,7 +89,7 @@ public final class EmbeddedStore implements Store {
      * @throws StoreException if the directory cannot be used; the message gives the cause and the remedy
      */
     public static EmbeddedStore open(Path directory) {
-        return open(directory, new Seams() {});
+        return open(directory, new TestHooks() {});
     }
 
     /**
@@ -130,17 +131,17 @@ public final class EmbeddedStore implements Store {
      * @throws StoreException if a store already exists, or the directory cannot be used for another reason
      */
     public static EmbeddedStore createAfter(Path directory, long revision) {
-        return open(directory, new Seams() {}, revision);
+        return open(directory, new TestHooks() {}, revision);
     }
 
-    static EmbeddedStore open(Path path, Seams seams) {
+    static EmbeddedStore open(Path path, TestHooks seams) {
         return open(path, seams, 0);
     }
 
     /**
      * @param before the last revision of the store that this one succeeds; 0 for none
      */
-    private static EmbeddedStore open(Path path, Seams seams, long before) {
+    private static EmbeddedStore open(Path path, TestHooks seams, long before) {
         DataDirectory directory = DataDirectory.acquire(path);
         RocksDatabase rocks = null;
         try {
@@ -149,19 +150,20 @@ public final class EmbeddedStore implements Store {
                 throw new StoreException(path + " already contains a store; specify a new directory");
             }
             if (!create) {
-                rejectShortened(directory);
+                rejectTruncatedManifest(directory);
             }
             Files.createDirectories(directory.database());
             rocks = RocksDatabase.open(directory.database(), create);
             if (create) {
                 if (before > 0) {
                     // The previous store's history counts as compacted.
-                    rocks.putDurably(RowFormat.COMPACTED, RowFormat.number(before));
+                    rocks.putDurably(RowFormat.COMPACTED_KEY, RowFormat.encodeLong(before));
                 }
-                DurabilityMarker.create(directory.mark(), Math.max(1, before));
+                DurabilityMarker.create(directory.markerFile(), Math.max(1, before));
                 directory.sync();
             }
-            EmbeddedStore store = new EmbeddedStore(directory, rocks, DurabilityMarker.open(directory.mark()), seams);
+            EmbeddedStore store =
+                    new EmbeddedStore(directory, rocks, DurabilityMarker.open(directory.markerFile()), seams);
             rocks.flushAsync();
             store.sequencer.start();
             return store;
@@ -171,8 +173,8 @@ public final class EmbeddedStore implements Store {
             }
             directory.close();
             throw switch (e) {
-                case RocksDBException database -> unopenable(directory, database);
-                case IOException io -> DataDirectory.unusable(directory.path(), io);
+                case RocksDBException database -> openError(directory, database);
+                case IOException io -> DataDirectory.unusableError(directory.path(), io);
                 default -> (RuntimeException) e;
             };
         }
@@ -193,7 +195,7 @@ public final class EmbeddedStore implements Store {
     @Override
     public Optional<Entry> get(String key) {
         requireOpen();
-        return reader.newest(key);
+        return reader.readLatest(key);
     }
 
     @Override
@@ -243,7 +245,7 @@ public final class EmbeddedStore implements Store {
             saveCompactedRevision(revision);
             revisions.compacted = revision;
             sweep.sweepUpTo(revision);
-            if (space.shortage() != null) {
+            if (space.checkFreeSpace() != null) {
                 rocks.reclaim();
             }
         }
@@ -252,13 +254,13 @@ public final class EmbeddedStore implements Store {
     @Override
     public void remember(byte[] value) {
         requireOpen();
-        rocks.putLazily(RowFormat.METADATA_KEY, value);
+        rocks.putWithoutSync(RowFormat.METADATA_KEY, value);
     }
 
     @Override
     public byte[] remembered() {
         requireOpen();
-        byte[] found = rocks.use(db -> db.get(RowFormat.METADATA_KEY));
+        byte[] found = rocks.execute(db -> db.get(RowFormat.METADATA_KEY));
         return found == null ? new byte[0] : found;
     }
 
@@ -270,7 +272,7 @@ public final class EmbeddedStore implements Store {
             Files.createDirectory(copy);
             rocks.checkpoint(copy.resolve("db"));
             DurabilityMarker.create(copy.resolve("newest"), revision);
-            DataDirectory.finish(copy);
+            DataDirectory.markInitialized(copy);
         } catch (IOException e) {
             throw new StoreException(
                     "cannot write a checkpoint into " + copy + ": " + e
@@ -283,7 +285,7 @@ public final class EmbeddedStore implements Store {
     @Override
     public void checkpoint(OutputStream out) throws IOException {
         requireOpen();
-        Path temporary = Files.createTempDirectory(directory.path(), DataDirectory.UNFINISHED);
+        Path temporary = Files.createTempDirectory(directory.path(), DataDirectory.TEMP_PREFIX);
         try {
             Archive.write(this, temporary.resolve("copy"), out);
         } finally {
@@ -303,50 +305,53 @@ public final class EmbeddedStore implements Store {
         sequencer.close();
         watches.end(RocksDatabase.closedException());
         try {
-            markContents();
+            recordManifestPosition();
         } catch (RocksDBException e) {
-            throw failedWrite(e);
+            throw writeError(e);
         } finally {
             rocks.close();
-            mark.close();
+            durabilityMarker.close();
             directory.close();
         }
     }
 
     void saveCompactedRevision(long revision) {
-        rocks.putLazily(RowFormat.COMPACTED, RowFormat.number(revision));
+        rocks.putWithoutSync(RowFormat.COMPACTED_KEY, RowFormat.encodeLong(revision));
     }
 
-    private static ReadableRevisions horizon(DataDirectory directory, RocksDatabase rocks, DurabilityMarker mark) {
-        long compacted = rocks.use(db -> RowFormat.number(db.get(RowFormat.COMPACTED)));
-        long logged = rocks.iterate(EmbeddedStore::newestLogged);
+    private static ReadableRevisions recoverRevisions(
+            DataDirectory directory, RocksDatabase rocks, DurabilityMarker mark) {
+        long compacted = rocks.execute(db -> RowFormat.decodeLong(db.get(RowFormat.COMPACTED_KEY)));
+        long logged = rocks.iterate(EmbeddedStore::lastLoggedRevision);
         long newest = Math.max(1, Math.max(compacted, logged));
         if (newest < mark.revision()) {
-            throw damaged(
+            throw corruptionError(
                     directory,
-                    damagedLog(directory) + " ends at revision " + newest + ", but " + mark.revision()
+                    describeCorruptLog(directory) + " ends at revision " + newest + ", but " + mark.revision()
                             + " was acknowledged");
         }
-        long complete = Math.max(Math.max(1, compacted), newest - MAX_UNFLUSHED);
-        long missing = rocks.iterate(rows -> firstMissing(rows, complete + 1, newest));
+        long complete = Math.max(Math.max(1, compacted), newest - MAX_UNFLUSHED_REVISIONS);
+        long missing = rocks.iterate(rows -> firstMissingRevision(rows, complete + 1, newest));
         if (missing != 0) {
-            throw damaged(directory, "revision " + missing + " is missing, although revision " + newest + " exists");
+            throw corruptionError(
+                    directory, "revision " + missing + " is missing, although revision " + newest + " exists");
         }
         mark.advance(newest);
         return new ReadableRevisions(newest, compacted);
     }
 
     /* RocksDB removes tables that its manifest does not name, so this is asked before it opens the database. */
-    private static void rejectShortened(DataDirectory directory) throws IOException {
-        try (DurabilityMarker mark = DurabilityMarker.open(directory.mark())) {
-            ManifestPosition position = ManifestPosition.in(directory.database());
-            if (position.isBehind(mark.contents())) {
-                throw damaged(directory, ManifestPosition.file(directory.database()) + " is missing or truncated");
+    private static void rejectTruncatedManifest(DataDirectory directory) throws IOException {
+        try (DurabilityMarker mark = DurabilityMarker.open(directory.markerFile())) {
+            ManifestPosition position = ManifestPosition.read(directory.database());
+            if (position.isBehind(mark.manifestPosition())) {
+                throw corruptionError(
+                        directory, ManifestPosition.file(directory.database()) + " is missing or truncated");
             }
         }
     }
 
-    private static String damagedLog(DataDirectory directory) {
+    private static String describeCorruptLog(DataDirectory directory) {
         try {
             Path log = WalScanner.findCorruptLog(directory.database());
             return log == null ? "the write-ahead log is missing, and the remaining data" : log.toString();
@@ -356,7 +361,7 @@ public final class EmbeddedStore implements Store {
     }
 
     /** Returns the first revision that is missing from the log, or 0 if the log is complete. */
-    static long firstMissing(RocksIterator rows, long from, long upTo) {
+    static long firstMissingRevision(RocksIterator rows, long from, long upTo) {
         long next = from;
         for (rows.seek(RowFormat.logKey(from)); next <= upTo; rows.next()) {
             if (!rows.isValid() || !RowFormat.isLogKey(rows.key()) || RowFormat.logRevision(rows.key()) != next) {
@@ -367,16 +372,16 @@ public final class EmbeddedStore implements Store {
         return 0;
     }
 
-    private static DamagedException damaged(DataDirectory directory, String problem) {
+    private static DamagedException corruptionError(DataDirectory directory, String problem) {
         return new DamagedException("the data in " + directory.path() + " is damaged: " + problem);
     }
 
-    static long newestLogged(RocksIterator rows) {
+    static long lastLoggedRevision(RocksIterator rows) {
         rows.seekForPrev(RowFormat.logKey(Long.MAX_VALUE));
         return rows.isValid() && RowFormat.isLogKey(rows.key()) ? RowFormat.logRevision(rows.key()) : 0;
     }
 
-    private StoreException failedWrite(RocksDBException e) {
+    private StoreException writeError(RocksDBException e) {
         String description = RocksDatabase.isDiskFull(e)
                 ? "the disk of " + directory.path() + " is full: " + e.getMessage()
                 : "cannot write to " + directory.path() + ": " + e.getMessage();
@@ -387,7 +392,7 @@ public final class EmbeddedStore implements Store {
                 description + "; no acknowledged write is lost and reads still work; writes resume " + until, e);
     }
 
-    private static StoreException unopenable(DataDirectory directory, RocksDBException e) {
+    private static StoreException openError(DataDirectory directory, RocksDBException e) {
         return RocksDatabase.isDiskFull(e)
                 ? new StoreException(
                         "the disk of " + directory.path() + " is full: " + e.getMessage() + "; free some space", e)
@@ -396,15 +401,15 @@ public final class EmbeddedStore implements Store {
     }
 
     private void markDurable(long revision) throws RocksDBException {
-        mark.advance(revision);
+        durabilityMarker.advance(revision);
         if (rocks.generation() != markedGeneration) {
-            markContents();
+            recordManifestPosition();
         }
     }
 
-    private void markContents() throws RocksDBException {
+    private void recordManifestPosition() throws RocksDBException {
         markedGeneration = rocks.generation();
-        mark.advance(rocks.contents());
+        durabilityMarker.advance(rocks.manifestPosition());
     }
 
     private void requireOpen() {

@@ -22,7 +22,7 @@ record ManifestPosition(long number, long size) {
     }
 
     /** Reads the position from a database directory; {@link #NONE} if it has no manifest. */
-    static ManifestPosition in(Path database) throws IOException {
+    static ManifestPosition read(Path database) throws IOException {
         try {
             String manifest = Files.readString(database.resolve("CURRENT")).strip();
             return manifest.matches(MANIFEST + "\\d{1,18}")

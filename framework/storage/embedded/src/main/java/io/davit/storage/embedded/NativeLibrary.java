@@ -22,7 +22,7 @@ import org.rocksdb.util.Environment;
 public final class NativeLibrary {
 
     private static final Logger LOG = System.getLogger(NativeLibrary.class.getName());
-    private static final Path MAPS = Path.of("/proc/self/maps");
+    private static final Path PROC_SELF_MAPS = Path.of("/proc/self/maps");
 
     private NativeLibrary() {}
 
@@ -57,11 +57,11 @@ public final class NativeLibrary {
     }
 
     private static List<Path> extractedFiles() throws IOException {
-        if (Files.notExists(MAPS)) {
+        if (Files.notExists(PROC_SELF_MAPS)) {
             return List.of();
         }
         Path temporary = Path.of(System.getProperty("java.io.tmpdir")).toRealPath();
-        try (Stream<String> mappings = Files.lines(MAPS)) {
+        try (Stream<String> mappings = Files.lines(PROC_SELF_MAPS)) {
             return mappings.filter(line -> line.contains("/"))
                     .map(line -> Path.of(line.substring(line.indexOf('/'))))
                     .filter(file -> temporary.equals(file.getParent()))

@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
 final class PendingWrite {
 
     final String key;
-    final long expected;
+    final long expectedRevision;
     final byte @Nullable [] value;
 
-    /** The key's entry at revision {@link #expected}; null if the key has no such version. */
+    /** The key's entry at revision {@link #expectedRevision}; null if the key has no such version. */
     final @Nullable Entry previous;
 
     final byte[] versionKey;
@@ -29,9 +29,9 @@ final class PendingWrite {
     private volatile @Nullable StoreException failure;
 
     private PendingWrite(
-            String key, byte[] versionKey, @Nullable Entry previous, long expected, byte @Nullable [] value) {
+            String key, byte[] versionKey, @Nullable Entry previous, long expectedRevision, byte @Nullable [] value) {
         this.key = key;
-        this.expected = expected;
+        this.expectedRevision = expectedRevision;
         this.value = value;
         this.previous = previous;
         this.versionKey = versionKey;
@@ -42,7 +42,7 @@ final class PendingWrite {
 
     static PendingWrite prepare(RevisionReader reader, String key, long expected, byte @Nullable [] value) {
         byte[] versionKey = RowFormat.versionKey(key, expected);
-        Entry previous = expected == 0 ? null : reader.version(versionKey).orElse(null);
+        Entry previous = expected == 0 ? null : reader.readVersion(versionKey).orElse(null);
         return new PendingWrite(key, versionKey, previous, expected, value);
     }
 

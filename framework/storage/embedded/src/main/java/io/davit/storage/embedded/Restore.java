@@ -39,7 +39,7 @@ final class Restore {
     }
 
     private EmbeddedStore.Restored run() throws IOException {
-        Path prepared = directory.path().resolve(DataDirectory.UNFINISHED);
+        Path prepared = directory.path().resolve(DataDirectory.TEMP_PREFIX);
         try {
             long revision = prepare(prepared);
             Path replaced = Files.exists(directory.database()) ? moveAside() : null;
@@ -48,7 +48,7 @@ final class Restore {
             Files.move(prepared.resolve("db"), directory.database(), StandardCopyOption.ATOMIC_MOVE);
             Files.move(
                     prepared.resolve("newest"),
-                    directory.mark(),
+                    directory.markerFile(),
                     StandardCopyOption.ATOMIC_MOVE,
                     StandardCopyOption.REPLACE_EXISTING);
             directory.sync();
@@ -69,7 +69,7 @@ final class Restore {
             revision = store.revision();
         }
         try (RocksDatabase rocks = RocksDatabase.open(prepared.resolve("db"), false)) {
-            Salvage.leap(rocks, revision);
+            Salvage.bumpRevision(rocks, revision);
         } catch (RocksDBException e) {
             throw new StoreException("cannot write to " + prepared + ": " + e.getMessage(), e);
         }
@@ -80,8 +80,8 @@ final class Restore {
     private @Nullable Path moveAside() throws IOException {
         Path replaced = DatabaseFiles.nextNumbered(directory.path(), "replaced");
         Files.copy(directory.path().resolve("format"), replaced.resolve("format"));
-        if (Files.exists(directory.mark())) {
-            Files.copy(directory.mark(), replaced.resolve("newest"));
+        if (Files.exists(directory.markerFile())) {
+            Files.copy(directory.markerFile(), replaced.resolve("newest"));
         }
         Files.move(directory.database(), replaced.resolve("db"), StandardCopyOption.ATOMIC_MOVE);
         return replaced;

@@ -24,7 +24,7 @@ import org.rocksdb.RocksIterator;
 final class RevisionReader {
 
     /* A key's other versions lie beside each other: stepping over a few is cheaper than seeking. */
-    private static final int MAX_STEPS = 6;
+    private static final int MAX_STEPS_BEFORE_SEEK = 6;
 
     private final RocksDatabase rocks;
     private final ReadableRevisions revisions;
@@ -34,22 +34,23 @@ final class RevisionReader {
         this.revisions = revisions;
     }
 
-    Optional<Entry> newest(String key) {
-        return newest(at -> read(key, at));
+    Optional<Entry> readLatest(String key) {
+        return readLatest(at -> read(key, at));
     }
 
     /** Returns the entry in exactly this row, without checking that its revision is readable. */
-    Optional<Entry> version(byte[] versionKey) {
-        return rocks.use(db -> {
+    Optional<Entry> readVersion(byte[] versionKey) {
+        return rocks.execute(db -> {
             byte[] value = db.get(versionKey);
             return value == null
                     ? Optional.empty()
-                    : Optional.ofNullable(RowFormat.version(versionKey, value).entry());
+                    : Optional.ofNullable(
+                            RowFormat.decodeVersion(versionKey, value).entry());
         });
     }
 
     /** Fills the index with the latest revision of every live key, without checking that it is readable. */
-    void heads(RevisionIndex revisionIndex) {
+    void populateIndex(RevisionIndex revisionIndex) {
         byte[] start = {RowFormat.VERSION};
         byte[] kind = new byte[1];
         rocks.scan(rows -> {
@@ -70,18 +71,18 @@ final class RevisionReader {
     }
 
     Optional<Entry> get(String key, long revision) {
-        return asOf(revision, at -> read(key, at));
+        return readAt(revision, at -> read(key, at));
     }
 
     Page list(String prefix, @Nullable String after, int limit, long revision) {
-        LongFunction<Page> page = at -> page(prefix, after, limit, at);
-        return revision == 0 ? newest(page) : asOf(revision, page);
+        LongFunction<Page> page = at -> readPage(prefix, after, limit, at);
+        return revision == 0 ? readLatest(page) : readAt(revision, page);
     }
 
     <T> Scan<T> scan(String prefix, Function<Entry, T> keep) {
-        return newest(at -> {
+        return readLatest(at -> {
             List<T> items = new ArrayList<>();
-            each(prefix, null, 0, at, entry -> items.add(keep.apply(entry)));
+            forEachEntry(prefix, null, 0, at, entry -> items.add(keep.apply(entry)));
             return new Scan<>(items, at);
         });
     }
@@ -96,7 +97,8 @@ final class RevisionReader {
             }
             byte[] row = rows.key();
             return RowFormat.sameKey(row, from)
-                    ? Optional.ofNullable(RowFormat.version(row, rows.value()).entry())
+                    ? Optional.ofNullable(
+                            RowFormat.decodeVersion(row, rows.value()).entry())
                     : Optional.empty();
         });
     }
@@ -111,19 +113,20 @@ final class RevisionReader {
                 if (!RowFormat.isLogKey(row) || RowFormat.logRevision(row) > upTo) {
                     break;
                 }
-                to.accept(change(db, at, RowFormat.decodeLogEntry(row, rows.value())));
+                to.accept(readChange(db, at, RowFormat.decodeLogEntry(row, rows.value())));
             }
             return true;
         });
     }
 
-    private static Change change(RocksDB db, ReadOptions at, RowFormat.Logged logged) throws RocksDBException {
-        Entry entry = logged.present() ? version(db, at, logged.key(), logged.revision()) : null;
-        Entry previous = logged.previous() == 0 ? null : version(db, at, logged.key(), logged.previous());
+    private static Change readChange(RocksDB db, ReadOptions at, RowFormat.LogEntry logged) throws RocksDBException {
+        Entry entry = logged.present() ? readVersion(db, at, logged.key(), logged.revision()) : null;
+        Entry previous =
+                logged.previousRevision() == 0 ? null : readVersion(db, at, logged.key(), logged.previousRevision());
         return new Change(logged.key(), logged.revision(), entry, previous);
     }
 
-    private static @Nullable Entry version(RocksDB db, ReadOptions at, String key, long revision)
+    private static @Nullable Entry readVersion(RocksDB db, ReadOptions at, String key, long revision)
             throws RocksDBException {
         byte[] row = RowFormat.versionKey(key, revision);
         byte[] value = db.get(at, row);
@@ -131,18 +134,18 @@ final class RevisionReader {
             throw new RocksDBException(
                     "revision " + revision + " of " + key + " is in the change log, but its value is missing");
         }
-        return RowFormat.version(row, value).entry();
+        return RowFormat.decodeVersion(row, value).entry();
     }
 
-    private Page page(String prefix, @Nullable String after, int limit, long at) {
+    private Page readPage(String prefix, @Nullable String after, int limit, long at) {
         List<Entry> entries = new ArrayList<>();
-        long remaining = each(prefix, after, limit, at, entries::add);
+        long remaining = forEachEntry(prefix, after, limit, at, entries::add);
         return new Page(entries, at, remaining > 0, remaining);
     }
 
     /** Passes up to {@code limit} entries to the consumer, and returns the number of remaining keys. */
-    private long each(String prefix, @Nullable String after, int limit, long at, Consumer<Entry> to) {
-        byte[] start = RowFormat.versionsOf(prefix);
+    private long forEachEntry(String prefix, @Nullable String after, int limit, long at, Consumer<Entry> to) {
+        byte[] start = RowFormat.versionPrefix(prefix);
         byte[] from = after != null && KeyOrder.BY_UTF8_BYTES.compare(after, prefix) >= 0
                 ? RowFormat.upperBoundOf(after)
                 : start;
@@ -161,7 +164,7 @@ final class RevisionReader {
                     continue;
                 }
                 if (limit == 0 || count < limit) {
-                    Entry entry = RowFormat.version(row, rows.value()).entry();
+                    Entry entry = RowFormat.decodeVersion(row, rows.value()).entry();
                     if (entry != null) {
                         to.accept(entry);
                         count++;
@@ -178,7 +181,7 @@ final class RevisionReader {
 
     /** Advances to the first version of the same key at or before {@code at}, or else to the next key. */
     private static void skip(RocksIterator rows, byte[] row, long at) {
-        for (int step = 0; step < MAX_STEPS; step++) {
+        for (int step = 0; step < MAX_STEPS_BEFORE_SEEK; step++) {
             rows.next();
             if (!rows.isValid()) {
                 return;
@@ -192,7 +195,7 @@ final class RevisionReader {
     }
 
     /* A compaction may overtake a read. What is compacted beyond the revision that was read may be torn, so it is read again. */
-    private <T> T newest(LongFunction<T> read) {
+    private <T> T readLatest(LongFunction<T> read) {
         while (true) {
             long at = revisions.visible;
             T result = read.apply(at);
@@ -202,7 +205,7 @@ final class RevisionReader {
         }
     }
 
-    private <T> T asOf(long requested, LongFunction<T> read) {
+    private <T> T readAt(long requested, LongFunction<T> read) {
         if (requested > revisions.visible) {
             throw new FutureRevisionException(requested, revisions.visible);
         }

@@ -37,44 +37,44 @@ import org.rocksdb.WriteOptions;
  */
 final class RocksDatabase implements AutoCloseable {
 
-    private static final long MIN_BUFFER = 1L << 20;
-    private static final long MAX_BUFFER = 16L << 20;
+    private static final long MIN_BUFFER_BYTES = 1L << 20;
+    private static final long MAX_BUFFER_BYTES = 16L << 20;
     private static final int WRITE_BUFFERS = 3;
 
     /* A small disk has small buffers, tables and logs, so that the room that is kept for them is a small part of it. */
-    private static final long DISK_FOR_EACH = 128;
+    private static final long DISK_TO_BUFFER_RATIO = 128;
 
     /* In buffers: the tables that are merged at a time, which are in two places until that is done. */
-    private static final int FLUSHED_TABLES = 8;
-    private static final int MERGED_TABLES = 8;
-    private static final int MERGE = FLUSHED_TABLES + MERGED_TABLES + 4;
+    private static final int LEVEL0_FILES = 8;
+    private static final int BASE_LEVEL_FILES = 8;
+    private static final int MAX_COMPACTION_FILES = LEVEL0_FILES + BASE_LEVEL_FILES + 4;
 
     private static final long STALL_POLL_NANOS = 1_000_000;
-    private static final long BLOCK_CACHE = 16L << 20;
+    private static final long BLOCK_CACHE_BYTES = 16L << 20;
 
     static {
         NativeLibrary.load();
     }
 
-    private final ReentrantReadWriteLock use = new ReentrantReadWriteLock();
-    private final LRUCache cache = new LRUCache(BLOCK_CACHE);
+    private final ReentrantReadWriteLock closeLock = new ReentrantReadWriteLock();
+    private final LRUCache cache = new LRUCache(BLOCK_CACHE_BYTES);
     private final BloomFilter filter = new BloomFilter(10);
     private final Options options = new Options();
-    private final WriteOptions durable = new WriteOptions().setSync(true);
+    private final WriteOptions syncOptions = new WriteOptions().setSync(true);
     private final WriteOptions durableWithoutStall =
             new WriteOptions().setSync(true).setNoSlowdown(true);
     private final CompactRangeOptions reclaimOptions = new CompactRangeOptions();
-    private final WriteOptions lazy = new WriteOptions();
+    private final WriteOptions noSyncOptions = new WriteOptions();
     private final RocksDB db;
     private final Path directory;
-    private final long buffer;
+    private final long writeBufferBytes;
     private boolean closed;
 
     private RocksDatabase(Path directory, boolean create, boolean bestEffort, long disk) throws RocksDBException {
         this.directory = directory;
-        this.buffer = Math.clamp(disk / DISK_FOR_EACH, MIN_BUFFER, MAX_BUFFER);
+        this.writeBufferBytes = Math.clamp(disk / DISK_TO_BUFFER_RATIO, MIN_BUFFER_BYTES, MAX_BUFFER_BYTES);
         options.setCreateIfMissing(create)
-                .setWriteBufferSize(buffer)
+                .setWriteBufferSize(writeBufferBytes)
                 .setMaxWriteBufferNumber(WRITE_BUFFERS)
                 .setRecycleLogFileNum(3)
                 .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
@@ -83,10 +83,10 @@ final class RocksDatabase implements AutoCloseable {
                 .setBestEffortsRecovery(bestEffort)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
                 .setMaxBackgroundJobs(2)
-                .setLevel0FileNumCompactionTrigger(FLUSHED_TABLES)
-                .setMaxBytesForLevelBase(MERGED_TABLES * buffer)
-                .setTargetFileSizeBase(buffer)
-                .setMaxCompactionBytes(MERGE * buffer)
+                .setLevel0FileNumCompactionTrigger(LEVEL0_FILES)
+                .setMaxBytesForLevelBase(BASE_LEVEL_FILES * writeBufferBytes)
+                .setTargetFileSizeBase(writeBufferBytes)
+                .setMaxCompactionBytes(MAX_COMPACTION_FILES * writeBufferBytes)
                 .setKeepLogFileNum(2)
                 .setMaxLogFileSize(1 << 20)
                 .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
@@ -97,7 +97,7 @@ final class RocksDatabase implements AutoCloseable {
     }
 
     static RocksDatabase open(Path directory, boolean create) throws RocksDBException {
-        return new RocksDatabase(directory, create, false, disk(directory));
+        return new RocksDatabase(directory, create, false, totalDiskBytes(directory));
     }
 
     /**
@@ -105,10 +105,10 @@ final class RocksDatabase implements AutoCloseable {
      * lost.
      */
     static RocksDatabase openBestEffort(Path directory) throws RocksDBException {
-        return new RocksDatabase(directory, false, true, disk(directory));
+        return new RocksDatabase(directory, false, true, totalDiskBytes(directory));
     }
 
-    private static long disk(Path directory) {
+    private static long totalDiskBytes(Path directory) {
         try {
             return Files.getFileStore(directory).getTotalSpace();
         } catch (IOException e) {
@@ -119,27 +119,27 @@ final class RocksDatabase implements AutoCloseable {
 
     /** An operation on the open database. */
     @FunctionalInterface
-    interface Use<T> {
+    interface Operation<T> {
         T apply(RocksDB db) throws RocksDBException;
     }
 
-    <T> T use(Use<T> use) {
-        this.use.readLock().lock();
+    <T> T execute(Operation<T> use) {
+        this.closeLock.readLock().lock();
         try {
             if (closed) {
                 throw closedException();
             }
             return use.apply(db);
         } catch (RocksDBException e) {
-            throw unreadable(e);
+            throw readError(e);
         } finally {
-            this.use.readLock().unlock();
+            this.closeLock.readLock().unlock();
         }
     }
 
     /** Reads with an iterator over a consistent view. */
     <T> T iterate(Function<RocksIterator, T> read) {
-        return use(db -> {
+        return execute(db -> {
             try (RocksIterator rows = db.newIterator()) {
                 T result = read.apply(rows);
                 rows.status();
@@ -150,7 +150,7 @@ final class RocksDatabase implements AutoCloseable {
 
     /** Reads with an iterator that does not fill the block cache, for large one-time scans. */
     <T> T scan(Function<RocksIterator, T> read) {
-        return use(db -> {
+        return execute(db -> {
             try (ReadOptions once = new ReadOptions().setFillCache(false).setReadaheadSize(1 << 20);
                     RocksIterator rows = db.newIterator(once)) {
                 T result = read.apply(rows);
@@ -161,8 +161,8 @@ final class RocksDatabase implements AutoCloseable {
     }
 
     /** Reads from a consistent snapshot, with both gets and iterators. */
-    <T> T snapshot(Use2<T> read) {
-        return use(db -> {
+    <T> T snapshot(SnapshotOperation<T> read) {
+        return execute(db -> {
             Snapshot snapshot = db.getSnapshot();
             try (ReadOptions at = new ReadOptions().setSnapshot(snapshot);
                     RocksIterator rows = db.newIterator(at)) {
@@ -177,7 +177,7 @@ final class RocksDatabase implements AutoCloseable {
 
     /** An operation on a snapshot. */
     @FunctionalInterface
-    interface Use2<T> {
+    interface SnapshotOperation<T> {
         T apply(RocksDB db, ReadOptions at, RocksIterator rows) throws RocksDBException;
     }
 
@@ -188,7 +188,7 @@ final class RocksDatabase implements AutoCloseable {
     void writeDurably(WriteBatch batch) throws RocksDBException {
         while (!tryWriteDurably(batch)) {
             if (db.getLongProperty("rocksdb.is-write-stopped") == 0) {
-                db.write(durable, batch); // only throttled
+                db.write(syncOptions, batch); // only throttled
                 return;
             }
             LockSupport.parkNanos(STALL_POLL_NANOS);
@@ -208,22 +208,22 @@ final class RocksDatabase implements AutoCloseable {
     }
 
     /** Writes the batch without a sync. It becomes durable no later than the next synced write. */
-    void writeLazily(WriteBatch batch) {
-        use(db -> {
-            db.write(lazy, batch);
+    void writeWithoutSync(WriteBatch batch) {
+        execute(db -> {
+            db.write(noSyncOptions, batch);
             return true;
         });
     }
 
     /** Like {@link #writeDurably}, for a single row. */
     void putDurably(byte[] key, byte[] value) throws RocksDBException {
-        db.put(durable, key, value);
+        db.put(syncOptions, key, value);
     }
 
-    /** Like {@link #writeLazily}, for a single row. */
-    void putLazily(byte[] key, byte[] value) {
-        use(db -> {
-            db.put(lazy, key, value);
+    /** Like {@link #writeWithoutSync}, for a single row. */
+    void putWithoutSync(byte[] key, byte[] value) {
+        execute(db -> {
+            db.put(noSyncOptions, key, value);
             return true;
         });
     }
@@ -241,11 +241,11 @@ final class RocksDatabase implements AutoCloseable {
      * database cancels it.
      */
     void reclaim() {
-        use(db -> {
+        execute(db -> {
             try {
                 db.compactRange(db.getDefaultColumnFamily(), null, null, reclaimOptions);
             } catch (RocksDBException e) {
-                if (!isDiskFull(e) && !isMergeTooLarge(e)) {
+                if (!isDiskFull(e) && !isCompactionTooLarge(e)) {
                     throw e;
                 }
             }
@@ -258,7 +258,7 @@ final class RocksDatabase implements AutoCloseable {
         return db.getLongProperty("rocksdb.current-super-version-number");
     }
 
-    ManifestPosition contents() throws RocksDBException {
+    ManifestPosition manifestPosition() throws RocksDBException {
         RocksDB.LiveFiles live = db.getLiveFiles(false);
         for (String file : live.files) {
             if (file.contains("MANIFEST")) {
@@ -269,8 +269,8 @@ final class RocksDatabase implements AutoCloseable {
     }
 
     /** Returns an upper bound on the bytes needed to flush the memtables and start a new log file. */
-    long unwritten() {
-        return (WRITE_BUFFERS + 1) * buffer;
+    long unflushedBytes() {
+        return (WRITE_BUFFERS + 1) * writeBufferBytes;
     }
 
     /**
@@ -278,7 +278,7 @@ final class RocksDatabase implements AutoCloseable {
      * are limited in size, except that all level 0 files are compacted at once with the next level, and these
      * accumulate if compaction is slower than writing.
      */
-    long maxMerged() {
+    long maxCompactionBytes() {
         long newest = 0;
         for (LevelMetaData level : db.getColumnFamilyMetaData().levels()) {
             newest += level.size();
@@ -286,16 +286,16 @@ final class RocksDatabase implements AutoCloseable {
                 break;
             }
         }
-        return Math.max(MERGE * buffer, newest);
+        return Math.max(MAX_COMPACTION_FILES * writeBufferBytes, newest);
     }
 
     /** Returns the total size of all completed SST files. */
-    long tables() throws RocksDBException {
+    long sstBytes() throws RocksDBException {
         return db.getLongProperty("rocksdb.total-sst-files-size");
     }
 
     void checkpoint(Path copy) {
-        use(db -> {
+        execute(db -> {
             try (Checkpoint checkpoint = Checkpoint.create(db)) {
                 checkpoint.createCheckpoint(copy.toString());
             }
@@ -308,22 +308,22 @@ final class RocksDatabase implements AutoCloseable {
         if (reclaimOptions.isOwningHandle()) {
             reclaimOptions.setCanceled(true);
         }
-        use.writeLock().lock();
+        closeLock.writeLock().lock();
         try {
             if (closed) {
                 return;
             }
             closed = true;
             db.close();
-            durable.close();
+            syncOptions.close();
             durableWithoutStall.close();
-            lazy.close();
+            noSyncOptions.close();
             reclaimOptions.close();
             options.close();
             filter.close();
             cache.close();
         } finally {
-            use.writeLock().unlock();
+            closeLock.writeLock().unlock();
         }
     }
 
@@ -337,12 +337,12 @@ final class RocksDatabase implements AutoCloseable {
     }
 
     /* RocksDB's CompactionTooLarge, which its Java API does not know. */
-    private static boolean isMergeTooLarge(RocksDBException e) {
+    private static boolean isCompactionTooLarge(RocksDBException e) {
         Status status = e.getStatus();
         return status != null && status.getCode() == Status.Code.Undefined;
     }
 
-    private StoreException unreadable(RocksDBException e) {
+    private StoreException readError(RocksDBException e) {
         if (isDiskFull(e)) {
             return new StoreException(
                     "the disk of " + directory + " is full: " + e.getMessage() + "; free some space", e);

@@ -34,8 +34,8 @@ final class RowFormat {
     static final byte DELETED = 0;
     static final byte PRESENT = 1;
 
-    static final byte[] COMPACTED = {META, 'c'};
-    static final byte[] SWEPT = {META, 's'};
+    static final byte[] COMPACTED_KEY = {META, 'c'};
+    static final byte[] SWEPT_KEY = {META, 's'};
 
     /** The row for {@link EmbeddedStore#remember}, whose value is not a number. */
     static final byte[] METADATA_KEY = {META, 'r'};
@@ -44,12 +44,12 @@ final class RowFormat {
     private static final int TERMINATOR_BYTES = 2;
     private static final int HEADER_SIZE = 1 + NUMBER_BYTES;
 
-    private static final VarHandle NUMBERS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     private RowFormat() {}
 
-    /** A change log entry. {@code previous} is the key's previous revision, or 0 if the key did not exist. */
-    record Logged(long revision, boolean present, long previous, long created, String key) {}
+    /** A change log entry. {@code previousRevision} is the key's previous revision, or 0 if the key did not exist. */
+    record LogEntry(long revision, boolean present, long previousRevision, long createRevision, String key) {}
 
     /** @param entry null when it is a deletion */
     record Version(long revision, @Nullable Entry entry) {}
@@ -68,7 +68,7 @@ final class RowFormat {
         return ByteBuffer.wrap(row).getLong(1);
     }
 
-    /** Encodes a log value whose revisions are {@linkplain #number filled in} later. */
+    /** Encodes a log value whose revisions are {@linkplain #setLogRevisions filled in} later. */
     static byte[] logValue(boolean present, String key) {
         byte[] name = utf8(key);
         return ByteBuffer.allocate(1 + 2 * NUMBER_BYTES + name.length)
@@ -78,26 +78,26 @@ final class RowFormat {
                 .array();
     }
 
-    static void number(byte[] logValue, long previous, long created) {
-        NUMBERS.set(logValue, 1, previous);
-        NUMBERS.set(logValue, 1 + NUMBER_BYTES, created);
+    static void setLogRevisions(byte[] logValue, long previous, long created) {
+        LONGS.set(logValue, 1, previous);
+        LONGS.set(logValue, 1 + NUMBER_BYTES, created);
     }
 
-    static Logged decodeLogEntry(byte[] row, byte[] value) {
+    static LogEntry decodeLogEntry(byte[] row, byte[] value) {
         ByteBuffer in = ByteBuffer.wrap(value);
         boolean present = in.get() == PRESENT;
         long previous = in.getLong();
         long created = in.getLong();
         String key = new String(value, in.position(), in.remaining(), StandardCharsets.UTF_8);
-        return new Logged(logRevision(row), present, previous, created, key);
+        return new LogEntry(logRevision(row), present, previous, created, key);
     }
 
     // The versions
 
     /** Returns the common prefix of the rows of all keys with this prefix. */
-    static byte[] versionsOf(String prefix) {
+    static byte[] versionPrefix(String prefix) {
         byte[] key = utf8(prefix);
-        byte[] row = new byte[1 + key.length + zeros(key)];
+        byte[] row = new byte[1 + key.length + countZeroBytes(key)];
         row[0] = VERSION;
         escape(key, row);
         return row;
@@ -105,7 +105,7 @@ final class RowFormat {
 
     /** Returns the row key of a version, which sorts after all newer versions and before all older ones. */
     static byte[] versionKey(String key, long revision) {
-        byte[] start = versionsOf(key);
+        byte[] start = versionPrefix(key);
         return ByteBuffer.allocate(start.length + TERMINATOR_BYTES + NUMBER_BYTES)
                 .put(start)
                 .putShort((short) 0)
@@ -144,7 +144,7 @@ final class RowFormat {
         return row.length >= start.length && Arrays.equals(row, 0, start.length, start, 0, start.length);
     }
 
-    /** Encodes a version whose create revision is {@linkplain #create filled in} later. */
+    /** Encodes a version whose create revision is {@linkplain #setCreateRevision filled in} later. */
     static byte[] versionValue(byte @Nullable [] value) {
         if (value == null) {
             return new byte[] {DELETED};
@@ -155,17 +155,17 @@ final class RowFormat {
         return row;
     }
 
-    static void create(byte[] versionValue, long created) {
+    static void setCreateRevision(byte[] versionValue, long created) {
         if (versionValue[0] == PRESENT) {
-            NUMBERS.set(versionValue, 1, created);
+            LONGS.set(versionValue, 1, created);
         }
     }
 
-    static void revise(byte[] versionKey, long revision) {
-        NUMBERS.set(versionKey, versionKey.length - NUMBER_BYTES, ~revision);
+    static void setRevision(byte[] versionKey, long revision) {
+        LONGS.set(versionKey, versionKey.length - NUMBER_BYTES, ~revision);
     }
 
-    static Version version(byte[] row, byte[] value) {
+    static Version decodeVersion(byte[] row, byte[] value) {
         long revision = versionRevision(row);
         if (value[0] == DELETED) {
             return new Version(revision, null);
@@ -189,11 +189,11 @@ final class RowFormat {
 
     // Numbers
 
-    static byte[] number(long value) {
+    static byte[] encodeLong(long value) {
         return ByteBuffer.allocate(NUMBER_BYTES).putLong(value).array();
     }
 
-    static long number(byte @Nullable [] value) {
+    static long decodeLong(byte @Nullable [] value) {
         return value == null ? 0 : ByteBuffer.wrap(value).getLong();
     }
 
@@ -222,7 +222,7 @@ final class RowFormat {
         }
     }
 
-    private static int zeros(byte[] key) {
+    private static int countZeroBytes(byte[] key) {
         int zeros = 0;
         for (byte b : key) {
             zeros += b == 0 ? 1 : 0;

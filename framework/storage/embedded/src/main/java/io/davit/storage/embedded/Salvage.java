@@ -47,7 +47,7 @@ final class Salvage {
                 throw new DamagedException("nothing in " + directory.path() + " can be read");
             }
             truncateAfter(rocks, last);
-            leap(rocks, Math.max(last, acknowledged));
+            bumpRevision(rocks, Math.max(last, acknowledged));
         } catch (RocksDBException | StoreException e) {
             restoreFiles(retained);
             throw new StoreException(
@@ -55,7 +55,7 @@ final class Salvage {
                             + "; restore a snapshot",
                     e);
         }
-        DurabilityMarker.create(directory.mark(), 1);
+        DurabilityMarker.create(directory.markerFile(), 1);
         directory.sync();
         return "the damaged data in " + directory.path() + " was recovered to revision " + last
                 + (acknowledged > last ? "; revisions " + (last + 1) + " to " + acknowledged + " are lost" : "")
@@ -63,12 +63,12 @@ final class Salvage {
     }
 
     /** Advances the revision by {@link #REVISION_BUMP}, which forces existing watch clients to relist. */
-    static void leap(RocksDatabase rocks, long revision) throws RocksDBException {
-        rocks.putDurably(RowFormat.COMPACTED, RowFormat.number(revision + REVISION_BUMP));
+    static void bumpRevision(RocksDatabase rocks, long revision) throws RocksDBException {
+        rocks.putDurably(RowFormat.COMPACTED_KEY, RowFormat.encodeLong(revision + REVISION_BUMP));
     }
 
     private long acknowledgedRevision() {
-        try (DurabilityMarker mark = DurabilityMarker.open(directory.mark())) {
+        try (DurabilityMarker mark = DurabilityMarker.open(directory.markerFile())) {
             return mark.revision();
         } catch (IOException | DamagedException e) {
             return 0;
@@ -88,12 +88,13 @@ final class Salvage {
     }
 
     private static long lastIntactRevision(RocksDatabase rocks) {
-        long compacted = rocks.use(db -> RowFormat.number(db.get(RowFormat.COMPACTED)));
-        long newest = rocks.iterate(EmbeddedStore::newestLogged);
+        long compacted = rocks.execute(db -> RowFormat.decodeLong(db.get(RowFormat.COMPACTED_KEY)));
+        long newest = rocks.iterate(EmbeddedStore::lastLoggedRevision);
         if (newest <= compacted) {
             return compacted;
         }
-        long missing = rocks.iterate(rows -> EmbeddedStore.firstMissing(rows, Math.max(1, compacted) + 1, newest));
+        long missing =
+                rocks.iterate(rows -> EmbeddedStore.firstMissingRevision(rows, Math.max(1, compacted) + 1, newest));
         return missing == 0 ? newest : missing - 1;
     }
 
@@ -109,7 +110,7 @@ final class Salvage {
                         delete(rows, row);
                     }
                     if (rows.count() >= BATCH_SIZE) {
-                        rocks.writeLazily(rows);
+                        rocks.writeWithoutSync(rows);
                         rows.clear();
                     }
                 }
@@ -130,8 +131,8 @@ final class Salvage {
     private Path backUpFiles() throws IOException {
         Path retained = DatabaseFiles.nextNumbered(directory.path(), "damaged");
         DatabaseFiles.link(directory.database(), retained.resolve("db"));
-        if (Files.exists(directory.mark())) {
-            Files.copy(directory.mark(), retained.resolve("newest"));
+        if (Files.exists(directory.markerFile())) {
+            Files.copy(directory.markerFile(), retained.resolve("newest"));
         }
         return retained;
     }

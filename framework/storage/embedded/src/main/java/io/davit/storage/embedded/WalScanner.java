@@ -23,13 +23,13 @@ final class WalScanner {
 
     private static final int BLOCK_SIZE = 32 * 1024;
     private static final int HEADER_SIZE = 7;
-    private static final int NUMBERED_HEADER = 11;
-    private static final int CHECKED_FROM = 6;
-    private static final int MASK = 0xa282ead8;
+    private static final int RECYCLABLE_HEADER_SIZE = 11;
+    private static final int TYPE_OFFSET = 6;
+    private static final int CRC_MASK_DELTA = 0xa282ead8;
 
     private WalScanner() {}
 
-    private enum End {
+    private enum TailState {
         /** Only zeros follow the last valid record. */
         CLEAN,
 
@@ -45,64 +45,64 @@ final class WalScanner {
         List<Path> logs;
         try (Stream<Path> files = Files.list(database)) {
             logs = files.filter(file -> file.getFileName().toString().matches("\\d{1,18}\\.log"))
-                    .sorted(Comparator.comparingLong(WalScanner::number))
+                    .sorted(Comparator.comparingLong(WalScanner::logNumber))
                     .toList();
         }
         Path doubtful = logs.isEmpty() ? null : logs.getLast();
         for (Path log : logs) {
-            End end = findEnd(log);
-            if (end == End.DAMAGED) {
+            TailState end = findEnd(log);
+            if (end == TailState.DAMAGED) {
                 return log;
             }
-            if (end == End.DOUBTFUL) {
+            if (end == TailState.DOUBTFUL) {
                 doubtful = log;
             }
         }
         return doubtful;
     }
 
-    private static long number(Path log) {
+    private static long logNumber(Path log) {
         String name = log.getFileName().toString();
         return Long.parseLong(name.substring(0, name.indexOf('.')));
     }
 
-    private static End findEnd(Path log) throws IOException {
+    private static TailState findEnd(Path log) throws IOException {
         ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(log)).order(ByteOrder.LITTLE_ENDIAN);
-        int number = (int) number(log);
+        int number = (int) logNumber(log);
         int at = 0;
-        for (int next = next(bytes, 0, number); next > 0; next = next(bytes, at, number)) {
+        for (int next = recordEnd(bytes, 0, number); next > 0; next = recordEnd(bytes, at, number)) {
             at = next;
         }
         boolean clean = true;
         for (int offset = at; offset < bytes.limit(); offset++) {
-            if (next(bytes, offset, number) > 0) {
-                return End.DAMAGED;
+            if (recordEnd(bytes, offset, number) > 0) {
+                return TailState.DAMAGED;
             }
             clean &= bytes.get(offset) == 0;
         }
-        return clean ? End.CLEAN : End.DOUBTFUL;
+        return clean ? TailState.CLEAN : TailState.DOUBTFUL;
     }
 
     /** Returns the end of the record that starts at {@code from}, or 0 if there is no complete record of this file. */
-    private static int next(ByteBuffer bytes, int from, int number) {
+    private static int recordEnd(ByteBuffer bytes, int from, int number) {
         int left = BLOCK_SIZE - from % BLOCK_SIZE;
         int at = left < HEADER_SIZE ? from + left : from;
-        if (at + NUMBERED_HEADER > bytes.limit()
+        if (at + RECYCLABLE_HEADER_SIZE > bytes.limit()
                 || bytes.getInt(at + HEADER_SIZE) != number
-                || !isNumbered(Byte.toUnsignedInt(bytes.get(at + CHECKED_FROM)))) {
+                || !isRecyclable(Byte.toUnsignedInt(bytes.get(at + TYPE_OFFSET)))) {
             return 0;
         }
-        int end = at + NUMBERED_HEADER + Short.toUnsignedInt(bytes.getShort(at + 4));
-        return end <= bytes.limit() && hasChecksum(bytes, at, end) ? end : 0;
+        int end = at + RECYCLABLE_HEADER_SIZE + Short.toUnsignedInt(bytes.getShort(at + 4));
+        return end <= bytes.limit() && hasValidChecksum(bytes, at, end) ? end : 0;
     }
 
-    private static boolean isNumbered(int type) {
+    private static boolean isRecyclable(int type) {
         return (type >= 5 && type <= 8) || type == 11 || type == 131;
     }
 
-    private static boolean hasChecksum(ByteBuffer bytes, int at, int end) {
+    private static boolean hasValidChecksum(ByteBuffer bytes, int at, int end) {
         CRC32C checksum = new CRC32C();
-        checksum.update(bytes.slice(at + CHECKED_FROM, end - at - CHECKED_FROM));
-        return bytes.getInt(at) == Integer.rotateRight((int) checksum.getValue(), 15) + MASK;
+        checksum.update(bytes.slice(at + TYPE_OFFSET, end - at - TYPE_OFFSET));
+        return bytes.getInt(at) == Integer.rotateRight((int) checksum.getValue(), 15) + CRC_MASK_DELTA;
     }
 }

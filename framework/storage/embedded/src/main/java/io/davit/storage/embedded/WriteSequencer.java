@@ -41,10 +41,10 @@ final class WriteSequencer implements AutoCloseable {
     private final RevisionReader reader;
     private final ReadableRevisions revisions;
     private final Watches watches;
-    private final Reached reached;
-    private final Commit commit;
-    private final Space space;
-    private final Function<RocksDBException, StoreException> explain;
+    private final CommitListener commitListener;
+    private final Committer committer;
+    private final SpaceCheck spaceCheck;
+    private final Function<RocksDBException, StoreException> errorTranslator;
     private final RevisionIndex revisionIndex = new RevisionIndex();
     private final Map<String, Change> batch = new HashMap<>();
     private final WriteBatch rows = new WriteBatch();
@@ -55,39 +55,39 @@ final class WriteSequencer implements AutoCloseable {
 
     /** Makes a batch of rows durable, or throws. */
     @FunctionalInterface
-    interface Commit {
-        void durably(WriteBatch rows) throws RocksDBException;
+    interface Committer {
+        void commit(WriteBatch rows) throws RocksDBException;
     }
 
     /** Is notified after writes have become durable. */
     @FunctionalInterface
-    interface Reached {
-        void revision(long revision) throws RocksDBException;
+    interface CommitListener {
+        void onCommit(long revision) throws RocksDBException;
     }
 
     /** Returns the reason why there is not enough disk space for further writes, or null if there is enough. */
     @FunctionalInterface
-    interface Space {
+    interface SpaceCheck {
         @Nullable
-        StoreException shortage();
+        StoreException checkFreeSpace();
     }
 
     WriteSequencer(
             RevisionReader reader,
             ReadableRevisions revisions,
             Watches watches,
-            Reached reached,
-            Commit commit,
-            Space space,
-            Function<RocksDBException, StoreException> explain) {
+            CommitListener commitListener,
+            Committer committer,
+            SpaceCheck spaceCheck,
+            Function<RocksDBException, StoreException> errorTranslator) {
         this.reader = reader;
         this.revisions = revisions;
         this.watches = watches;
-        this.reached = reached;
-        this.commit = commit;
-        this.space = space;
-        this.explain = explain;
-        reader.heads(revisionIndex);
+        this.commitListener = commitListener;
+        this.committer = committer;
+        this.spaceCheck = spaceCheck;
+        this.errorTranslator = errorTranslator;
+        reader.populateIndex(revisionIndex);
         thread.setDaemon(true);
     }
 
@@ -103,7 +103,7 @@ final class WriteSequencer implements AutoCloseable {
         boolean canLead = !Thread.currentThread().isVirtual() && queue.isEmpty();
         queue.add(write);
         if (canLead && lock.tryLock()) {
-            lead();
+            writeBatchAndUnlock();
         }
         if (idle && !queue.isEmpty()) {
             LockSupport.unpark(thread);
@@ -117,7 +117,7 @@ final class WriteSequencer implements AutoCloseable {
 
     /* A lone writer takes the turn itself, which saves two changes of threads. A virtual thread does not: waiting for the disk it
     would keep its carrier from others. */
-    private void lead() {
+    private void writeBatchAndUnlock() {
         try {
             if (rejection == null) {
                 writeNext();
@@ -162,7 +162,7 @@ final class WriteSequencer implements AutoCloseable {
                 lock.unlock();
             }
             if (!wrote) {
-                rest();
+                parkIfIdle();
             }
         }
         rejectWaiting();
@@ -190,7 +190,7 @@ final class WriteSequencer implements AutoCloseable {
         return writes;
     }
 
-    private void rest() {
+    private void parkIfIdle() {
         idle = true;
         if (queue.isEmpty() && rejection == null) {
             LockSupport.park(this);
@@ -199,14 +199,14 @@ final class WriteSequencer implements AutoCloseable {
     }
 
     private void write(List<PendingWrite> all) {
-        List<PendingWrite> writes = possible(all);
+        List<PendingWrite> writes = filterByDiskSpace(all);
         if (writes.isEmpty()) {
             return;
         }
         try {
             commit(writes);
         } catch (RocksDBException e) {
-            fail(writes, explain.apply(e));
+            fail(writes, errorTranslator.apply(e));
         } catch (StoreException e) {
             fail(writes, e);
         } catch (RuntimeException | Error e) {
@@ -216,12 +216,12 @@ final class WriteSequencer implements AutoCloseable {
     }
 
     /** Returns the writes that may proceed: if disk space is low, only deletions, which free space. */
-    private List<PendingWrite> possible(List<PendingWrite> writes) {
-        StoreException shortage = space.shortage();
+    private List<PendingWrite> filterByDiskSpace(List<PendingWrite> writes) {
+        StoreException shortage = spaceCheck.checkFreeSpace();
         if (shortage == null) {
             return writes;
         }
-        tellRejecting(shortage);
+        logWritesRejected(shortage);
         writes.stream().filter(write -> write.value != null).forEach(write -> write.complete(shortage));
         return writes.stream().filter(write -> write.value == null).toList();
     }
@@ -232,23 +232,23 @@ final class WriteSequencer implements AutoCloseable {
         List<Change> changes = new ArrayList<>(writes.size());
         List<@Nullable Outcome> outcomes = new ArrayList<>(writes.size());
         for (PendingWrite write : writes) {
-            outcomes.add(decideOrEnd(write, changes));
+            outcomes.add(decideOrFail(write, changes));
         }
         if (!changes.isEmpty()) {
             try {
-                commit.durably(rows);
+                committer.commit(rows);
             } catch (RocksDBException e) {
                 if (!RocksDatabase.isDiskFull(e)) {
                     throw e;
                 }
                 rollBack(changes);
-                StoreException full = explain.apply(e);
-                tellRejecting(full);
+                StoreException full = errorTranslator.apply(e);
+                logWritesRejected(full);
                 writes.forEach(write -> write.complete(full));
                 return;
             }
-            reached.revision(changes.getLast().revision());
-            tellTaking(changes.getLast());
+            commitListener.onCommit(changes.getLast().revision());
+            logWritesResumed(changes.getLast());
             watches.publish(changes, revision -> revisions.visible = revision);
         }
         for (int i = 0; i < writes.size(); i++) {
@@ -259,14 +259,14 @@ final class WriteSequencer implements AutoCloseable {
         }
     }
 
-    private void tellRejecting(StoreException reason) {
+    private void logWritesRejected(StoreException reason) {
         if (!rejecting) {
             rejecting = true;
             LOG.log(Level.WARNING, "rejecting writes: " + reason.getMessage());
         }
     }
 
-    private void tellTaking(Change written) {
+    private void logWritesResumed(Change written) {
         if (rejecting && written.entry() != null) {
             rejecting = false;
             LOG.log(Level.WARNING, "accepting writes again: disk space is available");
@@ -287,7 +287,7 @@ final class WriteSequencer implements AutoCloseable {
     }
 
     /* A key that cannot be read is no reason to refuse the other writes. */
-    private @Nullable Outcome decideOrEnd(PendingWrite write, List<Change> changes) throws RocksDBException {
+    private @Nullable Outcome decideOrFail(PendingWrite write, List<Change> changes) throws RocksDBException {
         try {
             return decide(write, changes);
         } catch (StoreException e) {
@@ -298,8 +298,8 @@ final class WriteSequencer implements AutoCloseable {
 
     private Outcome decide(PendingWrite write, List<Change> changes) throws RocksDBException {
         long head = revisionIndex.find(write.hash);
-        boolean creates = head == 0 && write.expected == 0 && write.value != null;
-        boolean follows = head == write.expected && write.previous != null;
+        boolean creates = head == 0 && write.expectedRevision == 0 && write.value != null;
+        boolean follows = head == write.expectedRevision && write.previous != null;
         Entry current = creates ? null : follows && !batch.containsKey(write.key) ? write.previous : read(write, head);
         if (isStale(current, write)) {
             return new Outcome.Stale(current);
@@ -324,7 +324,9 @@ final class WriteSequencer implements AutoCloseable {
     }
 
     private static boolean isStale(@Nullable Entry current, PendingWrite write) {
-        return current == null ? write.expected != 0 || write.value == null : write.expected != current.modRevision();
+        return current == null
+                ? write.expectedRevision != 0 || write.value == null
+                : write.expectedRevision != current.modRevision();
     }
 
     private static Change change(PendingWrite write, long revision, @Nullable Entry current) {
@@ -337,9 +339,9 @@ final class WriteSequencer implements AutoCloseable {
         Entry entry = change.entry();
         Entry previous = change.previous();
         long created = entry == null ? 0 : entry.createRevision();
-        RowFormat.revise(write.versionKey, change.revision());
-        RowFormat.create(write.versionValue, created);
-        RowFormat.number(write.logValue, previous == null ? 0 : previous.modRevision(), created);
+        RowFormat.setRevision(write.versionKey, change.revision());
+        RowFormat.setCreateRevision(write.versionValue, created);
+        RowFormat.setLogRevisions(write.logValue, previous == null ? 0 : previous.modRevision(), created);
         rows.put(write.versionKey, write.versionValue);
         rows.put(RowFormat.logKey(change.revision()), write.logValue);
         batch.put(write.key, change);

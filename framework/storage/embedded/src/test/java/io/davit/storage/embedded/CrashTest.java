@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.storage.Change;
 import io.davit.storage.Entry;
-import io.davit.storage.Recorder;
+import io.davit.storage.RecordingWatchListener;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -36,25 +36,25 @@ import org.junit.jupiter.api.io.TempDir;
 class CrashTest {
 
     private static final int KILLS = Integer.getInteger("davit.crash.kills", 100);
-    private static final int LANES = Integer.getInteger("davit.crash.lanes", 2);
+    private static final int PARALLEL_STORES = Integer.getInteger("davit.crash.lanes", 2);
     private static final long SEED = Long.getLong("davit.crash.seed", System.nanoTime());
 
     @TempDir
-    Path scratch;
+    Path tempDir;
 
     @Test
     void everyAcknowledgedWriteSurvivesAKill() throws Exception {
         System.out.println("crash test: " + KILLS + " kills, seed " + SEED);
-        Path libraries = Child.unpackLibrary(scratch);
+        Path libraries = ChildJvm.unpackLibrary(tempDir);
         long acknowledged = 0;
-        try (ExecutorService threads = Executors.newFixedThreadPool(LANES)) {
-            List<Future<Lane>> lanes = new ArrayList<>();
-            for (int i = 0; i < LANES; i++) {
-                Lane lane = new Lane(scratch.resolve("data-" + i), libraries, new Random(SEED + i));
-                int kills = KILLS / LANES + (i < KILLS % LANES ? 1 : 0);
-                lanes.add(threads.submit(() -> lane.torture(kills)));
+        try (ExecutorService threads = Executors.newFixedThreadPool(PARALLEL_STORES)) {
+            List<Future<StoreUnderTest>> lanes = new ArrayList<>();
+            for (int i = 0; i < PARALLEL_STORES; i++) {
+                StoreUnderTest lane = new StoreUnderTest(tempDir.resolve("data-" + i), libraries, new Random(SEED + i));
+                int kills = KILLS / PARALLEL_STORES + (i < KILLS % PARALLEL_STORES ? 1 : 0);
+                lanes.add(threads.submit(() -> lane.killRepeatedly(kills)));
             }
-            for (Future<Lane> lane : lanes) {
+            for (Future<StoreUnderTest> lane : lanes) {
                 acknowledged += lane.get().acknowledged;
             }
         }
@@ -63,7 +63,7 @@ class CrashTest {
     }
 
     /** One store, and what is known of it. */
-    private static final class Lane {
+    private static final class StoreUnderTest {
 
         private static final int KILLS_PER_STORE = 20;
 
@@ -79,18 +79,18 @@ class CrashTest {
 
         private record Report(byte kind, long revision, int fingerprint, String key) {}
 
-        Lane(Path directory, Path libraries, Random random) {
+        StoreUnderTest(Path directory, Path libraries, Random random) {
             this.directory = directory;
             this.data = directory;
             this.libraries = libraries;
             this.random = random;
         }
 
-        Lane torture(int kills) throws Exception {
+        StoreUnderTest killRepeatedly(int kills) throws Exception {
             for (int kill = 0; kill < kills; kill++) {
                 boolean fresh = kill % KILLS_PER_STORE == 0;
                 if (fresh) {
-                    startAfresh(kill);
+                    reset(kill);
                 }
                 List<Report> reports = runAndKill(fresh || random.nextInt(10) == 0);
                 check("seed " + SEED + ", kill " + kill + " of " + data, reports);
@@ -98,14 +98,14 @@ class CrashTest {
             return this;
         }
 
-        private void startAfresh(int kill) {
+        private void reset(int kill) {
             data = directory.resolve("from-" + kill);
             revision = 1;
             state.clear();
         }
 
         private List<Report> runAndKill(boolean whileOpening) throws Exception {
-            Process child = Child.start(libraries, CrashWriter.class, data, random.nextLong(), revision - 1);
+            Process child = ChildJvm.start(libraries, CrashWriter.class, data, random.nextLong(), revision - 1);
             int moment = whileOpening ? 100 + random.nextInt(300) : random.nextInt(120);
             List<Report> reports = new ArrayList<>();
             try (DataInputStream in = new DataInputStream(new BufferedInputStream(child.getInputStream(), 1 << 16))) {
@@ -160,7 +160,7 @@ class CrashTest {
                 return;
             }
             try (EmbeddedStore store = EmbeddedStore.open(data)) {
-                Recorder resumed = new Recorder();
+                RecordingWatchListener resumed = new RecordingWatchListener();
                 store.watch("", revision, resumed);
                 Map<Long, Acknowledged> found = apply(when, resumed.changes(), store.revision());
                 for (Report report : reports) {

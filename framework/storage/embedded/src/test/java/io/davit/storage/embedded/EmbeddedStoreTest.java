@@ -8,7 +8,7 @@ class EmbeddedStoreTest extends StoreContract {
 
     @Override
     protected Store openEmpty() {
-        return EmbeddedStore.open(scratch.resolve("data"));
+        return EmbeddedStore.open(tempDir.resolve("data"));
     }
 
     @Override

@@ -8,7 +8,7 @@ import io.davit.storage.Change;
 import io.davit.storage.CompactedException;
 import io.davit.storage.Entry;
 import io.davit.storage.Outcome;
-import io.davit.storage.Recorder;
+import io.davit.storage.RecordingWatchListener;
 import io.davit.storage.compaction.CompactionSchedule;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -46,7 +46,7 @@ class RestartTest {
             assertThat(store.get("/a").map(Entry::createRevision)).contains(2L);
             assertThat(store.get("/b")).isEmpty();
             assertThat(store.get("/b", 4).map(RestartTest::text)).contains("b1");
-            Recorder recorder = new Recorder();
+            RecordingWatchListener recorder = new RecordingWatchListener();
             store.watch("", 2, recorder);
             assertThat(recorder.revisions()).containsExactly(3L, 4L, 5L);
             Change deletion = recorder.changes().getLast();
@@ -82,8 +82,9 @@ class RestartTest {
         try (EmbeddedStore store = EmbeddedStore.open(data)) {
             assertThat(store.compactedRevision()).isEqualTo(3);
             assertThatExceptionOfType(CompactedException.class).isThrownBy(() -> store.get("/a", 3));
-            assertThatExceptionOfType(CompactedException.class).isThrownBy(() -> store.watch("", 2, new Recorder()));
-            Recorder recorder = new Recorder();
+            assertThatExceptionOfType(CompactedException.class)
+                    .isThrownBy(() -> store.watch("", 2, new RecordingWatchListener()));
+            RecordingWatchListener recorder = new RecordingWatchListener();
             store.watch("", 3, recorder);
             assertThat(recorder.revisions()).containsExactly(4L);
         }

@@ -18,25 +18,25 @@ import org.junit.jupiter.api.io.TempDir;
 class RestoreTest {
 
     @TempDir
-    Path scratch;
+    Path tempDir;
 
     private Path data;
-    private Path copy;
+    private Path snapshot;
 
     @BeforeEach
-    void copiesAndWritesOn() {
-        data = scratch.resolve("data");
-        copy = scratch.resolve("copy");
+    void snapshotAndKeepWriting() {
+        data = tempDir.resolve("data");
+        snapshot = tempDir.resolve("copy");
         try (EmbeddedStore store = EmbeddedStore.open(data)) {
             store.compareAndSet("/a", 0, new byte[] {1});
-            store.checkpoint(copy);
+            store.checkpoint(snapshot);
             store.compareAndSet("/b", 0, new byte[] {2});
         }
     }
 
     @Test
     void restoresTheSnapshotsContents() {
-        EmbeddedStore.Restored restored = EmbeddedStore.restore(copy, data);
+        EmbeddedStore.Restored restored = EmbeddedStore.restore(snapshot, data);
 
         assertThat(restored.revision()).isEqualTo(2);
         assertThat(keys(data)).containsExactly("/a");
@@ -45,16 +45,16 @@ class RestoreTest {
     }
 
     @Test
-    void fillsANewDirectory() {
-        Path fresh = scratch.resolve("fresh");
+    void restoresIntoANewDirectory() {
+        Path fresh = tempDir.resolve("fresh");
 
-        assertThat(EmbeddedStore.restore(copy, fresh).replaced()).isNull();
+        assertThat(EmbeddedStore.restore(snapshot, fresh).replaced()).isNull();
         assertThat(keys(fresh)).containsExactly("/a");
     }
 
     @Test
     void canRestoreTheReplacedStore() {
-        Path replaced = replaced(EmbeddedStore.restore(copy, data));
+        Path replaced = replaced(EmbeddedStore.restore(snapshot, data));
 
         EmbeddedStore.restore(replaced, data);
         assertThat(keys(data)).containsExactly("/a", "/b");
@@ -62,10 +62,10 @@ class RestoreTest {
 
     @Test
     void aCorruptSnapshotReplacesNothing() throws IOException {
-        Files.delete(copy.resolve("db/CURRENT"));
+        Files.delete(snapshot.resolve("db/CURRENT"));
 
         assertThatExceptionOfType(StoreException.class)
-                .isThrownBy(() -> EmbeddedStore.restore(copy, data))
+                .isThrownBy(() -> EmbeddedStore.restore(snapshot, data))
                 .withMessageContaining("damaged");
         assertThat(keys(data)).containsExactly("/a", "/b");
     }
@@ -73,11 +73,11 @@ class RestoreTest {
     @Test
     void rejectsAnInvalidSnapshotAndADirectoryInUse() {
         assertThatExceptionOfType(StoreException.class)
-                .isThrownBy(() -> EmbeddedStore.restore(scratch, data))
-                .withMessageContaining(scratch + " is not a snapshot of the embedded store");
+                .isThrownBy(() -> EmbeddedStore.restore(tempDir, data))
+                .withMessageContaining(tempDir + " is not a snapshot of the embedded store");
         try (EmbeddedStore store = EmbeddedStore.open(data)) {
             assertThatExceptionOfType(StoreException.class)
-                    .isThrownBy(() -> EmbeddedStore.restore(copy, data))
+                    .isThrownBy(() -> EmbeddedStore.restore(snapshot, data))
                     .withMessageContaining("is in use");
             assertThat(store.get("/b")).isPresent();
         }

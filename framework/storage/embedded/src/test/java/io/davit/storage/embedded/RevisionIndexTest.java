@@ -12,7 +12,7 @@ class RevisionIndexTest {
     private final RevisionIndex revisionIndex = new RevisionIndex();
 
     @Test
-    void findsWhatWasPutAndNothingElse() {
+    void findsOnlyInsertedKeys() {
         revisionIndex.put(7, 100);
         assertThat(revisionIndex.find(7)).isEqualTo(100);
         assertThat(revisionIndex.find(8)).isZero();

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.davit.storage.CompactedException;
 import io.davit.storage.Entry;
 import io.davit.storage.Outcome;
-import io.davit.storage.Recorder;
+import io.davit.storage.RecordingWatchListener;
 import io.davit.storage.StoreException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,19 +30,19 @@ class SalvageTest {
     private static final int KEYS = 60;
 
     @TempDir
-    Path scratch;
+    Path tempDir;
 
     private Path data;
     private final List<String> messages = new ArrayList<>();
 
     @BeforeEach
     void resolveRealPath() throws IOException {
-        data = scratch.toRealPath().resolve("data");
+        data = tempDir.toRealPath().resolve("data");
     }
 
     @ParameterizedTest
     @ValueSource(doubles = {0.3, 0.6, 0.99})
-    void opensUpToWhereTheLogIsDamaged(double where) throws IOException {
+    void recoversUpToTheCorruptWalRecord(double where) throws IOException {
         Path log = writeAll();
         byte[] bytes = Files.readAllBytes(log);
         int content = bytes.length;
@@ -61,7 +61,7 @@ class SalvageTest {
     }
 
     @Test
-    void opensUpToAHoleInTheHistory() throws Exception {
+    void recoversUpToAMissingRevision() throws Exception {
         writeAll();
         try (RocksDatabase rocks = RocksDatabase.open(data.resolve("db"), false);
                 WriteBatch rows = new WriteBatch()) {
@@ -74,7 +74,7 @@ class SalvageTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"CURRENT", "MANIFEST-*", "newest"})
-    void opensWithoutAManifest(String name) throws Exception {
+    void recoversWithoutAManifest(String name) throws Exception {
         writeAll();
         flush();
         try (var files = Files.newDirectoryStream(name.equals("newest") ? data : data.resolve("db"), name)) {
@@ -93,7 +93,7 @@ class SalvageTest {
     }
 
     @Test
-    void leavesAnUndamagedStoreAsItIs() throws IOException {
+    void leavesAnIntactStoreUnchanged() throws IOException {
         writeAll();
         try (EmbeddedStore store = EmbeddedStore.openReadable(data, messages::add)) {
             assertThat(store.revision()).isEqualTo(KEYS + 1);
@@ -114,7 +114,7 @@ class SalvageTest {
                             .toList());
             assertThat(store.revision()).isGreaterThan(Salvage.REVISION_BUMP);
             assertThatExceptionOfType(CompactedException.class)
-                    .isThrownBy(() -> store.watch("", KEYS + 1, new Recorder()));
+                    .isThrownBy(() -> store.watch("", KEYS + 1, new RecordingWatchListener()));
             next = store.revision() + 1;
             assertThat(store.compareAndSet("/next", 0, new byte[1])).isEqualTo(new Outcome.Committed(next));
         }
@@ -141,7 +141,7 @@ class SalvageTest {
     private void flush() throws Exception {
         try (RocksDatabase rocks = RocksDatabase.open(data.resolve("db"), false);
                 FlushOptions waiting = new FlushOptions()) {
-            rocks.use(db -> {
+            rocks.execute(db -> {
                 db.flush(waiting);
                 return true;
             });

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class EncryptedStore extends ForwardingStore {
 
-    private static final byte[] ENCRYPTED = "k8s:enc:".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] ENCRYPTED_PREFIX = "k8s:enc:".getBytes(StandardCharsets.US_ASCII);
 
     /** The number of colons in a value's provider prefix, as in {@code k8s:enc:aesgcm:v1:key1:}. */
     private static final int PREFIX_COLONS = 5;
@@ -38,48 +38,48 @@ final class EncryptedStore extends ForwardingStore {
     private static final int MAX_REPORTED_LENGTH = 200;
 
     private final Supplier<List<Provider>> providers;
-    private final Function<GroupResource, Supplier<List<Provider>>> ofResource;
+    private final Function<GroupResource, Supplier<List<Provider>>> providersByResource;
 
     /**
      * @param providers supplies the current providers for values that belong to no resource
-     * @param ofResource supplies the current providers for the objects of a resource
+     * @param providersByResource supplies the current providers for the objects of a resource
      */
     EncryptedStore(
             Store store,
             Supplier<List<Provider>> providers,
-            Function<GroupResource, Supplier<List<Provider>>> ofResource) {
+            Function<GroupResource, Supplier<List<Provider>>> providersByResource) {
         super(store);
         this.providers = providers;
-        this.ofResource = ofResource;
+        this.providersByResource = providersByResource;
     }
 
     @Override
     public Store keeping(GroupResource resource) {
-        return new EncryptedStore(store.keeping(resource), ofResource.apply(resource), ofResource);
+        return new EncryptedStore(store.keeping(resource), providersByResource.apply(resource), providersByResource);
     }
 
     @Override
     public Optional<Entry> get(String key) {
-        return store.get(key).map(this::read);
+        return store.get(key).map(this::decrypt);
     }
 
     @Override
     public Optional<Entry> get(String key, long revision) {
-        return store.get(key, revision).map(this::read);
+        return store.get(key, revision).map(this::decrypt);
     }
 
     @Override
     public Page list(String prefix, @Nullable String after, int limit, long revision) {
         Page page = store.list(prefix, after, limit, revision);
         return new Page(
-                page.entries().stream().map(this::read).toList(), page.revision(), page.more(), page.remaining());
+                page.entries().stream().map(this::decrypt).toList(), page.revision(), page.more(), page.remaining());
     }
 
     @Override
     public Outcome compareAndSet(String key, long expected, byte @Nullable [] value) {
         Outcome outcome = store.compareAndSet(key, expected, value == null ? null : encrypt(key, value));
         return outcome instanceof Outcome.Stale(Entry current) && current != null
-                ? new Outcome.Stale(read(current))
+                ? new Outcome.Stale(decrypt(current))
                 : outcome;
     }
 
@@ -93,8 +93,8 @@ final class EncryptedStore extends ForwardingStore {
                 listener.changed(new Change(
                         change.key(),
                         change.revision(),
-                        entry == null ? null : read(entry),
-                        previous == null ? null : read(previous)));
+                        entry == null ? null : decrypt(entry),
+                        previous == null ? null : decrypt(previous)));
             }
 
             @Override
@@ -114,7 +114,7 @@ final class EncryptedStore extends ForwardingStore {
         Provider writer = providers.get().getFirst();
         return store.get(key)
                 .map(Entry::value)
-                .filter(stored -> !wrote(writer, stored) || !writer.isCurrent(stored))
+                .filter(stored -> !isWrittenBy(writer, stored) || !writer.isCurrent(stored))
                 .isPresent();
     }
 
@@ -126,18 +126,18 @@ final class EncryptedStore extends ForwardingStore {
         }
     }
 
-    private Entry read(Entry entry) {
+    private Entry decrypt(Entry entry) {
         byte[] stored = entry.value();
         String problem = "";
         for (Provider provider : providers.get()) {
-            if (wrote(provider, stored)) {
+            if (isWrittenBy(provider, stored)) {
                 try {
                     byte[] value = provider.decrypt(entry.key().getBytes(StandardCharsets.UTF_8), stored);
                     return provider == Identity.PROVIDER
                             ? entry
                             : new Entry(entry.key(), value, entry.createRevision(), entry.modRevision());
                 } catch (GeneralSecurityException e) {
-                    problem = "the value was modified, or the secret of " + writer(stored) + " has changed ("
+                    problem = "the value was modified, or the secret of " + describeProvider(stored) + " has changed ("
                             + e.getMessage() + ")";
                 }
             }
@@ -148,17 +148,19 @@ final class EncryptedStore extends ForwardingStore {
                 entry.createRevision(),
                 entry.modRevision(),
                 new StoreException("unable to transform key " + Json.quote(entry.key()) + ": "
-                        + (problem.isEmpty() ? withoutProvider(stored) : problem)));
+                        + (problem.isEmpty() ? noProviderMessage(stored) : problem)));
     }
 
-    private static String withoutProvider(byte[] stored) {
-        return startsWith(stored, ENCRYPTED)
-                ? "no configured provider can decrypt the value, which was written by " + writer(stored)
+    private static String noProviderMessage(byte[] stored) {
+        return startsWith(stored, ENCRYPTED_PREFIX)
+                ? "no configured provider can decrypt the value, which was written by " + describeProvider(stored)
                 : "the value is not encrypted, and the identity provider is not configured for its resource";
     }
 
-    private static boolean wrote(Provider provider, byte[] stored) {
-        return provider == Identity.PROVIDER ? !startsWith(stored, ENCRYPTED) : startsWith(stored, provider.prefix());
+    private static boolean isWrittenBy(Provider provider, byte[] stored) {
+        return provider == Identity.PROVIDER
+                ? !startsWith(stored, ENCRYPTED_PREFIX)
+                : startsWith(stored, provider.prefix());
     }
 
     private static boolean startsWith(byte[] stored, byte[] prefix) {
@@ -166,7 +168,7 @@ final class EncryptedStore extends ForwardingStore {
     }
 
     /** Returns the provider and key name from a value's prefix. Neither is secret. */
-    private static String writer(byte[] stored) {
+    private static String describeProvider(byte[] stored) {
         int end = 0;
         for (int colons = 0; colons < PREFIX_COLONS && end < stored.length && end < MAX_REPORTED_LENGTH; end++) {
             colons += stored[end] == ':' ? 1 : 0;

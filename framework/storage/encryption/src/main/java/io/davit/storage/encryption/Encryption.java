@@ -27,15 +27,15 @@ public final class Encryption implements AutoCloseable {
     private static final Duration CLOSE_GRACE_PERIOD = Duration.ofSeconds(30);
 
     private final Path file;
-    private final Thread follower;
-    private volatile byte[] read;
+    private final Thread poller;
+    private volatile byte[] loadedContent;
     private volatile EncryptionConfiguration configuration;
 
     private Encryption(Path file) {
         this.file = file;
-        this.read = content();
-        this.configuration = EncryptionConfigurationReader.parse(file, read);
-        this.follower = Thread.ofVirtual().name("follow-encryption").unstarted(this::poll);
+        this.loadedContent = readContent();
+        this.configuration = EncryptionConfigurationReader.parse(file, loadedContent);
+        this.poller = Thread.ofVirtual().name("follow-encryption").unstarted(this::poll);
     }
 
     /**
@@ -45,7 +45,7 @@ public final class Encryption implements AutoCloseable {
      */
     public static Encryption of(Path file) {
         Encryption encryption = new Encryption(file);
-        encryption.follower.start();
+        encryption.poller.start();
         return encryption;
     }
 
@@ -55,13 +55,13 @@ public final class Encryption implements AutoCloseable {
      */
     public Store over(Store store) {
         return new EncryptedStore(
-                store, () -> EncryptionConfiguration.PLAIN, resource -> () -> configuration.of(resource));
+                store, () -> EncryptionConfiguration.IDENTITY_ONLY, resource -> () -> configuration.of(resource));
     }
 
     /** Stops reloading the file. The wrapped stores can no longer decrypt their values afterwards. */
     @Override
     public void close() {
-        follower.interrupt();
+        poller.interrupt();
         configuration.close();
     }
 
@@ -69,22 +69,22 @@ public final class Encryption implements AutoCloseable {
         try {
             while (true) {
                 Thread.sleep(RELOAD_INTERVAL);
-                reread();
+                reload();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void reread() {
+    private void reload() {
         try {
-            byte[] now = content();
-            if (!Arrays.equals(now, read)) {
-                read = now;
+            byte[] now = readContent();
+            if (!Arrays.equals(now, loadedContent)) {
+                loadedContent = now;
                 EncryptionConfiguration before = configuration;
                 configuration = EncryptionConfigurationReader.parse(file, now);
                 LOG.log(Level.INFO, "reloaded the encryption configuration {0}", file);
-                Thread.ofVirtual().name("close-encryption").start(() -> retire(before));
+                Thread.ofVirtual().name("close-encryption").start(() -> closeAfterGracePeriod(before));
             }
         } catch (StoreException e) {
             // An unreadable file is probably being replaced, so it is retried. An invalid one is logged once.
@@ -94,7 +94,7 @@ public final class Encryption implements AutoCloseable {
         }
     }
 
-    private static void retire(EncryptionConfiguration before) {
+    private static void closeAfterGracePeriod(EncryptionConfiguration before) {
         try {
             Thread.sleep(CLOSE_GRACE_PERIOD);
         } catch (InterruptedException e) {
@@ -103,7 +103,7 @@ public final class Encryption implements AutoCloseable {
         before.close();
     }
 
-    private byte[] content() {
+    private byte[] readContent() {
         try {
             return Files.readAllBytes(file);
         } catch (NoSuchFileException e) {

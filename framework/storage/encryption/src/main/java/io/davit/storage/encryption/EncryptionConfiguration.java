@@ -13,9 +13,9 @@ import java.util.Map;
  */
 record EncryptionConfiguration(Map<GroupResource, List<Provider>> providers) {
 
-    static final String ANY = "*";
-    static final GroupResource ALL_RESOURCES = new GroupResource(ANY, ANY);
-    static final List<Provider> PLAIN = List.of(Identity.PROVIDER);
+    static final String WILDCARD = "*";
+    static final GroupResource ALL_RESOURCES = new GroupResource(WILDCARD, WILDCARD);
+    static final List<Provider> IDENTITY_ONLY = List.of(Identity.PROVIDER);
 
     /**
      * Returns the providers of a resource: the first one encrypts, and all can decrypt. Resources that are not
@@ -23,8 +23,8 @@ record EncryptionConfiguration(Map<GroupResource, List<Provider>> providers) {
      */
     List<Provider> of(GroupResource resource) {
         List<Provider> exact = providers.get(resource);
-        List<Provider> ofGroup = exact == null ? providers.get(new GroupResource(resource.group(), ANY)) : exact;
-        return ofGroup == null ? providers.getOrDefault(ALL_RESOURCES, PLAIN) : ofGroup;
+        List<Provider> ofGroup = exact == null ? providers.get(new GroupResource(resource.group(), WILDCARD)) : exact;
+        return ofGroup == null ? providers.getOrDefault(ALL_RESOURCES, IDENTITY_ONLY) : ofGroup;
     }
 
     void close() {

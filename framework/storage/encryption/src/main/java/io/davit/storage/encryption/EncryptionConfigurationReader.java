@@ -25,7 +25,7 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 /** Parses an EncryptionConfiguration. Error messages never quote a value that could be a key. */
 final class EncryptionConfigurationReader {
 
-    private static final char MARK = '\uFEFF';
+    private static final char BYTE_ORDER_MARK = '\uFEFF';
     private static final YAMLMapper YAML = YAMLMapper.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .build();
@@ -37,7 +37,7 @@ final class EncryptionConfigurationReader {
      */
     static EncryptionConfiguration parse(Path file, byte[] content) {
         FieldErrors errors = new FieldErrors();
-        Section root = new Section(tree(file, content), FieldPath.root(), errors);
+        Section root = new Section(parseTree(file, content), FieldPath.root(), errors);
         root.requireKind("EncryptionConfiguration", "apiserver.config.k8s.io/v1");
         Map<GroupResource, List<Provider>> providers = new HashMap<>();
         ProviderReader reader = new ProviderReader();
@@ -54,10 +54,10 @@ final class EncryptionConfigurationReader {
 
     private static void readRule(Section rule, ProviderReader reader, Map<GroupResource, List<Provider>> providers) {
         List<GroupResource> resources = ResourceNames.read(rule);
-        List<Provider> read = reader.all(requireNonEmpty(rule, "providers"));
+        List<Provider> read = reader.readAll(requireNonEmpty(rule, "providers"));
         rule.end();
         for (GroupResource resource : resources) {
-            ResourceNames.wider(resource).stream()
+            ResourceNames.matchingWildcards(resource).stream()
                     .filter(providers::containsKey)
                     .findFirst()
                     .ifPresent(masking -> rule.errors()
@@ -83,9 +83,9 @@ final class EncryptionConfigurationReader {
      * Parses the file without propagating the parser's exception, whose message may quote a line that contains a key.
      */
     @SuppressWarnings("UnusedException")
-    private static JsonNode tree(Path file, byte[] content) {
+    private static JsonNode parseTree(Path file, byte[] content) {
         try {
-            return YAML.readTree(YamlTabs.toSpaces(text(file, content)));
+            return YAML.readTree(YamlTabs.toSpaces(decodeText(file, content)));
         } catch (JacksonException e) {
             TokenStreamLocation at = e.getLocation();
             throw invalid(
@@ -97,12 +97,12 @@ final class EncryptionConfigurationReader {
     }
 
     /** Decodes the file as UTF-8, or as UTF-16 if it has a byte order mark. */
-    private static String text(Path file, byte[] content) {
+    private static String decodeText(Path file, byte[] content) {
         int first = content.length < 2 ? 0 : (content[0] & 0xff) << 8 | (content[1] & 0xff);
         Charset encoding = first == 0xFEFF || first == 0xFFFE ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
         try {
             String text = encoding.newDecoder().decode(ByteBuffer.wrap(content)).toString();
-            return !text.isEmpty() && text.charAt(0) == MARK ? text.substring(1) : text;
+            return !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK ? text.substring(1) : text;
         } catch (CharacterCodingException e) {
             StoreException error = invalid(file, "it is not encoded in UTF-8; save it with that encoding");
             error.initCause(e);

@@ -23,13 +23,13 @@ final class ProviderReader {
     private static final String IDENTITY = "identity";
     private static final String KMS = "kms";
     private static final List<String> PROVIDER_TYPES = List.of("aescbc", "aesgcm", IDENTITY, KMS, "secretbox");
-    private static final String UNIX = "unix://";
-    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    private static final String UNIX_SCHEME = "unix://";
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(3);
 
     private final Set<String> kmsNames = new HashSet<>();
 
     /** Returns one provider per key, in file order. */
-    List<Provider> all(List<Section> entries) {
+    List<Provider> readAll(List<Section> entries) {
         List<Provider> all = new ArrayList<>();
         entries.forEach(each -> all.addAll(read(each)));
         return all;
@@ -54,16 +54,16 @@ final class ProviderReader {
                 settings.end();
                 yield List.of(Identity.PROVIDER);
             }
-            case KMS -> kms(settings);
-            default -> keys(settings, Algorithm.valueOf(name.toUpperCase(Locale.ROOT)));
+            case KMS -> readKms(settings);
+            default -> readKeys(settings, Algorithm.valueOf(name.toUpperCase(Locale.ROOT)));
         };
     }
 
-    private static List<Provider> keys(Section section, Algorithm algorithm) {
+    private static List<Provider> readKeys(Section section, Algorithm algorithm) {
         List<Provider> all = new ArrayList<>();
         for (Section key : EncryptionConfigurationReader.requireNonEmpty(section, "keys")) {
             String name = key.requiredText("name");
-            byte[] secret = secret(key, algorithm);
+            byte[] secret = readSecret(key, algorithm);
             key.end();
             if (secret.length > 0) {
                 all.add(algorithm.with(name, secret));
@@ -74,7 +74,7 @@ final class ProviderReader {
     }
 
     /** Returns the decoded key, or an empty array if it is invalid. */
-    private static byte[] secret(Section key, Algorithm algorithm) {
+    private static byte[] readSecret(Section key, Algorithm algorithm) {
         String text = key.requiredText("secret");
         if (text.isEmpty()) {
             return new byte[0];
@@ -100,7 +100,7 @@ final class ProviderReader {
         return new byte[0];
     }
 
-    private List<Provider> kms(Section section) {
+    private List<Provider> readKms(Section section) {
         int before = section.errors().causes().size();
         if (!section.text("apiVersion").equals("v2")) {
             section.errors()
@@ -115,21 +115,21 @@ final class ProviderReader {
                     .invalid(section.at("name"), "duplicate KMS provider name " + name + ", names must be unique");
         }
         String endpoint = section.requiredText("endpoint");
-        if (!endpoint.isEmpty() && (!endpoint.startsWith(UNIX) || endpoint.length() == UNIX.length())) {
+        if (!endpoint.isEmpty() && (!endpoint.startsWith(UNIX_SCHEME) || endpoint.length() == UNIX_SCHEME.length())) {
             section.errors()
                     .invalid(section.at("endpoint"), endpoint, "must be a socket such as unix:///var/run/kms.sock");
         }
-        Duration timeout = timeout(section);
+        Duration timeout = readTimeout(section);
         section.end();
         return section.errors().causes().size() > before
                 ? List.of()
-                : List.of(new KmsProvider(name, Path.of(endpoint.substring(UNIX.length())), timeout));
+                : List.of(new KmsProvider(name, Path.of(endpoint.substring(UNIX_SCHEME.length())), timeout));
     }
 
-    private static Duration timeout(Section section) {
+    private static Duration readTimeout(Section section) {
         String text = section.textOrNull("timeout");
         if (text == null) {
-            return TIMEOUT;
+            return DEFAULT_TIMEOUT;
         }
         try {
             Duration timeout = Durations.parse(text);
@@ -140,6 +140,6 @@ final class ProviderReader {
             // reported below
         }
         section.errors().invalid(section.at("timeout"), text, "must be a positive duration such as 3s");
-        return TIMEOUT;
+        return DEFAULT_TIMEOUT;
     }
 }

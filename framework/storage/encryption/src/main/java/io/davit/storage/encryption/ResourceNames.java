@@ -41,9 +41,9 @@ final class ResourceNames {
     }
 
     /** Returns the wildcards that match a resource, most specific first. */
-    static List<GroupResource> wider(GroupResource resource) {
+    static List<GroupResource> matchingWildcards(GroupResource resource) {
         return Stream.of(
-                        new GroupResource(resource.group(), EncryptionConfiguration.ANY),
+                        new GroupResource(resource.group(), EncryptionConfiguration.WILDCARD),
                         EncryptionConfiguration.ALL_RESOURCES)
                 .filter(wider -> !wider.equals(resource))
                 .toList();
@@ -51,7 +51,9 @@ final class ResourceNames {
 
     /** Formats a resource as it is written in the configuration. */
     static String format(GroupResource resource) {
-        return resource.resource().equals(EncryptionConfiguration.ANY) ? "*." + resource.group() : resource.toString();
+        return resource.resource().equals(EncryptionConfiguration.WILDCARD)
+                ? "*." + resource.group()
+                : resource.toString();
     }
 
     private static GroupResource parse(String name) {
@@ -85,7 +87,7 @@ final class ResourceNames {
         for (GroupResource resource : resources) {
             if (!seen.add(resource)) {
                 errors.duplicate(field, format(resource));
-            } else if (wider(resource).stream().anyMatch(resources::contains)) {
+            } else if (matchingWildcards(resource).stream().anyMatch(resources::contains)) {
                 errors.invalid(
                         field,
                         format(resource),

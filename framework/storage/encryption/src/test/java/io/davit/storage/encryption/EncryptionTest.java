@@ -28,23 +28,23 @@ import org.junit.jupiter.params.provider.CsvSource;
 class EncryptionTest {
 
     private static final GroupResource SECRETS = new GroupResource("", "secrets");
-    private static final String ONE = "/registry/secrets/default/one";
-    private static final String TWO = "/registry/secrets/default/two";
+    private static final String FIRST_KEY = "/registry/secrets/default/one";
+    private static final String SECOND_KEY = "/registry/secrets/default/two";
 
     @TempDir
     private Path directory;
 
-    private final Store below = MemoryStore.create();
+    private final Store underlyingStore = MemoryStore.create();
     private Path file;
 
     @BeforeEach
-    void nameFile() {
+    void setUp() {
         file = directory.resolve("encryption.yaml");
     }
 
     @AfterEach
     void close() {
-        below.close();
+        underlyingStore.close();
     }
 
     private static String key(int number) {
@@ -73,7 +73,7 @@ class EncryptionTest {
     }
 
     private String stored(String key) {
-        return new String(below.get(key).orElseThrow().value(), UTF_8);
+        return new String(underlyingStore.get(key).orElseThrow().value(), UTF_8);
     }
 
     private static String read(Store store, String key) {
@@ -84,41 +84,45 @@ class EncryptionTest {
     @Timeout(30)
     void keysAreRotatedWithoutARestart() throws Exception {
         try (Encryption encryption = open(configuration("[secrets]", aesgcm(1)))) {
-            Store secrets = encryption.over(below).keeping(SECRETS);
-            secrets.compareAndSet(ONE, 0, "hush".getBytes(UTF_8));
-            assertThat(stored(ONE)).startsWith("k8s:enc:aesgcm:v1:key1:");
-            assertThat(secrets.isOutdated(ONE)).isFalse();
+            Store secrets = encryption.over(underlyingStore).keeping(SECRETS);
+            secrets.compareAndSet(FIRST_KEY, 0, "hush".getBytes(UTF_8));
+            assertThat(stored(FIRST_KEY)).startsWith("k8s:enc:aesgcm:v1:key1:");
+            assertThat(secrets.isOutdated(FIRST_KEY)).isFalse();
 
             Files.writeString(file, configuration("[secrets]", aesgcm(2), aesgcm(1)));
             awaitOutdated(secrets);
 
-            assertThat(read(secrets, ONE)).isEqualTo("hush");
-            secrets.compareAndSet(ONE, below.revision(), "hush".getBytes(UTF_8));
-            assertThat(stored(ONE)).startsWith("k8s:enc:aesgcm:v1:key2:");
-            assertThat(secrets.isOutdated(ONE)).isFalse();
+            assertThat(read(secrets, FIRST_KEY)).isEqualTo("hush");
+            secrets.compareAndSet(FIRST_KEY, underlyingStore.revision(), "hush".getBytes(UTF_8));
+            assertThat(stored(FIRST_KEY)).startsWith("k8s:enc:aesgcm:v1:key2:");
+            assertThat(secrets.isOutdated(FIRST_KEY)).isFalse();
         }
     }
 
     private static void awaitOutdated(Store secrets) {
-        Await.atMost(Duration.ofSeconds(30)).alias("the value is outdated").until(() -> secrets.isOutdated(ONE));
+        Await.atMost(Duration.ofSeconds(30)).alias("the value is outdated").until(() -> secrets.isOutdated(FIRST_KEY));
     }
 
     @Test
     void readsPlaintextAndEncryptsItOnRewrite() throws Exception {
-        below.compareAndSet(ONE, 0, "{}".getBytes(UTF_8));
+        underlyingStore.compareAndSet(FIRST_KEY, 0, "{}".getBytes(UTF_8));
         try (Encryption encryption = open(configuration("['*.*']", aesgcm(1), "{identity: {}}"))) {
-            Store secrets = encryption.over(below).keeping(SECRETS);
+            Store secrets = encryption.over(underlyingStore).keeping(SECRETS);
 
-            assertThat(read(secrets, ONE)).isEqualTo("{}");
-            assertThat(secrets.isOutdated(ONE)).isTrue();
+            assertThat(read(secrets, FIRST_KEY)).isEqualTo("{}");
+            assertThat(secrets.isOutdated(FIRST_KEY)).isTrue();
         }
         try (Encryption encryption = open(configuration("['*.']", aesgcm(1)))) {
-            Entry entry = encryption.over(below).keeping(SECRETS).get(ONE).orElseThrow();
+            Entry entry = encryption
+                    .over(underlyingStore)
+                    .keeping(SECRETS)
+                    .get(FIRST_KEY)
+                    .orElseThrow();
 
             assertThatThrownBy(entry::value)
                     .isInstanceOf(StoreException.class)
                     .hasMessage(
-                            "unable to transform key \"" + ONE
+                            "unable to transform key \"" + FIRST_KEY
                                     + "\": the value is not encrypted, and the identity provider is not configured for its resource");
         }
     }
@@ -126,18 +130,20 @@ class EncryptionTest {
     @Test
     void anUndecryptableValueDoesNotAffectOthers() throws Exception {
         try (Encryption encryption = open(configuration("[secrets]", aesgcm(1)))) {
-            Store secrets = encryption.over(below).keeping(SECRETS);
-            secrets.compareAndSet(ONE, 0, "one".getBytes(UTF_8));
-            secrets.compareAndSet(TWO, 0, "two".getBytes(UTF_8));
+            Store secrets = encryption.over(underlyingStore).keeping(SECRETS);
+            secrets.compareAndSet(FIRST_KEY, 0, "one".getBytes(UTF_8));
+            secrets.compareAndSet(SECOND_KEY, 0, "two".getBytes(UTF_8));
             // somebody with access to the store swaps them
-            below.compareAndSet(
-                    ONE, below.revision() - 1, below.get(TWO).orElseThrow().value());
+            underlyingStore.compareAndSet(
+                    FIRST_KEY,
+                    underlyingStore.revision() - 1,
+                    underlyingStore.get(SECOND_KEY).orElseThrow().value());
 
             List<Entry> entries = secrets.list("/registry/secrets/", null, 0, 0).entries();
 
             assertThatThrownBy(() -> entries.getFirst().value())
                     .isInstanceOf(StoreException.class)
-                    .hasMessageStartingWith("unable to transform key \"" + ONE
+                    .hasMessageStartingWith("unable to transform key \"" + FIRST_KEY
                             + "\": the value was modified, or the secret of" + " k8s:enc:aesgcm:v1:key1: has changed");
             assertThat(new String(entries.getLast().value(), UTF_8)).isEqualTo("two");
         }
@@ -148,7 +154,7 @@ class EncryptionTest {
         String both = configuration("[secrets, deployments.apps]", aesgcm(1)) + "- {resources: ['*.apps'], providers: ["
                 + aesgcm(2) + "]}\n";
         try (Encryption encryption = open(both)) {
-            Store store = encryption.over(below);
+            Store store = encryption.over(underlyingStore);
             write(store, new GroupResource("", "configmaps"), "/a");
             write(store, new GroupResource("apps", "deployments"), "/b");
             write(store, new GroupResource("apps", "daemonsets"), "/c");
@@ -166,7 +172,7 @@ class EncryptionTest {
     }
 
     @Test
-    void readsFilesAsEditorsSaveThem() throws Exception {
+    void readsCommonFileEncodings() throws Exception {
         String text = '\uFEFF' + configuration("[secrets]", aesgcm(1)).replace("\n", "\r\n");
         for (var encoding : List.of(UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
             Files.write(file, text.getBytes(encoding));
@@ -205,7 +211,7 @@ class EncryptionTest {
     }
 
     @Test
-    void aLaterRuleThatCanNeverApplyIsRejected() throws Exception {
+    void rejectsAShadowedRule() throws Exception {
         assertInvalid(
                 configuration("['*.*']", aesgcm(1)) + "- {resources: [secrets], providers: [identity: {}]}\n",
                 "resources[1].resources: Invalid value: \"secrets\": masked by earlier rule \"*.*\"");

@@ -16,14 +16,14 @@ import io.etcd.jetcd.api.RangeRequest;
 final class CompactedRevision {
 
     private final Members members;
-    private final ByteString anyKey;
+    private final ByteString probeKey;
     private final WatchProgress watchProgress;
 
     private volatile long revision;
 
-    CompactedRevision(Members members, ByteString anyKey, WatchProgress watchProgress) {
+    CompactedRevision(Members members, ByteString probeKey, WatchProgress watchProgress) {
         this.members = members;
-        this.anyKey = anyKey;
+        this.probeKey = probeKey;
         this.watchProgress = watchProgress;
     }
 
@@ -40,7 +40,7 @@ final class CompactedRevision {
             retained = watchProgress.revision();
             while (!isRetained(retained)) {
                 compacted = retained;
-                retained = EtcdReader.newest(members, anyKey);
+                retained = EtcdReader.latestRevision(members, probeKey);
             }
             while (retained - compacted > 1) {
                 long middle = compacted + (retained - compacted) / 2;
@@ -88,16 +88,16 @@ final class CompactedRevision {
     /* etcd still shows the compacted revision itself, so the oldest that it shows is the compacted one. */
     private boolean isRetained(long at) {
         try {
-            var unused = members.read(KVGrpc.getRangeMethod(), at(at));
+            var unused = members.read(KVGrpc.getRangeMethod(), probeRequest(at));
             return true;
         } catch (RevisionRefusedException e) {
             return !e.isCompacted();
         }
     }
 
-    private RangeRequest at(long at) {
+    private RangeRequest probeRequest(long at) {
         return RangeRequest.newBuilder()
-                .setKey(anyKey)
+                .setKey(probeKey)
                 .setRevision(at)
                 .setCountOnly(true)
                 .build();

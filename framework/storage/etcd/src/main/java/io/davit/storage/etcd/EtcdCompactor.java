@@ -27,10 +27,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class EtcdCompactor implements AutoCloseable {
 
-    private static final ByteString KEY = ByteString.copyFromUtf8("davit_compact_rev");
+    private static final ByteString COMPACTION_KEY = ByteString.copyFromUtf8("davit_compact_rev");
 
     /** The keys with which Davit and kube-apiserver coordinate compaction. */
-    static final Set<ByteString> KEYS = Set.of(KEY, ByteString.copyFromUtf8("compact_rev_key"));
+    static final Set<ByteString> COORDINATION_KEYS = Set.of(COMPACTION_KEY, ByteString.copyFromUtf8("compact_rev_key"));
 
     private static final Logger LOG = System.getLogger(EtcdCompactor.class.getName());
     private static final long MAX_INTERVAL_MILLIS = Duration.ofMinutes(1).toMillis();
@@ -68,7 +68,8 @@ final class EtcdCompactor implements AutoCloseable {
 
     private void runOnce() {
         RangeResponse response = members.read(
-                KVGrpc.getRangeMethod(), RangeRequest.newBuilder().setKey(KEY).build());
+                KVGrpc.getRangeMethod(),
+                RangeRequest.newBuilder().setKey(COMPACTION_KEY).build());
         KeyValue key = response.getKvsCount() == 0 ? KeyValue.getDefaultInstance() : response.getKvs(0);
         RevisionSample then = RevisionSample.read(key.getValue().toStringUtf8());
         RevisionSample now = new RevisionSample(response.getHeader().getRevision(), clock.instant());
@@ -79,7 +80,9 @@ final class EtcdCompactor implements AutoCloseable {
         boolean ours = members.write(
                         KVGrpc.getTxnMethod(),
                         KvMapper.compareAndSet(
-                                KEY, key.getModRevision(), now.toString().getBytes(StandardCharsets.UTF_8)))
+                                COMPACTION_KEY,
+                                key.getModRevision(),
+                                now.toString().getBytes(StandardCharsets.UTF_8)))
                 .getSucceeded();
         if (ours && then != null && then.time().isBefore(now.time())) {
             compaction.compact(then.revision());

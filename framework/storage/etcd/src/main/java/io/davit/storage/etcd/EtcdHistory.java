@@ -23,43 +23,43 @@ final class EtcdHistory implements History {
     /** etcd syncs watches that start at an earlier revision only every 100 ms. */
     private static final Duration TIMEOUT = Duration.ofMillis(150);
 
-    private static final int MAX_SILENCES = 60;
+    private static final int MAX_IDLE_POLLS = 60;
     private static final int PREFETCH = 4;
 
     private final Members members;
     private final KeySpace.Range range;
     private final KvMapper kv;
     private final ProgressRequester progress;
-    private final RecentChanges recent;
+    private final RecentChanges recentChanges;
     private final CompactedRevision revision;
 
     EtcdHistory(
             Members members,
             KeySpace keys,
             ProgressRequester progress,
-            RecentChanges recent,
+            RecentChanges recentChanges,
             CompactedRevision revision) {
         this.members = members;
-        this.range = keys.all();
+        this.range = keys.fullRange();
         this.kv = new KvMapper(keys);
         this.progress = progress;
-        this.recent = recent;
+        this.recentChanges = recentChanges;
         this.revision = revision;
     }
 
     @Override
     public void replay(long after, long upTo, Consumer<Change> to) {
-        List<Change> cached = recent.between(after, upTo);
+        List<Change> cached = recentChanges.between(after, upTo);
         if (cached != null) {
             cached.forEach(to);
             return;
         }
-        Steps steps = new Steps();
+        EventQueue steps = new EventQueue();
         try (WatchStream stream =
                 WatchStream.open(members.current(), range.rangeStart(), range.rangeEnd(), after, steps)) {
             long reached = after;
             while (reached < upTo) {
-                Step step = steps.next(() -> progress.requestProgress(stream));
+                EventBatch step = steps.next(() -> progress.requestProgress(stream));
                 if (step.failure() != null) {
                     throw step.failure() instanceof RevisionRefusedException
                             ? new CompactedException(after, revision.find())
@@ -70,31 +70,33 @@ final class EtcdHistory implements History {
                 kv.changes(step.events()).stream()
                         .filter(change -> change.revision() <= upTo)
                         .forEach(to);
-                reached = step.reached();
+                reached = step.reachedRevision();
             }
         }
     }
 
-    private record Step(
-            List<Event> events, long reached, @Nullable StoreException failure) {}
+    private record EventBatch(
+            List<Event> events,
+            long reachedRevision,
+            @Nullable StoreException failure) {}
 
     /** Queues the watch's events for the replaying thread. */
-    private static final class Steps implements WatchStream.Listener {
+    private static final class EventQueue implements WatchStream.Listener {
 
-        private final BlockingQueue<Step> queue = new ArrayBlockingQueue<>(PREFETCH);
+        private final BlockingQueue<EventBatch> queue = new ArrayBlockingQueue<>(PREFETCH);
         private volatile boolean abandoned;
 
         @Override
         public void told(List<Event> events, long reached) {
-            put(new Step(events, reached, null));
+            put(new EventBatch(events, reached, null));
         }
 
         @Override
         public void ended(StoreException cause) {
-            put(new Step(List.of(), 0, cause));
+            put(new EventBatch(List.of(), 0, cause));
         }
 
-        private void put(Step step) {
+        private void put(EventBatch step) {
             try {
                 while (!abandoned && !queue.offer(step, 1, TimeUnit.SECONDS)) {
                     // the reader is slow
@@ -104,10 +106,10 @@ final class EtcdHistory implements History {
             }
         }
 
-        Step next(Runnable onIdle) {
+        EventBatch next(Runnable onIdle) {
             try {
-                for (int silences = 0; silences < MAX_SILENCES; silences++) {
-                    Step step = queue.poll(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+                for (int silences = 0; silences < MAX_IDLE_POLLS; silences++) {
+                    EventBatch step = queue.poll(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
                     if (step != null) {
                         return step;
                     }

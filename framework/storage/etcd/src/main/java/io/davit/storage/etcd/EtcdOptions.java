@@ -27,7 +27,7 @@ public record EtcdOptions(
 
     public static final String DEFAULT_PREFIX = "/registry";
 
-    private static final int PORT = 2379;
+    private static final int DEFAULT_PORT = 2379;
 
     /**
      * @throws StoreException if the settings are inconsistent
@@ -83,7 +83,7 @@ public record EtcdOptions(
             throw new StoreException(
                     "--etcd-servers: " + server + " is not a valid URL; expected one such as https://10.0.0.1:2379");
         }
-        int port = server.getPort() == -1 ? PORT : server.getPort();
+        int port = server.getPort() == -1 ? DEFAULT_PORT : server.getPort();
         return URI.create(server.getScheme() + "://" + server.getHost() + ":" + port);
     }
 

@@ -51,21 +51,21 @@ final class EtcdReader {
     }
 
     /** Queries etcd for its latest revision. */
-    static long newest(Members members, ByteString anyKey) {
+    static long latestRevision(Members members, ByteString anyKey) {
         RangeRequest request =
                 RangeRequest.newBuilder().setKey(anyKey).setCountOnly(true).build();
         return members.read(KVGrpc.getRangeMethod(), request).getHeader().getRevision();
     }
 
     Optional<Entry> get(String key) {
-        return kv.first(read(one(key).build()));
+        return kv.first(read(singleKeyRequest(key).build()));
     }
 
     Optional<Entry> get(String key, long revision) {
-        return kv.first(asOf(revision, one(key)));
+        return kv.first(readAt(revision, singleKeyRequest(key)));
     }
 
-    private RangeRequest.Builder one(String key) {
+    private RangeRequest.Builder singleKeyRequest(String key) {
         return RangeRequest.newBuilder().setKey(keys.toEtcdKey(key));
     }
 
@@ -108,26 +108,26 @@ final class EtcdReader {
                 .setKey(range.rangeStart())
                 .setRangeEnd(range.isEmpty() ? range.rangeStart() : range.rangeEnd())
                 .setLimit(limit);
-        RangeResponse response = revision == 0 ? read(request.build()) : asOf(revision, request);
+        RangeResponse response = revision == 0 ? read(request.build()) : readAt(revision, request);
         List<Entry> entries = response.getKvsList().stream().map(kv::entry).toList();
         long at = revision == 0 ? response.getHeader().getRevision() : revision;
         return new Page(entries, at, response.getMore(), response.getCount() - entries.size());
     }
 
     /** Returns whether etcd has keys outside the store, other than those that coordinate compaction. */
-    boolean findKeysOfOthers() {
+    boolean findForeignKeys() {
         return keys.foreignRanges().stream()
                 .map(range -> RangeRequest.newBuilder()
                         .setKey(range.rangeStart())
                         .setRangeEnd(range.rangeEnd())
                         .setKeysOnly(true)
-                        .setLimit(EtcdCompactor.KEYS.size() + 1)
+                        .setLimit(EtcdCompactor.COORDINATION_KEYS.size() + 1)
                         .build())
                 .flatMap(request -> read(request).getKvsList().stream())
-                .anyMatch(keyValue -> !EtcdCompactor.KEYS.contains(keyValue.getKey()));
+                .anyMatch(keyValue -> !EtcdCompactor.COORDINATION_KEYS.contains(keyValue.getKey()));
     }
 
-    private RangeResponse asOf(long revision, RangeRequest.Builder request) {
+    private RangeResponse readAt(long revision, RangeRequest.Builder request) {
         if (revision <= compaction.revision()) {
             throw new CompactedException(revision, compaction.revision());
         }
@@ -144,7 +144,7 @@ final class EtcdReader {
         RangeResponse response = request.getRangeEnd().isEmpty()
                 ? members.read(KVGrpc.getRangeMethod(), request)
                 : members.readMany(KVGrpc.getRangeMethod(), request);
-        sharedWatch.expect(response.getHeader().getRevision());
+        sharedWatch.expectRevision(response.getHeader().getRevision());
         return response;
     }
 }

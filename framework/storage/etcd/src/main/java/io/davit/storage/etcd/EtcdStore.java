@@ -47,24 +47,24 @@ public final class EtcdStore implements Store {
     private static final String ROOT = "/registry/";
 
     private static final Duration MAX_WAIT = Duration.ofSeconds(2);
-    private static final Duration MAX_LATE = Duration.ofSeconds(5);
+    private static final Duration MAX_WATCH_LAG = Duration.ofSeconds(5);
     private static final Duration RETRY_DELAY = Duration.ofMillis(500);
     private static final long MAX_RECENT_BYTES =
             Math.max(4L << 20, Runtime.getRuntime().maxMemory() / 64);
 
     /** The number of empty writes after which they are compacted, so that they do not fill etcd. */
-    private static final long MAX_EMPTY = 100_000;
+    private static final long MAX_EMPTY_WRITES = 100_000;
 
     private final Members members;
     private final KeySpace keys;
     private final KvMapper kv;
     private final WatchProgress watchProgress;
     private final CompactedRevision compaction;
-    private final RecentChanges recent;
+    private final RecentChanges recentChanges;
     private final Watches watches;
     private final SharedWatch sharedWatch;
-    private final EtcdReader reads;
-    private final CompletableFuture<StoreException> lost = new CompletableFuture<>();
+    private final EtcdReader reader;
+    private final CompletableFuture<StoreException> fatalError = new CompletableFuture<>();
 
     private volatile @Nullable StoreException closeCause;
 
@@ -72,14 +72,14 @@ public final class EtcdStore implements Store {
         this.members = members;
         this.keys = keys;
         this.kv = new KvMapper(keys);
-        this.watchProgress = new WatchProgress(EtcdReader.newest(members, keys.mark()));
-        this.compaction = new CompactedRevision(members, keys.mark(), watchProgress);
-        this.recent = new RecentChanges(watchProgress.revision(), MAX_RECENT_BYTES);
-        ProgressRequester progress = new ProgressRequester(members, keys.mark());
-        this.watches =
-                new Watches(watchProgress.revision(), new EtcdHistory(members, keys, progress, recent, compaction));
+        this.watchProgress = new WatchProgress(EtcdReader.latestRevision(members, keys.markerKey()));
+        this.compaction = new CompactedRevision(members, keys.markerKey(), watchProgress);
+        this.recentChanges = new RecentChanges(watchProgress.revision(), MAX_RECENT_BYTES);
+        ProgressRequester progress = new ProgressRequester(members, keys.markerKey());
+        this.watches = new Watches(
+                watchProgress.revision(), new EtcdHistory(members, keys, progress, recentChanges, compaction));
         this.sharedWatch = new SharedWatch(members, keys, progress, watchProgress, compaction, new EventPublisher());
-        this.reads = new EtcdReader(members, keys, watchProgress, compaction, sharedWatch);
+        this.reader = new EtcdReader(members, keys, watchProgress, compaction, sharedWatch);
     }
 
     /**
@@ -150,7 +150,7 @@ public final class EtcdStore implements Store {
      * missed. The store then rejects all calls, and state derived from it must be rebuilt.
      */
     public void whenLost(Consumer<StoreException> then) {
-        var unused = lost.thenAccept(then);
+        var unused = fatalError.thenAccept(then);
     }
 
     /**
@@ -159,8 +159,8 @@ public final class EtcdStore implements Store {
      */
     public void raise(long revision) {
         requireOpen();
-        for (long newest = newest(); newest < revision; newest = newest()) {
-            new RevisionBump(members, keys.mark()).to(Math.min(revision, newest + MAX_EMPTY));
+        for (long newest = latestRevision(); newest < revision; newest = latestRevision()) {
+            new RevisionBump(members, keys.markerKey()).advanceTo(Math.min(revision, newest + MAX_EMPTY_WRITES));
             catchUp();
             compact(revision());
         }
@@ -169,7 +169,7 @@ public final class EtcdStore implements Store {
     /** Deletes every key under the prefix atomically. No server may be using them. */
     public void deleteAll() {
         requireOpen();
-        KeySpace.Range all = keys.all();
+        KeySpace.Range all = keys.fullRange();
         members.write(
                 KVGrpc.getDeleteRangeMethod(),
                 DeleteRangeRequest.newBuilder()
@@ -197,9 +197,9 @@ public final class EtcdStore implements Store {
     @Override
     public void catchUp() {
         requireOpen();
-        long revision = newest();
-        sharedWatch.expect(revision);
-        if (!watchProgress.await(revision, MAX_LATE)) {
+        long revision = latestRevision();
+        sharedWatch.expectRevision(revision);
+        if (!watchProgress.await(revision, MAX_WATCH_LAG)) {
             throw UnavailableException.late("timed out waiting for the etcd watch to catch up: try again");
         }
         requireOpen();
@@ -214,19 +214,19 @@ public final class EtcdStore implements Store {
     @Override
     public Optional<Entry> get(String key) {
         requireOpen();
-        return reads.get(key);
+        return reader.get(key);
     }
 
     @Override
     public Optional<Entry> get(String key, long revision) {
         requireOpen();
-        return reads.get(key, revision);
+        return reader.get(key, revision);
     }
 
     @Override
     public Page list(String prefix, @Nullable String after, int limit, long revision) {
         requireOpen();
-        return reads.list(prefix, after, limit, revision);
+        return reader.list(prefix, after, limit, revision);
     }
 
     @Override
@@ -245,10 +245,11 @@ public final class EtcdStore implements Store {
         long revision = response.getHeader().getRevision();
         if (expected == 0 && value != null) {
             // A new key has no previous value, so the change can be published without etcd's event.
-            sharedWatch.wrote(new Change(key, revision, new Entry(key, value.clone(), revision, revision), null));
+            sharedWatch.deliverLocalWrite(
+                    new Change(key, revision, new Entry(key, value.clone(), revision, revision), null));
         }
         if (!watchProgress.await(revision, MAX_WAIT)) {
-            sharedWatch.expect(revision);
+            sharedWatch.expectRevision(revision);
         }
         return new Outcome.Committed(revision);
     }
@@ -271,12 +272,12 @@ public final class EtcdStore implements Store {
     @Override
     public void checkpoint(Path directory) {
         requireOpen();
-        if (reads.findKeysOfOthers()) {
+        if (reader.findForeignKeys()) {
             throw new StoreException("this etcd has keys outside this server's prefix, which a"
                     + " snapshot would include: use etcdctl snapshot save instead");
         }
         // The member that serves the snapshot must have applied all acknowledged writes.
-        newest();
+        latestRevision();
         try {
             Path file = Files.createDirectory(directory).resolve(SNAPSHOT);
             var responses = members.stream(MaintenanceGrpc.getSnapshotMethod(), SnapshotRequest.getDefaultInstance());
@@ -306,8 +307,8 @@ public final class EtcdStore implements Store {
         watchProgress.advanceTo(Long.MAX_VALUE);
     }
 
-    private long newest() {
-        return EtcdReader.newest(members, keys.mark());
+    private long latestRevision() {
+        return EtcdReader.latestRevision(members, keys.markerKey());
     }
 
     private void requireOpen() {
@@ -322,8 +323,8 @@ public final class EtcdStore implements Store {
 
         @Override
         public void onChanges(List<Change> changes, long upTo) {
-            recent.add(changes);
-            watches.publish(changes, upTo, watchProgress::show);
+            recentChanges.add(changes);
+            watches.publish(changes, upTo, watchProgress::markVisible);
             watchProgress.advanceTo(upTo);
         }
 
@@ -333,7 +334,7 @@ public final class EtcdStore implements Store {
                     "etcd has compacted revisions that this server missed while it was disconnected: start this server"
                             + " again");
             terminate(cause);
-            lost.complete(cause);
+            fatalError.complete(cause);
         }
     }
 }

@@ -15,31 +15,31 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeySpace {
 
-    private static final Comparator<ByteString> BY_BYTES = ByteString.unsignedLexicographicalComparator();
+    private static final Comparator<ByteString> BYTE_ORDER = ByteString.unsignedLexicographicalComparator();
     private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 
     private final String storePrefix;
     private final String etcdPrefix;
-    private final ByteString mark;
+    private final ByteString markerKey;
     private final int length;
 
     KeySpace(String storePrefix, String etcdPrefix) {
         this.storePrefix = storePrefix;
         this.etcdPrefix = etcdPrefix;
-        this.mark = ByteString.copyFromUtf8(etcdPrefix);
-        this.length = mark.size();
+        this.markerKey = ByteString.copyFromUtf8(etcdPrefix);
+        this.length = markerKey.size();
     }
 
     /** The keys from {@code rangeStart}, inclusive, to {@code rangeEnd}, exclusive. */
     record Range(ByteString rangeStart, ByteString rangeEnd) {
 
         boolean isEmpty() {
-            return BY_BYTES.compare(rangeStart, rangeEnd) >= 0;
+            return BYTE_ORDER.compare(rangeStart, rangeEnd) >= 0;
         }
     }
 
-    ByteString mark() {
-        return mark;
+    ByteString markerKey() {
+        return markerKey;
     }
 
     ByteString toEtcdKey(String key) {
@@ -55,21 +55,21 @@ final class KeySpace {
     }
 
     /** Returns the range of all store keys and the marker key. */
-    Range all() {
-        return new Range(mark, endOf(mark));
+    Range fullRange() {
+        return new Range(markerKey, prefixEnd(markerKey));
     }
 
     /** Returns the ranges outside the store. In etcd, a range end of one zero byte means unbounded. */
     List<Range> foreignRanges() {
-        return List.of(new Range(ZERO, mark), new Range(endOf(mark), ZERO));
+        return List.of(new Range(ZERO, markerKey), new Range(prefixEnd(markerKey), ZERO));
     }
 
     /**
      * @param after only keys greater than this one are included; null for all keys
      */
     Range rangeOf(String prefix, @Nullable String after) {
-        ByteString first = storePrefix.startsWith(prefix) ? mark : toEtcdKey(prefix);
-        Range range = new Range(first.equals(mark) ? mark.concat(ZERO) : first, endOf(first));
+        ByteString first = storePrefix.startsWith(prefix) ? markerKey : toEtcdKey(prefix);
+        Range range = new Range(first.equals(markerKey) ? markerKey.concat(ZERO) : first, prefixEnd(first));
         if (after == null) {
             return range;
         }
@@ -79,11 +79,11 @@ final class KeySpace {
                     : new Range(range.rangeEnd(), range.rangeEnd());
         }
         ByteString next = toEtcdKey(after).concat(ZERO);
-        return BY_BYTES.compare(next, range.rangeStart()) > 0 ? new Range(next, range.rangeEnd()) : range;
+        return BYTE_ORDER.compare(next, range.rangeStart()) > 0 ? new Range(next, range.rangeEnd()) : range;
     }
 
     /* No byte of UTF-8 is 0xff, so the last one can always grow. */
-    private static ByteString endOf(ByteString prefix) {
+    private static ByteString prefixEnd(ByteString prefix) {
         int last = prefix.size() - 1;
         return prefix.substring(0, last).concat(ByteString.copyFrom(new byte[] {(byte) (prefix.byteAt(last) + 1)}));
     }

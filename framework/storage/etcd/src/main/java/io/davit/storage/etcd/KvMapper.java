@@ -41,7 +41,7 @@ final class KvMapper {
     /** Converts watch events, skipping writes to the marker key, which only advance the revision. */
     List<Change> changes(List<Event> events) {
         return events.stream()
-                .filter(event -> !event.getKv().getKey().equals(keys.mark()))
+                .filter(event -> !event.getKv().getKey().equals(keys.markerKey()))
                 .map(this::change)
                 .toList();
     }

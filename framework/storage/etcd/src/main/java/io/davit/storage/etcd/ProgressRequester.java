@@ -18,11 +18,11 @@ final class ProgressRequester {
     private static final Logger LOG = System.getLogger(ProgressRequester.class.getName());
 
     private final Members members;
-    private final ByteString mark;
+    private final ByteString markerKey;
 
-    ProgressRequester(Members members, ByteString mark) {
+    ProgressRequester(Members members, ByteString markerKey) {
         this.members = members;
-        this.mark = mark;
+        this.markerKey = markerKey;
     }
 
     void requestProgress(WatchStream stream) {
@@ -30,7 +30,7 @@ final class ProgressRequester {
             if (!stream.askProgress()) {
                 members.write(
                         KVGrpc.getPutMethod(),
-                        PutRequest.newBuilder().setKey(mark).build());
+                        PutRequest.newBuilder().setKey(markerKey).build());
             }
         } catch (StoreException e) {
             LOG.log(Level.DEBUG, "could not request a watch progress notification: " + e.getMessage(), e);

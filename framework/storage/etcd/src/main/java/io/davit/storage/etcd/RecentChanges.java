@@ -13,18 +13,18 @@ final class RecentChanges {
     private static final long OVERHEAD_BYTES = 200;
 
     private final Deque<Change> changes = new ArrayDeque<>();
-    private final long max;
+    private final long maxBytes;
     private long size;
 
     /** The buffer holds all changes after this revision. */
-    private long since;
+    private long startRevision;
 
     /**
-     * @param max the capacity in bytes
+     * @param maxBytes the capacity in bytes
      */
-    RecentChanges(long since, long max) {
-        this.since = since;
-        this.max = max;
+    RecentChanges(long startRevision, long maxBytes) {
+        this.startRevision = startRevision;
+        this.maxBytes = maxBytes;
     }
 
     synchronized void add(List<Change> next) {
@@ -32,16 +32,16 @@ final class RecentChanges {
             changes.addLast(change);
             size += size(change);
         }
-        while (size > max || (!changes.isEmpty() && changes.getFirst().revision() <= since)) {
+        while (size > maxBytes || (!changes.isEmpty() && changes.getFirst().revision() <= startRevision)) {
             Change oldest = changes.removeFirst();
             size -= size(oldest);
-            since = oldest.revision();
+            startRevision = oldest.revision();
         }
     }
 
     /** Returns the changes with {@code after < revision <= upTo}, or null if some have been evicted. */
     synchronized @Nullable List<Change> between(long after, long upTo) {
-        return after < since
+        return after < startRevision
                 ? null
                 : changes.stream()
                         .filter(change -> change.revision() > after && change.revision() <= upTo)

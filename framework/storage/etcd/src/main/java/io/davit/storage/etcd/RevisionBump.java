@@ -22,14 +22,14 @@ final class RevisionBump {
     private static final int CONCURRENCY = 256;
 
     private final Members members;
-    private final PutRequest write;
+    private final PutRequest putRequest;
 
     RevisionBump(Members members, ByteString mark) {
         this.members = members;
-        this.write = PutRequest.newBuilder().setKey(mark).build();
+        this.putRequest = PutRequest.newBuilder().setKey(mark).build();
     }
 
-    void to(long revision) {
+    void advanceTo(long revision) {
         AtomicLong reached = new AtomicLong(next());
         try (ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<?>> running = new ArrayList<>();
@@ -54,6 +54,6 @@ final class RevisionBump {
     }
 
     private long next() {
-        return members.write(KVGrpc.getPutMethod(), write).getHeader().getRevision();
+        return members.write(KVGrpc.getPutMethod(), putRequest).getHeader().getRevision();
     }
 }

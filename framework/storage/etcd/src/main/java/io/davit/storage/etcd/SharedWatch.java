@@ -34,7 +34,7 @@ final class SharedWatch implements AutoCloseable {
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(1);
 
     /** How long a member's watch may lag behind an observed revision. */
-    private static final Duration MAX_LATE = Duration.ofSeconds(3);
+    private static final Duration MAX_LAG = Duration.ofSeconds(3);
 
     /** How long the watch may take to resume on another member before it counts as disconnected. */
     private static final Duration FAILOVER_TIMEOUT = Duration.ofSeconds(2);
@@ -59,7 +59,7 @@ final class SharedWatch implements AutoCloseable {
     private final Object deliveryLock = new Object();
 
     private volatile @Nullable Connection current;
-    private volatile long endedAt = System.nanoTime();
+    private volatile long disconnectedAt = System.nanoTime();
     private volatile boolean closed;
 
     /** Receives the changes. */
@@ -79,7 +79,7 @@ final class SharedWatch implements AutoCloseable {
             CompactedRevision compaction,
             Sink sink) {
         this.members = members;
-        this.range = keys.all();
+        this.range = keys.fullRange();
         this.kv = new KvMapper(keys);
         this.progress = progress;
         this.watchProgress = watchProgress;
@@ -96,11 +96,11 @@ final class SharedWatch implements AutoCloseable {
     }
 
     boolean isDisconnected() {
-        return current == null && System.nanoTime() - endedAt > FAILOVER_TIMEOUT.toNanos();
+        return current == null && System.nanoTime() - disconnectedAt > FAILOVER_TIMEOUT.toNanos();
     }
 
     /** Records an observed revision, which the watch must reach. */
-    void expect(long revision) {
+    void expectRevision(long revision) {
         if (revision > watchProgress.revision() && observedRevision.getAndAccumulate(revision, Math::max) < revision) {
             ensureProgress(revision);
         }
@@ -110,7 +110,7 @@ final class SharedWatch implements AutoCloseable {
      * Delivers a write by this process without waiting for etcd's event, unless earlier revisions are still
      * outstanding.
      */
-    void wrote(Change change) {
+    void deliverLocalWrite(Change change) {
         if (change.revision() == watchProgress.revision() + 1) {
             synchronized (deliveryLock) {
                 if (!closed && change.revision() == watchProgress.revision() + 1) {
@@ -122,11 +122,11 @@ final class SharedWatch implements AutoCloseable {
 
     private void ensureProgress(long revision) {
         if (awaitedRevision.compareAndSet(0, revision)) {
-            after(MIN_BACKOFF, () -> insist(MIN_BACKOFF, System.nanoTime()));
+            schedule(MIN_BACKOFF, () -> pollProgress(MIN_BACKOFF, System.nanoTime()));
         }
     }
 
-    private void insist(Duration delay, long since) {
+    private void pollProgress(Duration delay, long since) {
         if (watchProgress.revision() >= awaitedRevision.get()) {
             awaitedRevision.set(0);
             if (watchProgress.revision() < observedRevision.get()) {
@@ -135,10 +135,10 @@ final class SharedWatch implements AutoCloseable {
             return;
         }
         Connection now = current;
-        boolean late = System.nanoTime() - since > MAX_LATE.toNanos();
+        boolean late = System.nanoTime() - since > MAX_LAG.toNanos();
         // The next check is scheduled even if the code below fails.
-        Duration next = longer(delay);
-        after(next, () -> insist(next, late ? System.nanoTime() : since));
+        Duration next = nextBackoff(delay);
+        schedule(next, () -> pollProgress(next, late ? System.nanoTime() : since));
         if (now != null && late) {
             now.ended(new StoreException("the watch is lagging behind"));
         } else if (now != null) {
@@ -169,16 +169,16 @@ final class SharedWatch implements AutoCloseable {
         } catch (RuntimeException e) {
             LOG.log(Level.DEBUG, "could not re-establish the etcd watch, will retry", e);
             members.leave(member);
-            after(delay, () -> reconnect(longer(delay)));
+            schedule(delay, () -> reconnect(nextBackoff(delay)));
         }
     }
 
-    private static Duration longer(Duration delay) {
+    private static Duration nextBackoff(Duration delay) {
         Duration doubled = delay.multipliedBy(2);
         return doubled.compareTo(MAX_BACKOFF) < 0 ? doubled : MAX_BACKOFF;
     }
 
-    private void after(Duration delay, Runnable action) {
+    private void schedule(Duration delay, Runnable action) {
         try {
             var unused = timer.schedule(() -> runGuarded(action), delay.toMillis(), TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
@@ -237,7 +237,7 @@ final class SharedWatch implements AutoCloseable {
                 if (current != this || closed) {
                     return;
                 }
-                endedAt = System.nanoTime();
+                disconnectedAt = System.nanoTime();
                 current = null;
             }
             stream().close();
@@ -252,7 +252,7 @@ final class SharedWatch implements AutoCloseable {
                     failed.url(),
                     cause.getMessage());
             members.leave(failed);
-            after(MIN_BACKOFF, () -> reconnect(MIN_BACKOFF));
+            schedule(MIN_BACKOFF, () -> reconnect(MIN_BACKOFF));
         }
     }
 }

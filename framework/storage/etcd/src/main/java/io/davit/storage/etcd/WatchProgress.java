@@ -26,7 +26,7 @@ final class WatchProgress {
     }
 
     /** Makes a revision visible to readers while it is being delivered to the watches. */
-    void show(long next) {
+    void markVisible(long next) {
         revision = next;
     }
 

@@ -25,8 +25,8 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class EtcdBench {
 
-    private static final int VALUE = 1300;
-    private static final long NANOS = 3_000_000_000L;
+    private static final int VALUE_BYTES = 1300;
+    private static final long DURATION_NANOS = 3_000_000_000L;
 
     private final AtomicLong next = new AtomicLong();
 
@@ -42,7 +42,7 @@ final class EtcdBench {
     }
 
     private void run(EtcdStore store, Members bare) throws InterruptedException, ExecutionException {
-        byte[] value = new byte[VALUE];
+        byte[] value = new byte[VALUE_BYTES];
         for (int round = 0; round < 2; round++) {
             for (int clients : new int[] {1, 16, 64}) {
                 double calls = rate(
@@ -91,7 +91,7 @@ final class EtcdBench {
             List<Future<?>> running = new ArrayList<>();
             for (int i = 0; i < clients; i++) {
                 running.add(threads.submit(() -> {
-                    while (System.nanoTime() - start < NANOS) {
+                    while (System.nanoTime() - start < DURATION_NANOS) {
                         request.run();
                         done.incrementAndGet();
                     }

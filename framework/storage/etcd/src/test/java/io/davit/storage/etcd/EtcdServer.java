@@ -13,21 +13,21 @@ import java.util.stream.Stream;
 /** A real etcd on this machine, with etcd's own command line. */
 public final class EtcdServer implements AutoCloseable {
 
-    private static final Path CLIENT = Path.of("/usr/bin/etcdctl");
+    private static final Path ETCDCTL = Path.of("/usr/bin/etcdctl");
 
     private final Path directory;
     private final LocalEtcd etcd;
-    private final List<String> access;
+    private final List<String> clientFlags;
 
     private EtcdServer(Path directory, LocalEtcd etcd, String... access) {
         this.directory = directory;
         this.etcd = etcd;
-        this.access = List.of(access);
+        this.clientFlags = List.of(access);
     }
 
     /** @param directory for its log, and for its data in {@code data}, which may be there */
     public static EtcdServer start(Path directory, String... flags) throws IOException, InterruptedException {
-        return new EtcdServer(directory, LocalEtcd.start(directory.resolve("data"), flags)).ready();
+        return new EtcdServer(directory, LocalEtcd.start(directory.resolve("data"), flags)).awaitReady();
     }
 
     /**
@@ -42,7 +42,7 @@ public final class EtcdServer implements AutoCloseable {
                         "--cacert=" + certificates.resolve("etcd/ca.crt"),
                         "--cert=" + certificates.resolve("apiserver-etcd-client.crt"),
                         "--key=" + certificates.resolve("apiserver-etcd-client.key"))
-                .ready();
+                .awaitReady();
     }
 
     /**
@@ -74,12 +74,12 @@ public final class EtcdServer implements AutoCloseable {
         List<EtcdServer> members =
                 starting.stream().map(CompletableFuture::join).toList();
         for (EtcdServer member : members) {
-            member.ready();
+            member.awaitReady();
         }
         return members;
     }
 
-    private EtcdServer ready() throws IOException, InterruptedException {
+    private EtcdServer awaitReady() throws IOException, InterruptedException {
         try {
             run("--dial-timeout=20s", "--command-timeout=20s", "get", "ready");
             return this;
@@ -112,7 +112,9 @@ public final class EtcdServer implements AutoCloseable {
 
     private String run(String input, String[] arguments) throws IOException, InterruptedException {
         List<String> command = Stream.of(
-                        Stream.of(CLIENT.toString(), "--endpoints=" + url()), access.stream(), Stream.of(arguments))
+                        Stream.of(ETCDCTL.toString(), "--endpoints=" + url()),
+                        clientFlags.stream(),
+                        Stream.of(arguments))
                 .flatMap(part -> part)
                 .toList();
         Path in = Files.writeString(Files.createTempFile(directory, "in", ""), input);

@@ -20,7 +20,7 @@ class EtcdStoreTest extends StoreContract {
 
     @Override
     protected Store openEmpty() {
-        return open(LocalEtcd.start(scratch.resolve("etcd")));
+        return open(LocalEtcd.start(tempDir.resolve("etcd")));
     }
 
     @Override
@@ -28,7 +28,7 @@ class EtcdStoreTest extends StoreContract {
         Path data = directory.resolveSibling(directory.getFileName() + "-restored");
         try {
             ProcessBuilder restore = new ProcessBuilder(
-                    restorer(),
+                    restoreTool(),
                     "snapshot",
                     "restore",
                     directory.resolve("snapshot.db").toString(),
@@ -43,7 +43,7 @@ class EtcdStoreTest extends StoreContract {
     }
 
     /** A newer release than the one on the PATH takes only what its own {@code etcdutl} has written, which is beside it. */
-    private static String restorer() {
+    private static String restoreTool() {
         String selected = System.getProperty("davit.etcd");
         Path beside = selected == null ? Path.of("none") : Path.of(selected).resolveSibling("etcdutl");
         return Files.isExecutable(beside) ? beside.toString() : "etcdctl";

@@ -9,7 +9,7 @@ import io.davit.await.Await;
 import io.davit.storage.Change;
 import io.davit.storage.Entry;
 import io.davit.storage.Outcome;
-import io.davit.storage.Recorder;
+import io.davit.storage.RecordingWatchListener;
 import io.davit.storage.StoreException;
 import io.davit.storage.UnavailableException;
 import io.davit.storage.UnknownOutcomeException;
@@ -49,7 +49,7 @@ class FailingEtcdTest {
     private static final int KEYS = 6;
 
     @TempDir
-    Path scratch;
+    Path tempDir;
 
     @Test
     void failsFastWhenEtcdIsUnreachable() throws IOException {
@@ -65,7 +65,7 @@ class FailingEtcdTest {
 
     @Test
     void neverReportsAnAmbiguousWriteAsRejected() {
-        try (LocalEtcd etcd = LocalEtcd.start(scratch.resolve("etcd"));
+        try (LocalEtcd etcd = LocalEtcd.start(tempDir.resolve("etcd"));
                 EtcdStore store = EtcdStore.open(EtcdOptions.at(etcd.url()))) {
             etcd.freeze();
             assertThatThrownBy(() -> store.compareAndSet("/registry/a", 0, new byte[1]))
@@ -78,13 +78,13 @@ class FailingEtcdTest {
 
     @Test
     void failsWhenMissedRevisionsAreCompacted() throws Exception {
-        try (LocalEtcd etcd = LocalEtcd.start(scratch.resolve("etcd"));
-                Others others = new Others(etcd.url());
+        try (LocalEtcd etcd = LocalEtcd.start(tempDir.resolve("etcd"));
+                ForeignEtcdClient others = new ForeignEtcdClient(etcd.url());
                 Relay relay = Relay.to(etcd.url());
                 EtcdStore store = EtcdStore.open(EtcdOptions.at(relay.url()))) {
             CompletableFuture<StoreException> lost = new CompletableFuture<>();
             store.whenLost(lost::complete);
-            Recorder watch = new Recorder();
+            RecordingWatchListener watch = new RecordingWatchListener();
             store.watch("", store.revision(), watch);
             others.put("/registry/a", "1");
             assertThat(watch.await(1)).hasSize(1);
@@ -105,11 +105,11 @@ class FailingEtcdTest {
 
     @Test
     void resumesAfterDisconnects() {
-        try (LocalEtcd etcd = LocalEtcd.start(scratch.resolve("etcd"));
-                Others others = new Others(etcd.url());
+        try (LocalEtcd etcd = LocalEtcd.start(tempDir.resolve("etcd"));
+                ForeignEtcdClient others = new ForeignEtcdClient(etcd.url());
                 Relay relay = Relay.to(etcd.url());
                 EtcdStore store = EtcdStore.open(EtcdOptions.at(relay.url()))) {
-            Recorder watch = new Recorder();
+            RecordingWatchListener watch = new RecordingWatchListener();
             store.watch("", store.revision(), watch);
             List<Long> written = new ArrayList<>();
             for (int i = 0; i < 10; i++) {
@@ -125,7 +125,7 @@ class FailingEtcdTest {
 
     @Test
     void aFullEtcdStillReadsAndDeletes() {
-        try (LocalEtcd etcd = LocalEtcd.start(scratch.resolve("etcd"), "--quota-backend-bytes=3000000");
+        try (LocalEtcd etcd = LocalEtcd.start(tempDir.resolve("etcd"), "--quota-backend-bytes=3000000");
                 EtcdStore store = EtcdStore.open(EtcdOptions.at(etcd.url()))) {
             assertThatThrownBy(() -> {
                         for (int i = 0; i < 100; i++) {
@@ -144,8 +144,8 @@ class FailingEtcdTest {
     }
 
     @Test
-    void losesNothingWhenMembersDieAndFreeze() throws Exception {
-        List<LocalEtcd> cluster = LocalEtcd.startCluster(3, scratch);
+    void losesNoWritesWhenMembersCrashOrHang() throws Exception {
+        List<LocalEtcd> cluster = LocalEtcd.startCluster(3, tempDir);
         URI[] urls = cluster.stream().map(LocalEtcd::url).toArray(URI[]::new);
         Map<String, List<Step>> history = new ConcurrentHashMap<>();
         Set<Long> acknowledged = ConcurrentHashMap.newKeySet();
@@ -154,7 +154,7 @@ class FailingEtcdTest {
                 EtcdStore other = EtcdStore.open(EtcdOptions.at(urls[2], urls[1], urls[0]));
                 ExecutorService clients = Executors.newFixedThreadPool(6)) {
             long start = one.revision();
-            Recorder watch = new Recorder();
+            RecordingWatchListener watch = new RecordingWatchListener();
             other.watch("", start, watch);
             List<Future<?>> running = new ArrayList<>();
             for (int i = 0; i < 6; i++) {
@@ -182,9 +182,9 @@ class FailingEtcdTest {
 
             assertThat(acknowledged).hasSizeGreaterThan(100);
             assertThat(watch.revisions()).isSorted().doesNotHaveDuplicates().containsAll(acknowledged);
-            assertThat(replayed(one, start)).isEqualTo(watch.revisions());
+            assertThat(replayedRevisions(one, start)).isEqualTo(watch.revisions());
             assertThat(history)
-                    .allSatisfy((key, steps) -> assertThat(Linearizability.isPossible(steps))
+                    .allSatisfy((key, steps) -> assertThat(Linearizability.isLinearizable(steps))
                             .as(key)
                             .isTrue());
         } finally {
@@ -204,9 +204,9 @@ class FailingEtcdTest {
                 .untilAsserted(store::catchUp);
     }
 
-    private static List<Long> replayed(EtcdStore store, long start) {
+    private static List<Long> replayedRevisions(EtcdStore store, long start) {
         catchUp(store);
-        Recorder recorder = new Recorder();
+        RecordingWatchListener recorder = new RecordingWatchListener();
         store.watch("", start, recorder);
         return recorder.changes().stream().map(Change::revision).collect(Collectors.toList());
     }

@@ -19,7 +19,7 @@ public final class Linearizability {
     public static final String ABSENT = "";
 
     private final List<Step> steps;
-    private final Set<Tried> tried = new HashSet<>();
+    private final Set<SearchState> visited = new HashSet<>();
 
     private Linearizability(List<Step> steps) {
         this.steps =
@@ -31,18 +31,18 @@ public final class Linearizability {
 
         /** The value after it, where the value before allows it; else null. */
         @Nullable
-        String after(String value);
+        String apply(String value);
 
         record Read(String seen) implements Action {
             @Override
-            public @Nullable String after(String value) {
+            public @Nullable String apply(String value) {
                 return value.equals(seen) ? value : null;
             }
         }
 
         record Write(String from, String to) implements Action {
             @Override
-            public @Nullable String after(String value) {
+            public @Nullable String apply(String value) {
                 return value.equals(from) ? to : null;
             }
         }
@@ -50,7 +50,7 @@ public final class Linearizability {
         /** A write that was refused because of another value, which was not told. */
         record Conflict(String from) implements Action {
             @Override
-            public @Nullable String after(String value) {
+            public @Nullable String apply(String value) {
                 return value.equals(from) ? null : value;
             }
         }
@@ -58,7 +58,7 @@ public final class Linearizability {
         /** A write that was refused because of another value. */
         record Conflicted(String from, String seen) implements Action {
             @Override
-            public @Nullable String after(String value) {
+            public @Nullable String apply(String value) {
                 return value.equals(seen) && !value.equals(from) ? value : null;
             }
         }
@@ -67,29 +67,29 @@ public final class Linearizability {
     /** @param endTime {@link Long#MAX_VALUE} when nobody knows whether it was done at all */
     public record Step(long startTime, long endTime, Action action) {}
 
-    private record Tried(BitSet done, String value) {}
+    private record SearchState(BitSet done, String value) {}
 
     /** Whether these steps, from an absent key on, have an order. */
-    public static boolean isPossible(List<Step> steps) {
+    public static boolean isLinearizable(List<Step> steps) {
         Linearizability search = new Linearizability(steps);
-        return search.from(new BitSet(steps.size()), ABSENT);
+        return search.search(new BitSet(steps.size()), ABSENT);
     }
 
-    private boolean from(BitSet done, String value) {
-        long end = firstEnd(done);
+    private boolean search(BitSet done, String value) {
+        long end = earliestEndTime(done);
         if (end == Long.MAX_VALUE) {
             return true;
         }
-        if (!tried.add(new Tried((BitSet) done.clone(), value))) {
+        if (!visited.add(new SearchState((BitSet) done.clone(), value))) {
             return false;
         }
         for (int i = done.nextClearBit(0);
                 i < steps.size() && steps.get(i).startTime() <= end;
                 i = done.nextClearBit(i + 1)) {
-            String after = steps.get(i).action().after(value);
+            String after = steps.get(i).action().apply(value);
             if (after != null) {
                 done.set(i);
-                if (from(done, after)) {
+                if (search(done, after)) {
                     return true;
                 }
                 done.clear(i);
@@ -98,7 +98,7 @@ public final class Linearizability {
         return false;
     }
 
-    private long firstEnd(BitSet done) {
+    private long earliestEndTime(BitSet done) {
         long first = Long.MAX_VALUE;
         for (int i = done.nextClearBit(0);
                 i < steps.size() && steps.get(i).startTime() <= first;

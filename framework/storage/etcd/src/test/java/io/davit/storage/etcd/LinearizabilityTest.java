@@ -15,7 +15,7 @@ class LinearizabilityTest {
 
     @Test
     void linearizesOverlappingOperations() {
-        assertThat(Linearizability.isPossible(List.of(
+        assertThat(Linearizability.isLinearizable(List.of(
                         new Step(0, 10, new Write(ABSENT, "a")),
                         new Step(1, 9, new Read(ABSENT)),
                         new Step(2, 8, new Write("a", "b")),
@@ -26,7 +26,7 @@ class LinearizabilityTest {
 
     @Test
     void detectsAStaleRead() {
-        assertThat(Linearizability.isPossible(List.of(
+        assertThat(Linearizability.isLinearizable(List.of(
                         new Step(0, 1, new Write(ABSENT, "a")),
                         new Step(2, 3, new Write("a", "b")),
                         new Step(4, 5, new Read("a")))))
@@ -36,15 +36,15 @@ class LinearizabilityTest {
     @Test
     void detectsASpuriousConflict() {
         Step written = new Step(0, 1, new Write(ABSENT, "a"));
-        assertThat(Linearizability.isPossible(List.of(written, new Step(2, 3, new Conflict("b")))))
+        assertThat(Linearizability.isLinearizable(List.of(written, new Step(2, 3, new Conflict("b")))))
                 .isTrue();
-        assertThat(Linearizability.isPossible(List.of(written, new Step(2, 3, new Conflict("a")))))
+        assertThat(Linearizability.isLinearizable(List.of(written, new Step(2, 3, new Conflict("a")))))
                 .isFalse();
     }
 
     @Test
     void detectsALostWrite() {
-        assertThat(Linearizability.isPossible(
+        assertThat(Linearizability.isLinearizable(
                         List.of(new Step(0, 1, new Write(ABSENT, "a")), new Step(2, 3, new Write(ABSENT, "b")))))
                 .isFalse();
     }
@@ -52,11 +52,11 @@ class LinearizabilityTest {
     @Test
     void aWriteWithoutAResponseMayOrMayNotApply() {
         Step unanswered = new Step(0, Long.MAX_VALUE, new Write(ABSENT, "a"));
-        assertThat(Linearizability.isPossible(List.of(unanswered, new Step(5, 6, new Read("a")))))
+        assertThat(Linearizability.isLinearizable(List.of(unanswered, new Step(5, 6, new Read("a")))))
                 .isTrue();
-        assertThat(Linearizability.isPossible(List.of(unanswered, new Step(5, 6, new Read(ABSENT)))))
+        assertThat(Linearizability.isLinearizable(List.of(unanswered, new Step(5, 6, new Read(ABSENT)))))
                 .isTrue();
-        assertThat(Linearizability.isPossible(
+        assertThat(Linearizability.isLinearizable(
                         List.of(unanswered, new Step(5, 6, new Read("a")), new Step(7, 8, new Read(ABSENT)))))
                 .isFalse();
     }

@@ -48,7 +48,7 @@ public final class LocalEtcd implements AutoCloseable {
         this.pid = running.pid;
     }
 
-    private static Path program() {
+    private static Path executable() {
         String selected = System.getProperty("davit.etcd");
         if (selected != null) {
             return Path.of(selected);
@@ -67,7 +67,7 @@ public final class LocalEtcd implements AutoCloseable {
      * @param flags more of etcd's own
      */
     public static LocalEtcd start(Path directory, String... flags) {
-        LocalEtcd etcd = start("default", directory, FreePort.next(), "default=" + local(FreePort.next()), flags);
+        LocalEtcd etcd = start("default", directory, FreePort.next(), "default=" + localUrl(FreePort.next()), flags);
         awaitLeader(List.of(etcd));
         return etcd;
     }
@@ -84,7 +84,7 @@ public final class LocalEtcd implements AutoCloseable {
                 "default",
                 directory,
                 port,
-                "default=" + local(FreePort.next()),
+                "default=" + localUrl(FreePort.next()),
                 "--listen-client-urls=" + client,
                 "--advertise-client-urls=" + client,
                 "--cert-file=" + certificates.resolve("etcd/server.crt"),
@@ -98,7 +98,7 @@ public final class LocalEtcd implements AutoCloseable {
     public static List<LocalEtcd> startCluster(int members, Path directory, String... flags) {
         List<String> peers = new ArrayList<>();
         for (int i = 0; i < members; i++) {
-            peers.add("member-" + i + "=" + local(FreePort.next()));
+            peers.add("member-" + i + "=" + localUrl(FreePort.next()));
         }
         List<LocalEtcd> cluster = new ArrayList<>();
         for (int i = 0; i < members; i++) {
@@ -120,20 +120,21 @@ public final class LocalEtcd implements AutoCloseable {
 
     /* etcd takes connections earlier. */
     private static void awaitLeader(List<LocalEtcd> members) {
-        try (Others client = new Others(members.stream().map(LocalEtcd::url).toArray(URI[]::new))) {
+        try (ForeignEtcdClient client =
+                new ForeignEtcdClient(members.stream().map(LocalEtcd::url).toArray(URI[]::new))) {
             client.awaitLeader();
         }
     }
 
     private static LocalEtcd start(String name, Path directory, int port, String cluster, String... flags) {
-        String client = local(port);
+        String client = localUrl(port);
         String peer = Stream.of(cluster.split(","))
                 .filter(member -> member.startsWith(name + "="))
                 .findFirst()
                 .orElseThrow()
                 .substring(name.length() + 1);
         List<String> command = new ArrayList<>(List.of(
-                program().toString(),
+                executable().toString(),
                 "--name=" + name,
                 "--data-dir=" + directory,
                 "--listen-client-urls=" + client,
@@ -193,7 +194,7 @@ public final class LocalEtcd implements AutoCloseable {
 
     /** Whether the other members of its cluster follow it. */
     public boolean isLeader() {
-        try (Others client = new Others(url)) {
+        try (ForeignEtcdClient client = new ForeignEtcdClient(url)) {
             return client.isLeader();
         }
     }
@@ -240,7 +241,7 @@ public final class LocalEtcd implements AutoCloseable {
         kill();
     }
 
-    private static String local(int port) {
+    private static String localUrl(int port) {
         return "http://127.0.0.1:" + port;
     }
 }

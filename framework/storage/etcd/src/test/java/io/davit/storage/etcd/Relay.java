@@ -18,7 +18,7 @@ final class Relay implements AutoCloseable {
 
     private final ServerSocket listener;
     private final URI server;
-    private final Set<Socket> open = ConcurrentHashMap.newKeySet();
+    private final Set<Socket> openSockets = ConcurrentHashMap.newKeySet();
 
     /** Read-locked by whatever gets through, write-locked while frozen. */
     private final ReentrantReadWriteLock gate = new ReentrantReadWriteLock();
@@ -48,7 +48,7 @@ final class Relay implements AutoCloseable {
 
     /** Lets new connections through. Those that were frozen end, and what was on its way is lost. */
     void thaw() {
-        open.forEach(Relay::end);
+        openSockets.forEach(Relay::closeSocket);
         gate.writeLock().unlock();
     }
 
@@ -57,17 +57,17 @@ final class Relay implements AutoCloseable {
             while (true) {
                 Socket client = listener.accept();
                 Socket existing = new Socket(server.getHost(), server.getPort());
-                open.add(client);
-                open.add(existing);
-                Thread.ofVirtual().start(() -> pass(client, existing));
-                Thread.ofVirtual().start(() -> pass(existing, client));
+                openSockets.add(client);
+                openSockets.add(existing);
+                Thread.ofVirtual().start(() -> forward(client, existing));
+                Thread.ofVirtual().start(() -> forward(existing, client));
             }
         } catch (IOException e) {
             // closed, or the server is gone
         }
     }
 
-    private void pass(Socket from, Socket to) {
+    private void forward(Socket from, Socket to) {
         byte[] chunk = new byte[CHUNK_SIZE];
         try {
             InputStream in = from.getInputStream();
@@ -82,12 +82,12 @@ final class Relay implements AutoCloseable {
         } catch (IOException e) {
             // the other direction ends, too
         } finally {
-            end(from);
-            end(to);
+            closeSocket(from);
+            closeSocket(to);
         }
     }
 
-    private static void end(Socket socket) {
+    private static void closeSocket(Socket socket) {
         try {
             socket.close();
         } catch (IOException e) {
@@ -97,7 +97,7 @@ final class Relay implements AutoCloseable {
 
     @Override
     public void close() {
-        open.forEach(Relay::end);
+        openSockets.forEach(Relay::closeSocket);
         try {
             listener.close();
         } catch (IOException e) {

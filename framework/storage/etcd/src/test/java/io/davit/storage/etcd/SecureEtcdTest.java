@@ -23,17 +23,17 @@ import org.junit.jupiter.api.io.TempDir;
 class SecureEtcdTest {
 
     @TempDir
-    static Path scratch;
+    static Path tempDir;
 
     private static Path certificates;
     private static LocalEtcd etcd;
 
     @BeforeAll
     static void startEtcd() {
-        certificates = scratch.resolve("pki");
+        certificates = tempDir.resolve("pki");
         var unused = Keyring.in(certificates, HostNames.ofThisMachine(), Clock.systemUTC());
         CertificateDirectory.open(certificates, Clock.systemUTC()).makeForEtcd(HostNames.ofThisMachine());
-        etcd = LocalEtcd.startSecure(scratch.resolve("etcd"), certificates);
+        etcd = LocalEtcd.startSecure(tempDir.resolve("etcd"), certificates);
     }
 
     @AfterAll
@@ -64,7 +64,7 @@ class SecureEtcdTest {
     }
 
     @Test
-    void namesAFileThatCannotBeUsed() {
+    void reportsAnUnusableTlsFile() {
         assertThatThrownBy(() -> EtcdStore.open(options("missing", null)))
                 .isInstanceOf(StoreException.class)
                 .hasMessageContaining("missing.crt");

@@ -10,7 +10,7 @@ import io.davit.storage.Change;
 import io.davit.storage.CompactedException;
 import io.davit.storage.Entry;
 import io.davit.storage.Outcome;
-import io.davit.storage.Recorder;
+import io.davit.storage.RecordingWatchListener;
 import io.davit.storage.StoreException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,22 +29,22 @@ import org.junit.jupiter.api.io.TempDir;
 class SharedEtcdTest {
 
     @TempDir
-    static Path scratch;
+    static Path tempDir;
 
     private static LocalEtcd etcd;
-    private static Others others;
+    private static ForeignEtcdClient otherClient;
 
     private EtcdStore store;
 
     @BeforeAll
     static void startEtcd() {
-        etcd = LocalEtcd.start(scratch.resolve("etcd"));
-        others = new Others(etcd.url());
+        etcd = LocalEtcd.start(tempDir.resolve("etcd"));
+        otherClient = new ForeignEtcdClient(etcd.url());
     }
 
     @AfterAll
     static void stopEtcd() {
-        others.close();
+        otherClient.close();
         etcd.close();
     }
 
@@ -62,23 +62,23 @@ class SharedEtcdTest {
     void storesObjectsUnderTheStandardKeys() {
         String key = "/registry/pods/default/web";
         store.compareAndSet(key, 0, "{}".getBytes(UTF_8));
-        assertThat(others.get(key)).isEqualTo("{}");
+        assertThat(otherClient.get(key)).isEqualTo("{}");
 
         try (EtcdStore elsewhere = EtcdStore.open(
                 new EtcdOptions(EtcdOptions.at(etcd.url()).servers(), null, null, null, "/clusters/one/"))) {
             assertThat(elsewhere.get(key)).isEmpty();
             elsewhere.compareAndSet(key, 0, "[]".getBytes(UTF_8));
         }
-        assertThat(others.get("/clusters/one/pods/default/web")).isEqualTo("[]");
+        assertThat(otherClient.get("/clusters/one/pods/default/web")).isEqualTo("[]");
     }
 
     @Test
     void publishesWritesOfOtherClients() {
-        Recorder recorder = new Recorder();
+        RecordingWatchListener recorder = new RecordingWatchListener();
         store.watch("/registry/theirs/", store.revision(), recorder);
-        others.put("/registry/theirs/a", "1");
-        others.put("/registry/theirs/b", "2");
-        long deleted = others.delete("/registry/theirs/", "/registry/theirs0");
+        otherClient.put("/registry/theirs/a", "1");
+        otherClient.put("/registry/theirs/b", "2");
+        long deleted = otherClient.delete("/registry/theirs/", "/registry/theirs0");
 
         assertThat(recorder.await(4)).extracting(Change::key).endsWith("/registry/theirs/a", "/registry/theirs/b");
         assertThat(recorder.revisions().subList(2, 4)).containsExactly(deleted, deleted);
@@ -87,9 +87,9 @@ class SharedEtcdTest {
 
     @Test
     void publishesTheExpiryOfLeasedKeys() {
-        Recorder recorder = new Recorder();
+        RecordingWatchListener recorder = new RecordingWatchListener();
         store.watch("/registry/leased/", store.revision(), recorder);
-        others.putFor(1, "/registry/leased/a", "soon gone");
+        otherClient.putWithLease(1, "/registry/leased/a", "soon gone");
 
         assertThat(recorder.await(2)).extracting(Change::isDelete).containsExactly(false, true);
         assertThat(store.get("/registry/leased/a")).isEmpty();
@@ -97,18 +97,18 @@ class SharedEtcdTest {
 
     @Test
     void tracksTheRevisionWhenForeignKeysChange() {
-        long theirs = others.put("/somewhere/else", "x");
+        long theirs = otherClient.put("/somewhere/else", "x");
         store.catchUp();
         assertThat(store.revision()).isGreaterThanOrEqualTo(theirs);
     }
 
     @Test
     void replaysChangesFromBeforeItOpened() {
-        long before = others.put("/registry/old/a", "1");
-        others.put("/registry/old/a", "2");
-        others.put("/somewhere/else", "x");
+        long before = otherClient.put("/registry/old/a", "1");
+        otherClient.put("/registry/old/a", "2");
+        otherClient.put("/somewhere/else", "x");
         try (EtcdStore late = EtcdStore.open(EtcdOptions.at(etcd.url()))) {
-            Recorder recorder = new Recorder();
+            RecordingWatchListener recorder = new RecordingWatchListener();
             late.watch("/registry/old/", before - 1, recorder);
             assertThat(recorder.await(2))
                     .extracting(change -> new String(entry(change).value(), UTF_8))
@@ -118,10 +118,10 @@ class SharedEtcdTest {
 
     @Test
     void reportsTheRevisionCompactedByOthers() {
-        long old = others.put("/registry/compacted/a", "1");
-        long newer = others.put("/registry/compacted/a", "2");
-        others.put("/registry/compacted/a", "3");
-        others.compact(newer);
+        long old = otherClient.put("/registry/compacted/a", "1");
+        long newer = otherClient.put("/registry/compacted/a", "2");
+        otherClient.put("/registry/compacted/a", "3");
+        otherClient.compact(newer);
 
         assertThatExceptionOfType(CompactedException.class)
                 .isThrownBy(() -> store.list("/registry/compacted/", null, 1, old))
@@ -130,7 +130,7 @@ class SharedEtcdTest {
         try (EtcdStore late = EtcdStore.open(EtcdOptions.at(etcd.url()))) {
             assertThat(late.compactedRevision()).isEqualTo(newer);
             assertThatExceptionOfType(CompactedException.class)
-                    .isThrownBy(() -> late.watch("", newer - 1, new Recorder()));
+                    .isThrownBy(() -> late.watch("", newer - 1, new RecordingWatchListener()));
         }
     }
 
@@ -139,7 +139,7 @@ class SharedEtcdTest {
         try (EtcdStore other = EtcdStore.open(EtcdOptions.at(etcd.url()));
                 AutoCloseable firstCompactor = store.compactKeeping(Duration.ofMillis(300));
                 AutoCloseable secondCompactor = other.compactKeeping(Duration.ofMillis(300))) {
-            long old = others.put("/registry/turns/a", "1");
+            long old = otherClient.put("/registry/turns/a", "1");
             Await.atMost(Duration.ofSeconds(20))
                     .alias("both stores are compacted")
                     .until(() -> store.compactedRevision() >= old && other.compactedRevision() >= old);
@@ -150,7 +150,7 @@ class SharedEtcdTest {
 
     @Test
     void compactsEvenIfServersRestartWithinTheRetention() throws Exception {
-        long old = others.put("/registry/restarts/a", "1");
+        long old = otherClient.put("/registry/restarts/a", "1");
         long deadline = System.nanoTime() + Duration.ofSeconds(40).toNanos();
         while (store.compactedRevision() < old && System.nanoTime() < deadline) {
             try (AutoCloseable ignored = store.compactKeeping(Duration.ofSeconds(2))) {
@@ -162,8 +162,8 @@ class SharedEtcdTest {
 
     @Test
     void rejectsASnapshotWithForeignKeys() {
-        others.put("/clusters/two/secrets/default/a", "theirs");
-        assertThatThrownBy(() -> store.checkpoint(scratch.resolve("copy")))
+        otherClient.put("/clusters/two/secrets/default/a", "theirs");
+        assertThatThrownBy(() -> store.checkpoint(tempDir.resolve("copy")))
                 .isInstanceOf(StoreException.class)
                 .hasMessageContaining("etcdctl snapshot save");
     }

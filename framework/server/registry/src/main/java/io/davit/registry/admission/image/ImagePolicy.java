@@ -15,12 +15,12 @@ public interface ImagePolicy {
      * The decision.
      *
      * @param rejection why an image is denied; empty if all are allowed
-     * @param notes audit annotations for the request
+     * @param auditAnnotations audit annotations for the request
      */
-    record Verdict(String rejection, Map<String, String> notes) {
+    record Verdict(String rejection, Map<String, String> auditAnnotations) {
 
         public Verdict {
-            notes = Map.copyOf(notes);
+            auditAnnotations = Map.copyOf(auditAnnotations);
         }
     }
 

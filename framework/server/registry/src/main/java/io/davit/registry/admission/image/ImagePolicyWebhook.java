@@ -20,8 +20,8 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ImagePolicyWebhook implements AdmissionPlugin {
 
     private static final GroupResource PODS = new GroupResource("", "pods");
-    private static final String ADDED = "ephemeralcontainers";
-    private static final String NOTES = "imagepolicywebhook.image-policy.k8s.io/";
+    private static final String EPHEMERAL_CONTAINERS = "ephemeralcontainers";
+    private static final String AUDIT_ANNOTATION_PREFIX = "imagepolicywebhook.image-policy.k8s.io/";
 
     /** Pod annotations whose keys contain this are sent to the backend. */
     private static final String ANNOTATION_INFIX = ".image-policy.k8s.io/";
@@ -50,14 +50,15 @@ public final class ImagePolicyWebhook implements AdmissionPlugin {
         String part = attributes.target().subresource();
         if (pod == null
                 || !attributes.target().groupResource().equals(PODS)
-                || !(part.isEmpty() || part.equals(ADDED))) {
+                || !(part.isEmpty() || part.equals(EPHEMERAL_CONTAINERS))) {
             return;
         }
         ImagePolicy.Verdict verdict =
-                policy.judge(spec(attributes, pod, part), attributes.deadline().left(TIMEOUT));
+                policy.judge(spec(attributes, pod, part), attributes.deadline().remaining(TIMEOUT));
         // a client must not be able to trigger fail-open with a short timeout
         attributes.deadline().check();
-        verdict.notes().forEach((key, text) -> attributes.annotate().accept(NOTES + key, text));
+        verdict.auditAnnotations()
+                .forEach((key, text) -> attributes.annotate().accept(AUDIT_ANNOTATION_PREFIX + key, text));
         if (!verdict.rejection().isEmpty()) {
             throw attributes.forbidden(verdict.rejection());
         }

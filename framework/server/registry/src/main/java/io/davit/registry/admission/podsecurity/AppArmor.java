@@ -21,9 +21,10 @@ final class AppArmor {
     private AppArmor() {}
 
     private static @Nullable Violation check(EvaluatedPod pod) {
-        List<String> setters = ViolationText.setters(isBad(pod.securityContext()), pod.containersWith(AppArmor::isBad));
-        List<String> values = new ArrayList<>(badTypes(pod));
-        List<String> annotations = badAnnotations(pod);
+        List<String> setters =
+                ViolationText.locations(isForbidden(pod.securityContext()), pod.containersWith(AppArmor::isForbidden));
+        List<String> values = new ArrayList<>(forbiddenTypes(pod));
+        List<String> annotations = forbiddenAnnotations(pod);
         if (!annotations.isEmpty()) {
             values.addAll(annotations);
             setters.add(ViolationText.plural("annotation", annotations.size()));
@@ -32,16 +33,16 @@ final class AppArmor {
                 ? null
                 : new Violation(
                         "forbidden AppArmor " + ViolationText.plural("profile", values.size()),
-                        ViolationText.and(setters) + " must not set AppArmor profile type to "
+                        ViolationText.joinWithAnd(setters) + " must not set AppArmor profile type to "
                                 + ViolationText.quote(values));
     }
 
-    private static boolean isBad(JsonNode context) {
+    private static boolean isForbidden(JsonNode context) {
         JsonNode profile = context.path(FIELD);
         return EvaluatedPod.isSet(profile) && !ALLOWED.contains(type(profile));
     }
 
-    private static SortedSet<String> badTypes(EvaluatedPod pod) {
+    private static SortedSet<String> forbiddenTypes(EvaluatedPod pod) {
         SortedSet<String> types = new TreeSet<>();
         pod.securityContexts(FIELD).forEach(profile -> types.add(type(profile)));
         types.removeAll(ALLOWED);
@@ -52,7 +53,7 @@ final class AppArmor {
         return profile.path("type").asString("");
     }
 
-    private static List<String> badAnnotations(EvaluatedPod pod) {
+    private static List<String> forbiddenAnnotations(EvaluatedPod pod) {
         return pod.annotations(ANNOTATION).stream()
                 .filter(name -> !allows(pod.annotation(name)))
                 .map(name -> name + "=" + Quoted.of(pod.annotation(name)))

@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id upstream's name, by which checks are ordered
  * @param level the lowest level that includes the check
- * @param replaces the ID of the lower-level check that this one overrides; empty if there is none
+ * @param overriddenId the ID of the lower-level check that this one overrides; empty if there is none
  * @param rules the rules, by the minor version that introduced them
  */
-record Check(String id, Level level, String replaces, NavigableMap<Long, PodRule> rules) {
+record Check(String id, Level level, String overriddenId, NavigableMap<Long, PodRule> rules) {
 
     static Check baseline(String id) {
         return new Check(id, Level.BASELINE, "", new TreeMap<>());
@@ -31,12 +31,12 @@ record Check(String id, Level level, String replaces, NavigableMap<Long, PodRule
     Check since(long minor, PodRule rule) {
         NavigableMap<Long, PodRule> more = new TreeMap<>(rules);
         more.put(minor, rule);
-        return new Check(id, level, replaces, more);
+        return new Check(id, level, overriddenId, more);
     }
 
     /** Returns the rule for a version, or null if the check did not exist yet. */
     @Nullable
-    PodRule at(long minor) {
+    PodRule ruleFor(long minor) {
         Map.Entry<Long, PodRule> found = rules.floorEntry(minor);
         return found == null ? null : found.getValue();
     }

@@ -44,7 +44,7 @@ final class Checks {
     private Checks() {}
 
     /** Evaluates a pod against a level and version. */
-    static AggregateCheckResult find(LevelVersion levelVersion, EvaluatedPod pod) {
+    static AggregateCheckResult evaluate(LevelVersion levelVersion, EvaluatedPod pod) {
         return new AggregateCheckResult(rules(levelVersion).stream()
                 .map(rule -> rule.check(pod))
                 .filter(Objects::nonNull)
@@ -69,12 +69,12 @@ final class Checks {
 
     private static List<PodRule> rules(Level level, long minor) {
         List<Check> due = ALL.stream()
-                .filter(check -> !check.level().isStricterThan(level) && check.at(minor) != null)
+                .filter(check -> !check.level().isStricterThan(level) && check.ruleFor(minor) != null)
                 .toList();
-        Set<String> replaced = due.stream().map(Check::replaces).collect(Collectors.toSet());
+        Set<String> replaced = due.stream().map(Check::overriddenId).collect(Collectors.toSet());
         return due.stream()
                 .filter(check -> !replaced.contains(check.id()))
-                .map(check -> check.at(minor))
+                .map(check -> check.ruleFor(minor))
                 .filter(Objects::nonNull)
                 .toList();
     }

@@ -23,7 +23,7 @@ public final class ExistingPodsCheck {
     private final String namespace;
     private final LevelVersion enforce;
     private final PodSecuritySettings settings;
-    private final Map<String, PodGroup> byReasons = new HashMap<>();
+    private final Map<String, PodGroup> podsByReasons = new HashMap<>();
 
     private ExistingPodsCheck(String namespace, LevelVersion enforce, PodSecuritySettings settings) {
         this.namespace = namespace;
@@ -96,10 +96,10 @@ public final class ExistingPodsCheck {
         if (settings.exempts(pod)) {
             return;
         }
-        AggregateCheckResult result = Checks.find(enforce, pod);
+        AggregateCheckResult result = Checks.evaluate(enforce, pod);
         if (!result.isEmpty()) {
             String name = object.path("metadata").path("name").asString("");
-            byReasons.merge(result.reasons(), new PodGroup(name, 1), PodGroup::and);
+            podsByReasons.merge(result.reasons(), new PodGroup(name, 1), PodGroup::merge);
         }
     }
 
@@ -109,11 +109,11 @@ public final class ExistingPodsCheck {
             warnings.add("new PodSecurity enforce level only checked against the first " + checked + " of " + total
                     + " existing pods");
         }
-        if (!byReasons.isEmpty()) {
+        if (!podsByReasons.isEmpty()) {
             warnings.add("existing pods in namespace \"" + namespace + "\" violate the new PodSecurity enforce level \""
                     + enforce + "\"");
         }
-        byReasons.entrySet().stream()
+        podsByReasons.entrySet().stream()
                 .map(group -> group.getValue() + ": " + group.getKey())
                 .sorted()
                 .forEach(warnings::add);
@@ -121,19 +121,20 @@ public final class ExistingPodsCheck {
     }
 
     /** A group of pods with the same violations: the first name and the count. */
-    private record PodGroup(String first, int count) {
+    private record PodGroup(String firstPodName, int count) {
 
-        PodGroup and(PodGroup other) {
+        PodGroup merge(PodGroup other) {
             return new PodGroup(
-                    first.compareTo(other.first) <= 0 ? first : other.first, Math.addExact(count, other.count));
+                    firstPodName.compareTo(other.firstPodName) <= 0 ? firstPodName : other.firstPodName,
+                    Math.addExact(count, other.count));
         }
 
         @Override
         public String toString() {
             int others = count - 1;
             return others == 0
-                    ? first
-                    : first + " (and " + others + " other " + ViolationText.plural("pod", others) + ")";
+                    ? firstPodName
+                    : firstPodName + " (and " + others + " other " + ViolationText.plural("pod", others) + ")";
         }
     }
 }

@@ -29,7 +29,7 @@ final class HostPorts {
                 ? null
                 : new Violation(
                         "hostPort",
-                        ViolationText.formatNames("container", bad) + " " + ViolationText.uses(bad.size()) + " "
+                        ViolationText.formatNames("container", bad) + " " + ViolationText.usesOrUse(bad.size()) + " "
                                 + ViolationText.plural("hostPort", ports.size()) + " " + String.join(", ", ports));
     }
 }

@@ -27,7 +27,7 @@ public record NamespacePolicy(LevelVersion enforce, LevelVersion audit, LevelVer
     private static final String ENFORCE = PREFIX + "enforce";
     private static final String AUDIT = PREFIX + "audit";
     private static final String WARN = PREFIX + "warn";
-    private static final String VERSION = "-version";
+    private static final String VERSION_SUFFIX = "-version";
 
     /** The default policy for unlabeled namespaces. */
     public static final NamespacePolicy NONE =
@@ -54,7 +54,7 @@ public record NamespacePolicy(LevelVersion enforce, LevelVersion audit, LevelVer
                 && !labels.containsKey(WARN)
                 && enforce.level().isStricterThan(warn.level())) {
             warn = new LevelVersion(
-                    enforce.level(), labels.containsKey(WARN + VERSION) ? warn.version() : enforce.version());
+                    enforce.level(), labels.containsKey(WARN + VERSION_SUFFIX) ? warn.version() : enforce.version());
         }
         return new NamespacePolicy(enforce, audit, warn, errors.causes());
     }
@@ -69,13 +69,13 @@ public record NamespacePolicy(LevelVersion enforce, LevelVersion audit, LevelVer
                     fallback,
                     () -> errors.invalid(path(mode), level, "must be one of privileged, baseline, restricted"));
         }
-        String version = labels.get(mode + VERSION);
+        String version = labels.get(mode + VERSION_SUFFIX);
         Version since = defaults.version();
         if (version != null) {
             since = orElse(
                     Version.parse(version),
                     Version.LATEST,
-                    () -> errors.invalid(path(mode + VERSION), version, "must be \"latest\" or \"v1.x\""));
+                    () -> errors.invalid(path(mode + VERSION_SUFFIX), version, "must be \"latest\" or \"v1.x\""));
         }
         return new LevelVersion(desired, since);
     }

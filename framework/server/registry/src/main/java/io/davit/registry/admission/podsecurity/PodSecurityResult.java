@@ -9,22 +9,22 @@ import java.util.TreeMap;
  *
  * @param rejection the reason for rejecting it; empty if it is allowed
  * @param warning the warning for the client; empty if there is none
- * @param notes audit annotations, with unprefixed keys
+ * @param auditAnnotations audit annotations, with unprefixed keys
  */
-public record PodSecurityResult(String rejection, String warning, Map<String, String> notes) {
+public record PodSecurityResult(String rejection, String warning, Map<String, String> auditAnnotations) {
 
-    private static final String ENFORCED = "enforce-policy";
+    private static final String ENFORCE_POLICY_ANNOTATION = "enforce-policy";
 
     /** The result for any pod in a fully privileged namespace. */
     public static final PodSecurityResult ALLOWED =
-            new PodSecurityResult("", "", Map.of(ENFORCED, LevelVersion.PRIVILEGED.toString()));
+            new PodSecurityResult("", "", Map.of(ENFORCE_POLICY_ANNOTATION, LevelVersion.PRIVILEGED.toString()));
 
     /** Evaluates a pod, which may be rejected or cause a warning. */
     public static PodSecurityResult ofPod(NamespacePolicy policy, EvaluatedPod pod) {
-        Trial trial = new Trial(policy, pod);
+        Evaluation trial = new Evaluation(policy, pod);
         String violations = trial.violations(policy.enforce());
-        Map<String, String> notes = trial.notes();
-        notes.put(ENFORCED, policy.enforce().toString());
+        Map<String, String> notes = trial.auditAnnotations();
+        notes.put(ENFORCE_POLICY_ANNOTATION, policy.enforce().toString());
         return violations.isEmpty()
                 ? new PodSecurityResult("", trial.warning(), notes)
                 : new PodSecurityResult("violates PodSecurity " + violations, "", notes);
@@ -32,34 +32,34 @@ public record PodSecurityResult(String rejection, String warning, Map<String, St
 
     /** Evaluates a pod template, which is never rejected. Its pods are checked when they are created. */
     public static PodSecurityResult ofTemplate(NamespacePolicy policy, EvaluatedPod template) {
-        Trial trial = new Trial(policy, template);
-        return new PodSecurityResult("", trial.warning(), trial.notes());
+        Evaluation trial = new Evaluation(policy, template);
+        return new PodSecurityResult("", trial.warning(), trial.auditAnnotations());
     }
 
     /** Caches a pod's results, because a policy often uses the same level and version for several modes. */
-    private record Trial(NamespacePolicy policy, EvaluatedPod pod, Map<LevelVersion, String> cache) {
+    private record Evaluation(NamespacePolicy policy, EvaluatedPod pod, Map<LevelVersion, String> cache) {
 
-        Trial(NamespacePolicy policy, EvaluatedPod pod) {
+        Evaluation(NamespacePolicy policy, EvaluatedPod pod) {
             this(policy, pod, new HashMap<>());
         }
 
         String warning() {
-            return would(policy.warn());
+            return wouldViolateMessage(policy.warn());
         }
 
-        Map<String, String> notes() {
+        Map<String, String> auditAnnotations() {
             Map<String, String> notes = new TreeMap<>();
             if (!policy.errors().isEmpty()) {
                 notes.put("error", "Failed to parse policy: " + policy.problems());
             }
-            String violations = would(policy.audit());
+            String violations = wouldViolateMessage(policy.audit());
             if (!violations.isEmpty()) {
                 notes.put("audit-violations", violations);
             }
             return notes;
         }
 
-        private String would(LevelVersion levelVersion) {
+        private String wouldViolateMessage(LevelVersion levelVersion) {
             String violations = violations(levelVersion);
             return violations.isEmpty() ? "" : "would violate PodSecurity " + violations;
         }
@@ -67,7 +67,7 @@ public record PodSecurityResult(String rejection, String warning, Map<String, St
         /** Formats the level, version and violations; empty if there are no violations. */
         String violations(LevelVersion levelVersion) {
             return cache.computeIfAbsent(levelVersion, version -> {
-                AggregateCheckResult result = Checks.find(version, pod);
+                AggregateCheckResult result = Checks.evaluate(version, pod);
                 return result.isEmpty() ? "" : "\"" + version + "\": " + result.details();
             });
         }

@@ -22,7 +22,7 @@ public final class PodTemplates {
 
     private PodTemplates() {}
 
-    public static boolean has(GroupResource resource) {
+    public static boolean hasTemplate(GroupResource resource) {
         return TEMPLATE_PATHS.containsKey(resource);
     }
 

@@ -10,12 +10,12 @@ public final class PodUpdate {
 
     /** Whether a container is new or has another image. */
     public static boolean isSignificant(EvaluatedPod pod, EvaluatedPod old) {
-        return differ(pod, old, "initContainers")
-                || differ(pod, old, "containers")
+        return imagesDiffer(pod, old, "initContainers")
+                || imagesDiffer(pod, old, "containers")
                 || adds(pod.spec().path("ephemeralContainers"), old.spec().path("ephemeralContainers"));
     }
 
-    private static boolean differ(EvaluatedPod pod, EvaluatedPod old, String field) {
+    private static boolean imagesDiffer(EvaluatedPod pod, EvaluatedPod old, String field) {
         return !images(pod.spec().path(field)).equals(images(old.spec().path(field)));
     }
 

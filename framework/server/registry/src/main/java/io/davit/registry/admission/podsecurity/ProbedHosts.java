@@ -28,8 +28,9 @@ final class ProbedHosts {
                 ? null
                 : new Violation(
                         "probe or lifecycle host",
-                        ViolationText.formatNames("container", containers) + " " + ViolationText.uses(containers.size())
-                                + " " + ViolationText.formatNames("probe or lifecycle host", hosts));
+                        ViolationText.formatNames("container", containers) + " "
+                                + ViolationText.usesOrUse(containers.size()) + " "
+                                + ViolationText.formatNames("probe or lifecycle host", hosts));
     }
 
     private static List<String> hosts(JsonNode container) {

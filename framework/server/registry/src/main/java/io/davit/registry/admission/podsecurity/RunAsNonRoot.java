@@ -19,10 +19,10 @@ final class RunAsNonRoot {
     private static @Nullable Violation check(EvaluatedPod pod) {
         JsonNode ofPod = pod.securityContext().path(FIELD);
         List<String> setters =
-                ViolationText.setters(isFalse(ofPod), pod.containersWith(context -> isFalse(context.path(FIELD))));
+                ViolationText.locations(isFalse(ofPod), pod.containersWith(context -> isFalse(context.path(FIELD))));
         if (!setters.isEmpty()) {
             return new Violation(
-                    REASON, ViolationText.and(setters) + " must not set securityContext.runAsNonRoot=false");
+                    REASON, ViolationText.joinWithAnd(setters) + " must not set securityContext.runAsNonRoot=false");
         }
         List<String> unset = pod.containersWith(context -> !EvaluatedPod.isSet(context.path(FIELD)));
         return EvaluatedPod.isTrue(ofPod) || unset.isEmpty()

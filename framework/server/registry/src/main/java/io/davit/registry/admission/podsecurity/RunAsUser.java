@@ -15,10 +15,10 @@ final class RunAsUser {
 
     private static @Nullable Violation check(EvaluatedPod pod) {
         List<String> setters =
-                ViolationText.setters(isRoot(pod.securityContext()), pod.containersWith(RunAsUser::isRoot));
+                ViolationText.locations(isRoot(pod.securityContext()), pod.containersWith(RunAsUser::isRoot));
         return setters.isEmpty()
                 ? null
-                : new Violation("runAsUser=0", ViolationText.and(setters) + " must not set runAsUser=0");
+                : new Violation("runAsUser=0", ViolationText.joinWithAnd(setters) + " must not set runAsUser=0");
     }
 
     private static boolean isRoot(JsonNode context) {

@@ -25,8 +25,9 @@ final class SeLinux {
     }
 
     private static @Nullable Violation check(EvaluatedPod pod, Set<String> allowed) {
-        List<String> setters = ViolationText.setters(
-                isBad(pod.securityContext(), allowed), pod.containersWith(context -> isBad(context, allowed)));
+        List<String> setters = ViolationText.locations(
+                isForbidden(pod.securityContext(), allowed),
+                pod.containersWith(context -> isForbidden(context, allowed)));
         if (setters.isEmpty()) {
             return null;
         }
@@ -43,11 +44,11 @@ final class SeLinux {
         }
         return new Violation(
                 FIELD,
-                ViolationText.and(setters) + " set forbidden securityContext.seLinuxOptions: "
+                ViolationText.joinWithAnd(setters) + " set forbidden securityContext.seLinuxOptions: "
                         + String.join("; ", problems));
     }
 
-    private static boolean isBad(JsonNode context, Set<String> allowed) {
+    private static boolean isForbidden(JsonNode context, Set<String> allowed) {
         JsonNode options = context.path(FIELD);
         String type = text(options, "type");
         return !type.isEmpty() && !allowed.contains(type)

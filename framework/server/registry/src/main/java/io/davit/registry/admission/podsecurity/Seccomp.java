@@ -25,7 +25,8 @@ final class Seccomp {
     private Seccomp() {}
 
     private static @Nullable Violation checkValues(EvaluatedPod pod) {
-        List<String> setters = ViolationText.setters(isBad(pod.securityContext()), pod.containersWith(Seccomp::isBad));
+        List<String> setters =
+                ViolationText.locations(isForbidden(pod.securityContext()), pod.containersWith(Seccomp::isForbidden));
         if (setters.isEmpty()) {
             return null;
         }
@@ -34,7 +35,7 @@ final class Seccomp {
         types.removeAll(ALLOWED);
         return new Violation(
                 FIELD,
-                ViolationText.and(setters) + " must not set securityContext.seccompProfile.type to "
+                ViolationText.joinWithAnd(setters) + " must not set securityContext.seccompProfile.type to "
                         + ViolationText.quote(types));
     }
 
@@ -56,7 +57,7 @@ final class Seccomp {
         return EvaluatedPod.isSet(context.path(FIELD));
     }
 
-    private static boolean isBad(JsonNode context) {
+    private static boolean isForbidden(JsonNode context) {
         return isSet(context) && !ALLOWED.contains(type(context.path(FIELD)));
     }
 

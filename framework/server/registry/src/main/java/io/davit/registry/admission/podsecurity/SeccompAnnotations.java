@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /** Checks the seccomp annotations that preceded the {@code seccompProfile} fields. */
 final class SeccompAnnotations {
 
-    private static final String POD = "seccomp.security.alpha.kubernetes.io/pod";
-    private static final String CONTAINER = "container.seccomp.security.alpha.kubernetes.io/";
+    private static final String POD_ANNOTATION = "seccomp.security.alpha.kubernetes.io/pod";
+    private static final String CONTAINER_ANNOTATION_PREFIX = "container.seccomp.security.alpha.kubernetes.io/";
 
     private SeccompAnnotations() {}
 
@@ -31,8 +31,9 @@ final class SeccompAnnotations {
 
     /** Returns the annotations for the pod and for its existing containers. */
     private static Set<String> annotations(EvaluatedPod pod) {
-        Set<String> relevantKeys = new HashSet<>(Set.of(POD));
-        pod.containers().forEach(container -> relevantKeys.add(CONTAINER + EvaluatedPod.name(container)));
+        Set<String> relevantKeys = new HashSet<>(Set.of(POD_ANNOTATION));
+        pod.containers()
+                .forEach(container -> relevantKeys.add(CONTAINER_ANNOTATION_PREFIX + EvaluatedPod.name(container)));
         relevantKeys.retainAll(pod.annotations(""));
         return relevantKeys;
     }

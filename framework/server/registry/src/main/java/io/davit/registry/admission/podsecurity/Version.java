@@ -13,7 +13,7 @@ public record Version(boolean isLatest, long minor) {
 
     public static final Version LATEST = new Version(true, 0);
 
-    private static final Pattern NUMBERED = Pattern.compile("v1\\.(0|[1-9][0-9]{0,18})");
+    private static final Pattern VERSION_PATTERN = Pattern.compile("v1\\.(0|[1-9][0-9]{0,18})");
 
     static Version of(long minor) {
         return new Version(false, minor);
@@ -24,7 +24,7 @@ public record Version(boolean isLatest, long minor) {
         if (label.equals("latest")) {
             return LATEST;
         }
-        if (!NUMBERED.matcher(label).matches()) {
+        if (!VERSION_PATTERN.matcher(label).matches()) {
             return null;
         }
         try {

@@ -23,12 +23,12 @@ final class ViolationText {
         return plural(word, names.size()) + " " + quote(names);
     }
 
-    static String uses(int count) {
+    static String usesOrUse(int count) {
         return count == 1 ? "uses" : "use";
     }
 
     /** Lists where a field is set: on the pod, on containers, on both or on neither. */
-    static List<String> setters(boolean pod, List<String> containers) {
+    static List<String> locations(boolean pod, List<String> containers) {
         List<String> setters = new ArrayList<>();
         if (pod) {
             setters.add("pod");
@@ -39,7 +39,7 @@ final class ViolationText {
         return setters;
     }
 
-    static String and(List<String> items) {
+    static String joinWithAnd(List<String> items) {
         return String.join(" and ", items);
     }
 }

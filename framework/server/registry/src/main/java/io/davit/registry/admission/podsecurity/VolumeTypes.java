@@ -65,7 +65,7 @@ final class VolumeTypes {
                 "restricted volume types",
                 ViolationText.formatNames(
                                 "volume", bad.stream().map(EvaluatedPod::name).toList()) + " "
-                        + ViolationText.uses(bad.size()) + " "
+                        + ViolationText.usesOrUse(bad.size()) + " "
                         + ViolationText.formatNames("restricted volume type", types));
     }
 

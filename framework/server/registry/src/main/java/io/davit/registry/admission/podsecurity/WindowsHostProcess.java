@@ -13,12 +13,13 @@ final class WindowsHostProcess {
 
     private static @Nullable Violation check(EvaluatedPod pod) {
         List<String> setters =
-                ViolationText.setters(isSet(pod.securityContext()), pod.containersWith(WindowsHostProcess::isSet));
+                ViolationText.locations(isSet(pod.securityContext()), pod.containersWith(WindowsHostProcess::isSet));
         return setters.isEmpty()
                 ? null
                 : new Violation(
                         "hostProcess",
-                        ViolationText.and(setters) + " must not set securityContext.windowsOptions.hostProcess=true");
+                        ViolationText.joinWithAnd(setters)
+                                + " must not set securityContext.windowsOptions.hostProcess=true");
     }
 
     private static boolean isSet(JsonNode context) {

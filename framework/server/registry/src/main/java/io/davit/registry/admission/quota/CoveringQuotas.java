@@ -29,8 +29,8 @@ final class CoveringQuotas {
     /**
      * @param quotas all quotas in the namespace
      */
-    void require(Attributes attributes, QuotaEvaluator quotaEvaluator, ObjectNode object, List<Quota> quotas) {
-        if (limitedResources.isEmpty() || usesNoMore(attributes, quotaEvaluator, object)) {
+    void requireCoverage(Attributes attributes, QuotaEvaluator quotaEvaluator, ObjectNode object, List<Quota> quotas) {
+        if (limitedResources.isEmpty() || isUpdateWithoutIncrease(attributes, quotaEvaluator, object)) {
             return;
         }
         Set<String> uncovered = requiredResources(attributes, quotaEvaluator.usage(object));
@@ -56,13 +56,14 @@ final class CoveringQuotas {
         }
     }
 
-    private static boolean usesNoMore(Attributes attributes, QuotaEvaluator quotaEvaluator, ObjectNode object) {
+    private static boolean isUpdateWithoutIncrease(
+            Attributes attributes, QuotaEvaluator quotaEvaluator, ObjectNode object) {
         ObjectNode old = attributes.old();
         return attributes.operation() == Operation.UPDATE
                 && old != null
                 && quotaEvaluator
                         .usage(object)
-                        .growthFrom(quotaEvaluator.usage(old))
+                        .increaseOver(quotaEvaluator.usage(old))
                         .withoutZeros()
                         .isEmpty();
     }

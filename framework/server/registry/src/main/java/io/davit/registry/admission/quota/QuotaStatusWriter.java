@@ -13,12 +13,12 @@ public interface QuotaStatusWriter {
      * @throws io.davit.model.error.ApiException {@code NotFound} if the quota does not exist, or whatever the function
      *     throws
      */
-    void write(String namespace, String name, Used used);
+    void write(String namespace, String name, UsageUpdater used);
 
     /** Computes the new usage. */
     @FunctionalInterface
-    interface Used {
+    interface UsageUpdater {
 
-        ResourceList after(ObjectNode existing);
+        ResourceList apply(ObjectNode existing);
     }
 }

@@ -30,20 +30,20 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
     private static final GroupVersionResource QUOTAS = new GroupVersionResource("", "v1", "resourcequotas");
 
     private final ServedVersion quotas;
-    private final QuotaStatusWriter status;
+    private final QuotaStatusWriter statusWriter;
     private final CoveringQuotas coveringQuotas;
 
     /**
-     * @param status writes quota usage
+     * @param statusWriter writes quota usage
      * @param limited the resources that require a covering quota
      */
-    public ResourceQuotaAdmission(Catalog catalog, QuotaStatusWriter status, List<LimitedResource> limited) {
+    public ResourceQuotaAdmission(Catalog catalog, QuotaStatusWriter statusWriter, List<LimitedResource> limited) {
         ServedVersion servedVersion = catalog.find(QUOTAS);
         if (servedVersion == null) {
             throw new IllegalStateException("resourcequotas are not served");
         }
         this.quotas = servedVersion;
-        this.status = status;
+        this.statusWriter = statusWriter;
         this.coveringQuotas = new CoveringQuotas(limited);
     }
 
@@ -59,7 +59,7 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
         if (object == null || namespace.isEmpty() || attributes.isInternal()) {
             return;
         }
-        if (!UsageChanges.includes(attributes)) {
+        if (!QuotaRequestFilter.affectsUsage(attributes)) {
             return;
         }
         String under = quotas.stored().keyPrefix(namespace);
@@ -71,15 +71,15 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
                 .map(CachedObject::tree)
                 .map(Quota::of)
                 .toList();
-        coveringQuotas.require(attributes, quotaEvaluator, object, existing);
+        coveringQuotas.requireCoverage(attributes, quotaEvaluator, object, existing);
         List<Charge> due = new ArrayList<>();
         for (Quota quota : existing) {
             if (quota.appliesTo(quotaEvaluator, object)) {
-                requireAmounts(attributes, quota, quotaEvaluator, object);
+                checkConstraints(attributes, quota, quotaEvaluator, object);
                 ResourceList delta = delta(attributes, quota, quotaEvaluator, object)
-                        .only(quota.hard().names());
+                        .mask(quota.hard().names());
                 if (!delta.isEmpty()) {
-                    rejectExcess(attributes, quota, delta);
+                    rejectIfExceeded(attributes, quota, delta);
                     due.add(new Charge(quota.name(), delta));
                 }
             }
@@ -90,10 +90,10 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
     }
 
     /** Requires the object to specify the resources that the quota tracks, and the quota's usage to be calculated. */
-    private static void requireAmounts(
+    private static void checkConstraints(
             Attributes attributes, Quota quota, QuotaEvaluator quotaEvaluator, ObjectNode object) {
         Set<String> counted = quota.matchingResources(quotaEvaluator);
-        String missing = quotaEvaluator.missing(counted, object);
+        String missing = quotaEvaluator.missingRequirements(counted, object);
         if (!missing.isEmpty()) {
             throw attributes.forbidden("failed quota: " + quota.name() + ": must specify " + missing);
         }
@@ -101,7 +101,7 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
             throw attributes.forbidden("status unknown for quota: " + quota.name() + ", resources: "
                     + String.join(",", new TreeSet<>(counted)));
         }
-        Set<String> negative = quotaEvaluator.usage(object).negative();
+        Set<String> negative = quotaEvaluator.usage(object).negativeResources();
         if (!negative.isEmpty()) {
             throw attributes.forbidden("quota usage is negative for resource(s): " + String.join(",", negative));
         }
@@ -118,16 +118,16 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
         if (attributes.operation() != Operation.UPDATE || old == null || !quota.appliesTo(quotaEvaluator, old)) {
             return usage.withoutZeros();
         }
-        return usage.growthFrom(quotaEvaluator.usage(old)).withoutZeros();
+        return usage.increaseOver(quotaEvaluator.usage(old)).withoutZeros();
     }
 
-    private static void rejectExcess(Attributes attributes, Quota quota, ResourceList delta) {
+    private static void rejectIfExceeded(Attributes attributes, Quota quota, ResourceList delta) {
         Set<String> exceeded = quota.exceededBy(delta);
         if (!exceeded.isEmpty() && !attributes.target().subresource().equals("status")) {
             throw attributes.forbidden("exceeded quota: " + quota.name()
-                    + ", requested: " + delta.only(exceeded)
-                    + ", used: " + quota.used().only(exceeded)
-                    + ", limited: " + quota.hard().only(exceeded));
+                    + ", requested: " + delta.mask(exceeded)
+                    + ", used: " + quota.used().mask(exceeded)
+                    + ", limited: " + quota.hard().mask(exceeded));
         }
     }
 
@@ -137,7 +137,7 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
         try {
             for (Charge charge : due) {
                 if (write(attributes, charge.quota, now -> {
-                    rejectExcess(attributes, Quota.of(now), charge.delta);
+                    rejectIfExceeded(attributes, Quota.of(now), charge.delta);
                     return Quota.of(now).used().plus(charge.delta);
                 })) {
                     created.add(charge);
@@ -154,9 +154,9 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
     }
 
     /** Returns false if the quota was just deleted, in which case it no longer applies. */
-    private boolean write(Attributes attributes, String quota, QuotaStatusWriter.Used used) {
+    private boolean write(Attributes attributes, String quota, QuotaStatusWriter.UsageUpdater used) {
         try {
-            status.write(attributes.target().namespace(), quota, used);
+            statusWriter.write(attributes.target().namespace(), quota, used);
             return true;
         } catch (ApiException e) {
             if (e.reason() == Reason.NOT_FOUND) {

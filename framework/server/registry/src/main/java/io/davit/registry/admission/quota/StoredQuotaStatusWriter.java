@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
 public record StoredQuotaStatusWriter(Catalog catalog, Supplier<Writer> writer) implements QuotaStatusWriter {
 
     @Override
-    public void write(String namespace, String name, Used used) {
+    public void write(String namespace, String name, UsageUpdater used) {
         ServedVersion quotas = catalog.require(new GroupVersionResource("", "v1", "resourcequotas"));
         writer.get()
                 .update(
@@ -27,8 +27,8 @@ public record StoredQuotaStatusWriter(Catalog catalog, Supplier<Writer> writer) 
                         existing -> {
                             ObjectNode counted = existing.deepCopy();
                             counted.withObjectProperty("status")
-                                    .set("used", used.after(existing).toJson());
-                            return Decoded.clean(counted);
+                                    .set("used", used.apply(existing).toJson());
+                            return Decoded.withoutErrors(counted);
                         },
                         Precondition.NONE,
                         false,

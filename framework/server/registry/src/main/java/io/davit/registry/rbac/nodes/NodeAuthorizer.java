@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 public final class NodeAuthorizer implements Authorizer {
 
     private static final RoleRef ROLE = new RoleRef("", "system:node");
-    private static final String LEASES = "kube-node-lease";
-    private static final Set<String> READING = Set.of("get", "list", "watch");
+    private static final String NODE_LEASE_NAMESPACE = "kube-node-lease";
+    private static final Set<String> READ_VERBS = Set.of("get", "list", "watch");
     private static final GroupVersionResource ATTACHMENTS =
             new GroupVersionResource("storage.k8s.io", "v1", "volumeattachments");
 
@@ -51,10 +51,10 @@ public final class NodeAuthorizer implements Authorizer {
      */
     public @Nullable Decision ofNode(User user, Action action) {
         String node = user.node();
-        if (node.isEmpty() || !roles.bound().allows(ROLE, action)) {
+        if (node.isEmpty() || !roles.currentAuthorizer().allows(ROLE, action)) {
             return null;
         }
-        String rejection = action instanceof Action.OnResource on ? rejection(node, on) : "";
+        String rejection = action instanceof Action.OnResource on ? denialReason(node, on) : "";
         return rejection.isEmpty() ? new Decision.Allow("") : new Decision.Deny(rejection);
     }
 
@@ -69,8 +69,8 @@ public final class NodeAuthorizer implements Authorizer {
     }
 
     /** Returns why the node is denied an action that its role allows; empty if it is allowed. */
-    private String rejection(String node, Action.OnResource on) {
-        PodsOfNode pods = new PodsOfNode(catalog, node);
+    private String denialReason(String node, Action.OnResource on) {
+        NodePods pods = new NodePods(catalog, node);
         return switch (on.group() + "/" + on.resource()) {
             case "/secrets", "/configmaps", "/persistentvolumeclaims" ->
                 on.name().isEmpty()
@@ -79,11 +79,11 @@ public final class NodeAuthorizer implements Authorizer {
                                 node, pods.references(new PodDependency(on.resource(), on.namespace(), on.name())));
             case "/serviceaccounts" ->
                 denyUnlessRelated(node, pods.references(new PodDependency(on.resource(), on.namespace(), on.name())));
-            case "/persistentvolumes" -> denyUnlessRelated(node, pods.needVolume(on.name()));
+            case "/persistentvolumes" -> denyUnlessRelated(node, pods.usesVolume(on.name()));
             case "storage.k8s.io/volumeattachments" -> denyUnlessRelated(node, isAttachedTo(node, on.name()));
-            case "/pods" -> READING.contains(on.verb()) ? rejectionToRead(node, pods, on) : "";
+            case "/pods" -> READ_VERBS.contains(on.verb()) ? readDenialReason(node, pods, on) : "";
             case "/nodes" ->
-                READING.contains(on.verb()) && !on.name().equals(node)
+                READ_VERBS.contains(on.verb()) && !on.name().equals(node)
                         ? "node " + Json.quote(node) + " cannot read " + Json.quote(on.name())
                                 + ", only its own Node object"
                         : "";
@@ -91,19 +91,21 @@ public final class NodeAuthorizer implements Authorizer {
                 on.name().equals(node) || on.name().isEmpty()
                         ? ""
                         : "can only access CSINode with the same name as the requesting node";
-            case "coordination.k8s.io/leases" -> rejectionOfLease(node, on);
+            case "coordination.k8s.io/leases" -> leaseDenialReason(node, on);
             default -> "";
         };
     }
 
-    private static String rejectionToRead(String node, PodsOfNode pods, Action.OnResource on) {
+    private static String readDenialReason(String node, NodePods pods, Action.OnResource on) {
         if (on.verb().equals("get")) {
-            return denyUnlessRelated(node, pods.include(on.namespace(), on.name()));
+            return denyUnlessRelated(node, pods.contains(on.namespace(), on.name()));
         }
-        return selects(on.fieldSelector(), node) ? "" : "can only list/watch pods with spec.nodeName field selector";
+        return selectsNode(on.fieldSelector(), node)
+                ? ""
+                : "can only list/watch pods with spec.nodeName field selector";
     }
 
-    private static boolean selects(String fieldSelector, String node) {
+    private static boolean selectsNode(String fieldSelector, String node) {
         try {
             return FieldSelector.parse(fieldSelector)
                     .terms()
@@ -113,9 +115,9 @@ public final class NodeAuthorizer implements Authorizer {
         }
     }
 
-    private static String rejectionOfLease(String node, Action.OnResource on) {
-        if (!on.namespace().equals(LEASES)) {
-            return "can only access leases in the " + Json.quote(LEASES) + " system namespace";
+    private static String leaseDenialReason(String node, Action.OnResource on) {
+        if (!on.namespace().equals(NODE_LEASE_NAMESPACE)) {
+            return "can only access leases in the " + Json.quote(NODE_LEASE_NAMESPACE) + " system namespace";
         }
         return on.name().equals(node) || on.verb().equals("create")
                 ? ""

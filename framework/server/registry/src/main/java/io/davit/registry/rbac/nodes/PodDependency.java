@@ -15,11 +15,11 @@ record PodDependency(String resource, String namespace, String name) {
 
     static final String SECRETS = "secrets";
     static final String CONFIG_MAPS = "configmaps";
-    static final String CLAIMS = "persistentvolumeclaims";
-    static final String ACCOUNTS = "serviceaccounts";
+    static final String PVCS = "persistentvolumeclaims";
+    static final String SERVICE_ACCOUNTS = "serviceaccounts";
 
     /** The fields that reference an object, at any depth of a spec. */
-    private static final Map<String, String> FIELDS = Map.ofEntries(
+    private static final Map<String, String> REFERENCE_FIELDS = Map.ofEntries(
             Map.entry("secret", SECRETS),
             Map.entry("secretRef", SECRETS),
             Map.entry("secretKeyRef", SECRETS),
@@ -31,7 +31,7 @@ record PodDependency(String resource, String namespace, String name) {
             Map.entry("configMap", CONFIG_MAPS),
             Map.entry("configMapRef", CONFIG_MAPS),
             Map.entry("configMapKeyRef", CONFIG_MAPS),
-            Map.entry("persistentVolumeClaim", CLAIMS));
+            Map.entry("persistentVolumeClaim", PVCS));
 
     /** Returns all objects that a pod needs on its node. */
     static Set<PodDependency> ofPod(JsonNode pod) {
@@ -39,12 +39,12 @@ record PodDependency(String resource, String namespace, String name) {
         JsonNode spec = pod.path("spec");
         Set<PodDependency> dependencies = ofSpec(spec, namespace);
         dependencies.add(new PodDependency(
-                ACCOUNTS, namespace, spec.path("serviceAccountName").asString("")));
+                SERVICE_ACCOUNTS, namespace, spec.path("serviceAccountName").asString("")));
         spec.path("volumes").forEach(volume -> {
             if (volume.has("ephemeral")) {
                 String name = pod.path("metadata").path("name").asString("") + "-"
                         + volume.path("name").asString("");
-                dependencies.add(new PodDependency(CLAIMS, namespace, name));
+                dependencies.add(new PodDependency(PVCS, namespace, name));
             }
         });
         return dependencies;
@@ -61,7 +61,7 @@ record PodDependency(String resource, String namespace, String name) {
 
     private static void collect(JsonNode node, String namespace, Set<PodDependency> dependencies) {
         node.properties().forEach(field -> {
-            String resource = FIELDS.get(field.getKey());
+            String resource = REFERENCE_FIELDS.get(field.getKey());
             if (resource != null) {
                 (field.getValue().isArray() ? field.getValue().valueStream() : Stream.of(field.getValue()))
                         .forEach(each ->

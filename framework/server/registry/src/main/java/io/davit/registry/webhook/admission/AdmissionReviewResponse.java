@@ -34,7 +34,7 @@ record AdmissionReviewResponse(AdmissionWebhook webhook, JsonNode response) {
     private static final String GROUP = "admission.k8s.io/";
     private static final String KIND = "AdmissionReview";
 
-    private static final int MIN_ERROR = 400;
+    private static final int MIN_ERROR_CODE = 400;
 
     /**
      * Sends an AdmissionReview.
@@ -53,14 +53,14 @@ record AdmissionReviewResponse(AdmissionWebhook webhook, JsonNode response) {
         String uid = UUID.randomUUID().toString();
         String version = GROUP + webhook.version();
         ObjectNode query = Json.object().put("kind", KIND).put("apiVersion", version);
-        query.set("request", WebhookMatch.review(request, as, uid));
+        query.set("request", WebhookMatch.admissionRequest(request, as, uid));
         ObjectNode response;
         try {
             response = client.call(webhook.endpoint(), query, timeout);
         } catch (WebhookCallException e) {
             throw new WebhookCallException("failed to call webhook: " + e.message());
         }
-        String fault = fault(response, version, uid, mutating);
+        String fault = validationError(response, version, uid, mutating);
         if (!fault.isEmpty()) {
             throw new WebhookCallException("received invalid webhook response: " + fault);
         }
@@ -68,7 +68,7 @@ record AdmissionReviewResponse(AdmissionWebhook webhook, JsonNode response) {
     }
 
     /** Validates a response and returns the error, or an empty string. The envelope is not validated for v1beta1. */
-    private static String fault(ObjectNode result, String version, String uid, boolean mutating) {
+    private static String validationError(ObjectNode result, String version, String uid, boolean mutating) {
         JsonNode response = result.path("response");
         if (!response.isObject()) {
             return "webhook response was absent";
@@ -141,7 +141,7 @@ record AdmissionReviewResponse(AdmissionWebhook webhook, JsonNode response) {
                         .filter(each -> each.word().equals(reason))
                         .findFirst()
                         .orElse(Reason.UNKNOWN),
-                Math.max(MIN_ERROR, status.path("code").asInt(0)),
+                Math.max(MIN_ERROR_CODE, status.path("code").asInt(0)),
                 explanation.isEmpty() ? user + " without explanation" : user + ": " + explanation,
                 details(status.path("details")));
     }

@@ -23,8 +23,8 @@ record AdmissionWebhook(
         Duration timeout,
         String version) {
 
-    private static final List<String> VERSIONS = List.of("v1", "v1beta1");
-    private static final int SECONDS = 10;
+    private static final List<String> REVIEW_VERSIONS = List.of("v1", "v1beta1");
+    private static final int DEFAULT_TIMEOUT_SECONDS = 10;
 
     static AdmissionWebhook of(String configuration, JsonNode webhook) {
         return new AdmissionWebhook(
@@ -34,12 +34,12 @@ record AdmissionWebhook(
                 WebhookMatch.of(webhook),
                 webhook.path("failurePolicy").asString("").equals("Ignore"),
                 webhook.path("reinvocationPolicy").asString("").equals("IfNeeded"),
-                Duration.ofSeconds(webhook.path("timeoutSeconds").asInt(SECONDS)),
+                Duration.ofSeconds(webhook.path("timeoutSeconds").asInt(DEFAULT_TIMEOUT_SECONDS)),
                 webhook.path("admissionReviewVersions")
                         .valueStream()
                         .map(version -> version.asString(""))
-                        .filter(VERSIONS::contains)
+                        .filter(REVIEW_VERSIONS::contains)
                         .findFirst()
-                        .orElse(VERSIONS.getFirst()));
+                        .orElse(REVIEW_VERSIONS.getFirst()));
     }
 }

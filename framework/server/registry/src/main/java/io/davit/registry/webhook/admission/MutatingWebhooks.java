@@ -47,20 +47,21 @@ public final class MutatingWebhooks implements AdmissionPlugin {
     @Override
     public void admit(Attributes attributes) {
         List<AdmissionWebhook> webhooks = configurations.webhooks();
-        if (webhooks.isEmpty() || !WebhookInvocation.isPossible(attributes)) {
+        if (webhooks.isEmpty() || !WebhookInvocation.isSubjectToWebhooks(attributes)) {
             return;
         }
         AdmittedRequest request = new AdmittedRequest(attributes, catalog, authorizer);
-        Memory memory = attributes.reinvocation().pluginState(Memory.class, Memory::new);
+        ReinvocationState memory =
+                attributes.reinvocation().pluginState(ReinvocationState.class, ReinvocationState::new);
         memory.beginPass(attributes);
         for (int i = 0; i < webhooks.size(); i++) {
             AdmissionWebhook webhook = webhooks.get(i);
-            Call call = new Call(webhook.configuration(), webhook.name());
+            InvocationKey call = new InvocationKey(webhook.configuration(), webhook.name());
             if (attributes.reinvocation().isReinvocation() && !memory.shouldReinvoke(call)) {
                 continue;
             }
             WebhookInvocation invocation = WebhookInvocation.of(webhook, i, attributes, request);
-            if (invocation != null && changes(invocation, attributes, request)) {
+            if (invocation != null && callAndAudit(invocation, attributes, request)) {
                 memory.markChanged();
                 attributes.reinvocation().requestReinvocation();
             }
@@ -71,7 +72,7 @@ public final class MutatingWebhooks implements AdmissionPlugin {
         memory.endPass(attributes);
     }
 
-    private boolean changes(WebhookInvocation invocation, Attributes attributes, AdmittedRequest request) {
+    private boolean callAndAudit(WebhookInvocation invocation, Attributes attributes, AdmittedRequest request) {
         boolean changed = false;
         try {
             changed = call(invocation, attributes, request);
@@ -114,7 +115,7 @@ public final class MutatingWebhooks implements AdmissionPlugin {
         };
     }
 
-    private record Call(String configuration, String webhook) {}
+    private record InvocationKey(String configuration, String webhook) {}
 
-    private static final class Memory extends PluginReinvocationState<Call> {}
+    private static final class ReinvocationState extends PluginReinvocationState<InvocationKey> {}
 }

@@ -22,7 +22,7 @@ import java.util.concurrent.Executor;
  */
 public final class ValidatingWebhooks implements AdmissionPlugin {
 
-    private static final Executor THREADS =
+    private static final Executor EXECUTOR =
             task -> Thread.ofVirtual().name("webhook").start(task);
 
     private static final String NAME = "ValidatingAdmissionWebhook";
@@ -47,7 +47,7 @@ public final class ValidatingWebhooks implements AdmissionPlugin {
     @Override
     public void validate(Attributes attributes) {
         List<AdmissionWebhook> webhooks = configurations.webhooks();
-        if (webhooks.isEmpty() || !WebhookInvocation.isPossible(attributes)) {
+        if (webhooks.isEmpty() || !WebhookInvocation.isSubjectToWebhooks(attributes)) {
             return;
         }
         AdmittedRequest request = new AdmittedRequest(attributes, catalog, authorizer);
@@ -71,7 +71,7 @@ public final class ValidatingWebhooks implements AdmissionPlugin {
     /** Calls all webhooks and throws the first denial. */
     private void callAll(List<WebhookInvocation> interceptions, Attributes attributes, AdmittedRequest request) {
         List<CompletableFuture<Void>> responses = interceptions.stream()
-                .map(each -> CompletableFuture.runAsync(() -> each.call(client, attributes, request, false), THREADS))
+                .map(each -> CompletableFuture.runAsync(() -> each.call(client, attributes, request, false), EXECUTOR))
                 .toList();
         for (CompletableFuture<Void> response : responses) {
             try {

@@ -14,27 +14,27 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class WebhookAuditAnnotations {
 
-    private static final String MUTATION = "mutation.webhook.admission.k8s.io/";
-    private static final String PATCH = "patch.webhook.admission.k8s.io/";
+    private static final String MUTATION_PREFIX = "mutation.webhook.admission.k8s.io/";
+    private static final String PATCH_PREFIX = "patch.webhook.admission.k8s.io/";
     private static final String FAILED_OPEN = "failed-open.";
-    private static final String VALIDATION = "validating.webhook.admission.k8s.io/";
+    private static final String VALIDATION_PREFIX = "validating.webhook.admission.k8s.io/";
 
     private WebhookAuditAnnotations() {}
 
     /** Records a call to a mutating webhook, and whether it changed the object. */
     static void recordCall(Attributes attributes, WebhookInvocation call, boolean changed) {
-        annotate(attributes, MUTATION, call, of(call).put("mutated", changed));
+        annotate(attributes, MUTATION_PREFIX, call, of(call).put("mutated", changed));
     }
 
     static void recordPatch(Attributes attributes, WebhookInvocation call, ArrayNode patch) {
         ObjectNode annotation = of(call);
         annotation.set("patch", patch);
-        annotate(attributes, PATCH, call, annotation.put("patchType", "JSONPatch"));
+        annotate(attributes, PATCH_PREFIX, call, annotation.put("patchType", "JSONPatch"));
     }
 
     /** Records that a webhook failed open. */
-    static void failedOpen(Attributes attributes, WebhookInvocation call, boolean mutating) {
-        String key = FAILED_OPEN + (mutating ? MUTATION : VALIDATION) + keySuffix(attributes, call);
+    static void recordFailedOpen(Attributes attributes, WebhookInvocation call, boolean mutating) {
+        String key = FAILED_OPEN + (mutating ? MUTATION_PREFIX : VALIDATION_PREFIX) + keySuffix(attributes, call);
         attributes.annotate().accept(key, call.webhook().name());
     }
 

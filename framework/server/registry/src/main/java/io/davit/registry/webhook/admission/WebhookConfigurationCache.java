@@ -19,7 +19,7 @@ final class WebhookConfigurationCache {
     private static final String GROUP = "admissionregistration.k8s.io";
 
     /** Resources that are exempt from webhooks, so that administrators cannot lock themselves out. */
-    private static final Set<String> EXEMPT = Set.of(
+    private static final Set<String> EXEMPT_RESOURCES = Set.of(
             "mutatingadmissionpolicies",
             "mutatingadmissionpolicybindings",
             "mutatingwebhookconfigurations",
@@ -31,7 +31,7 @@ final class WebhookConfigurationCache {
     private final String prefix;
     private volatile CacheSnapshot snapshot = new CacheSnapshot(-1, List.of());
 
-    private record CacheSnapshot(long changes, List<AdmissionWebhook> webhooks) {}
+    private record CacheSnapshot(long changeCount, List<AdmissionWebhook> webhooks) {}
 
     WebhookConfigurationCache(Catalog catalog, String resource) {
         ServedVersion servedVersion = catalog.require(new GroupVersionResource(GROUP, "v1", resource));
@@ -40,18 +40,18 @@ final class WebhookConfigurationCache {
     }
 
     static boolean isExempt(GroupResource resource) {
-        return resource.group().equals(GROUP) && EXEMPT.contains(resource.resource());
+        return resource.group().equals(GROUP) && EXEMPT_RESOURCES.contains(resource.resource());
     }
 
     List<AdmissionWebhook> webhooks() {
         CacheSnapshot cached = snapshot;
-        return cached.changes() == cache.changes() ? cached.webhooks() : read();
+        return cached.changeCount() == cache.changeCount() ? cached.webhooks() : read();
     }
 
     private synchronized List<AdmissionWebhook> read() {
         // read the counter first, so that a concurrent change invalidates the snapshot
-        long changes = cache.changes();
-        if (snapshot.changes() != changes) {
+        long changes = cache.changeCount();
+        if (snapshot.changeCount() != changes) {
             List<AdmissionWebhook> webhooks = new ArrayList<>();
             for (CachedObject configuration : cache.list(prefix).objects()) {
                 configuration

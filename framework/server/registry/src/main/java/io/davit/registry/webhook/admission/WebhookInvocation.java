@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 record WebhookInvocation(AdmissionWebhook webhook, MatchedVersion matchedVersion, int index) {
 
-    static boolean isPossible(Attributes attributes) {
+    static boolean isSubjectToWebhooks(Attributes attributes) {
         return !attributes.isInternal()
                 && !WebhookConfigurationCache.isExempt(attributes.target().groupResource());
     }
@@ -35,10 +35,10 @@ record WebhookInvocation(AdmissionWebhook webhook, MatchedVersion matchedVersion
         if (matchedVersion == null) {
             return null;
         }
-        return switch (webhook.match().conditions(request, matchedVersion)) {
+        return switch (webhook.match().evaluateMatchConditions(request, matchedVersion)) {
             case MatchConditionResult.Matched hold -> new WebhookInvocation(webhook, matchedVersion, index);
             case MatchConditionResult.NotMatched not -> null;
-            case MatchConditionResult.Fail fail -> {
+            case MatchConditionResult.Failed fail -> {
                 if (webhook.ignoresFailures()) {
                     yield null;
                 }
@@ -64,7 +64,8 @@ record WebhookInvocation(AdmissionWebhook webhook, MatchedVersion matchedVersion
             return review;
         } finally {
             Metrics.ADMISSION_WEBHOOK_DURATION
-                    .with(webhook.name(), attributes.operation().name(), rejected, mutating ? "admit" : "validating")
+                    .withLabels(
+                            webhook.name(), attributes.operation().name(), rejected, mutating ? "admit" : "validating")
                     .add(System.nanoTime() - startTime);
         }
     }
@@ -74,7 +75,12 @@ record WebhookInvocation(AdmissionWebhook webhook, MatchedVersion matchedVersion
         AdmissionReviewResponse review;
         try {
             review = AdmissionReviewResponse.call(
-                    client, webhook, attributes.deadline().left(webhook.timeout()), request, matchedVersion, mutating);
+                    client,
+                    webhook,
+                    attributes.deadline().remaining(webhook.timeout()),
+                    request,
+                    matchedVersion,
+                    mutating);
         } catch (WebhookCallException e) {
             return applyFailurePolicy(e, attributes, mutating);
         }
@@ -101,7 +107,7 @@ record WebhookInvocation(AdmissionWebhook webhook, MatchedVersion matchedVersion
             throw ApiException.internal(
                     "failed calling webhook " + Json.quote(webhook.name()) + ": " + failure.message());
         }
-        WebhookAuditAnnotations.failedOpen(attributes, this, mutating);
+        WebhookAuditAnnotations.recordFailedOpen(attributes, this, mutating);
         return null;
     }
 }

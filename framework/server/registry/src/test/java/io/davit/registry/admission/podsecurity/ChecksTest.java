@@ -85,7 +85,7 @@ class ChecksTest {
             v1.25 | {'os':{'name':'windows'},'containers':[{'name':'c'}]} | ``
             """)
     void checksDroppedCapabilities(String version, String spec, String found) {
-        assertThat(only("unrestricted capabilities", "restricted", version, spec))
+        assertThat(violationDetail("unrestricted capabilities", "restricted", version, spec))
                 .isEqualTo(found);
     }
 
@@ -100,7 +100,7 @@ class ChecksTest {
             restricted | v1.35 | {'hostUsers':false,'containers':[{'name':'c','securityContext':{'procMount':'Unmasked'}}]} | procMount (container "c" must not set securityContext.procMount to "Unmasked")
             """)
     void checksProcMount(String level, String version, String spec, String found) {
-        assertThat(only("procMount", level, version, spec)).isEqualTo(found);
+        assertThat(violationDetail("procMount", level, version, spec)).isEqualTo(found);
     }
 
     @ParameterizedTest
@@ -124,7 +124,7 @@ class ChecksTest {
             {'securityContext':{'appArmorProfile':{'type':'Unconfined'}},'containers':[{'name':'c','securityContext':{'appArmorProfile':{'type':'Unconfined'}}}]} | {'container.apparmor.security.beta.kubernetes.io/c':'unconfined'} | forbidden AppArmor profiles (pod and container "c" and annotation must not set AppArmor profile type to "Unconfined", "container.apparmor.security.beta.kubernetes.io/c="unconfined"")
             """)
     void checksAppArmor(String spec, String annotations, String found) {
-        assertThat(find("baseline", "v1.0", annotations, spec)).isEqualTo(found);
+        assertThat(evaluate("baseline", "v1.0", annotations, spec)).isEqualTo(found);
     }
 
     @ParameterizedTest
@@ -138,7 +138,7 @@ class ChecksTest {
             v1.19 | {} | {'securityContext':{'seccompProfile':{'type':'Localhost'}},'containers':[{'name':'c','securityContext':{'seccompProfile':{'type':'Unconfined'}}}]} | seccompProfile (container "c" must not set securityContext.seccompProfile.type to "Unconfined")
             """)
     void forbidsUnconfinedSeccomp(String version, String annotations, String spec, String found) {
-        assertThat(find("baseline", version, annotations, spec)).isEqualTo(found);
+        assertThat(evaluate("baseline", version, annotations, spec)).isEqualTo(found);
     }
 
     @ParameterizedTest
@@ -151,7 +151,8 @@ class ChecksTest {
             v1.25 | {'os':{'name':'windows'},'containers':[{'name':'c'}]} | ``
             """)
     void requiresASeccompProfile(String version, String spec, String found) {
-        assertThat(only("seccompProfile", "restricted", version, spec)).isEqualTo(found);
+        assertThat(violationDetail("seccompProfile", "restricted", version, spec))
+                .isEqualTo(found);
     }
 
     @ParameterizedTest
@@ -190,7 +191,7 @@ class ChecksTest {
             v1.25 | {'os':{'name':'linux'},'containers':[{'name':'c'},{'name':'d','securityContext':{'allowPrivilegeEscalation':true}}]} | allowPrivilegeEscalation != false (containers "c", "d" must set securityContext.allowPrivilegeEscalation=false)
             """)
     void checksPrivilegeEscalation(String version, String spec, String found) {
-        assertThat(only("allowPrivilegeEscalation", "restricted", version, spec))
+        assertThat(violationDetail("allowPrivilegeEscalation", "restricted", version, spec))
                 .isEqualTo(found);
     }
 
@@ -201,7 +202,7 @@ class ChecksTest {
             {'volumes':[{'name':'a','nfs':{}},{'name':'b','hostPath':{}},{'name':'c'},{'name':'d','nfs':{}}]} | restricted volume types (volumes "a", "b", "c", "d" use restricted volume types "hostPath", "nfs", "unknown")
             """)
     void checksVolumeTypes(String spec, String found) {
-        assertThat(find("restricted", "v1.0", "{}", spec)).isEqualTo(found);
+        assertThat(evaluate("restricted", "v1.0", "{}", spec)).isEqualTo(found);
     }
 
     @ParameterizedTest
@@ -214,7 +215,7 @@ class ChecksTest {
             v1.35 | {'hostUsers':false,'containers':[{'name':'c'}]} | ``
             """)
     void requiresRunAsNonRoot(String version, String spec, String found) {
-        assertThat(only("runAsNonRoot", "restricted", version, spec)).isEqualTo(found);
+        assertThat(violationDetail("runAsNonRoot", "restricted", version, spec)).isEqualTo(found);
     }
 
     @ParameterizedTest
@@ -226,7 +227,7 @@ class ChecksTest {
             v1.35 | {'hostUsers':false,'securityContext':{'runAsUser':0}} | ``
             """)
     void forbidsRunAsUserZero(String version, String spec, String found) {
-        assertThat(only("runAsUser", "restricted", version, spec)).isEqualTo(found);
+        assertThat(violationDetail("runAsUser", "restricted", version, spec)).isEqualTo(found);
     }
 
     @ParameterizedTest
@@ -245,15 +246,15 @@ class ChecksTest {
                 {'hostPID':true,'volumes':[{'name':'v','hostPath':{}}],
                  'securityContext':{'seccompProfile':{'type':'Unconfined'},'sysctls':[{'name':'x'}]},
                  'containers':[{'name':'c','securityContext':{'privileged':true,'procMount':'Unmasked'}}]}""");
-        assertThat(Checks.find(standard(level, version), pod).reasons()).isEqualTo(reasons);
+        assertThat(Checks.evaluate(levelVersion(level, version), pod).reasons()).isEqualTo(reasons);
     }
 
     private static String baseline(String version, String spec) {
-        return find("baseline", version, "{}", spec);
+        return evaluate("baseline", version, "{}", spec);
     }
 
-    private static String find(String level, String version, String annotations, String spec) {
-        AggregateCheckResult result = Checks.find(standard(level, version), pod(annotations, spec));
+    private static String evaluate(String level, String version, String annotations, String spec) {
+        AggregateCheckResult result = Checks.evaluate(levelVersion(level, version), pod(annotations, spec));
         return String.join(
                 ", ",
                 result.violations().stream()
@@ -264,16 +265,16 @@ class ChecksTest {
     }
 
     /** What a check finds, whatever others do. */
-    private static String only(String reason, String level, String version, String spec) {
+    private static String violationDetail(String reason, String level, String version, String spec) {
         return String.join(
                 ", ",
-                Checks.find(standard(level, version), pod("{}", spec)).violations().stream()
+                Checks.evaluate(levelVersion(level, version), pod("{}", spec)).violations().stream()
                         .filter(violation -> violation.reason().startsWith(reason))
                         .map(Violation::toString)
                         .toList());
     }
 
-    private static LevelVersion standard(String level, String version) {
+    private static LevelVersion levelVersion(String level, String version) {
         return new LevelVersion(
                 Objects.requireNonNull(Level.parse(level)), Objects.requireNonNull(Version.parse(version)));
     }

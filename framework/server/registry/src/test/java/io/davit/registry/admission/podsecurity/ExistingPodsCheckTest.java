@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 class ExistingPodsCheckTest {
 
     private static final LevelVersion BASELINE = new LevelVersion(Level.BASELINE, Version.of(30));
-    private static final String HEAD =
+    private static final String SUMMARY_WARNING =
             "existing pods in namespace \"n\" violate the new PodSecurity enforce level \"baseline:v1.30\"";
     private static final LongSupplier FROZEN_CLOCK = () -> 0;
 
@@ -29,7 +29,9 @@ class ExistingPodsCheckTest {
                 pod("e", "", "'volumes':[{'name':'w','hostPath':{}}]"));
         assertThat(ExistingPodsCheck.warnings("n", BASELINE, PodSecuritySettings.NONE, pods, FROZEN_CLOCK))
                 .containsExactly(
-                        HEAD, "a (and 1 other pod): hostPath volumes", "b (and 2 other pods): host namespaces");
+                        SUMMARY_WARNING,
+                        "a (and 1 other pod): hostPath volumes",
+                        "b (and 2 other pods): host namespaces");
     }
 
     @Test
@@ -53,7 +55,7 @@ class ExistingPodsCheckTest {
         assertThat(ExistingPodsCheck.warnings("n", BASELINE, PodSecuritySettings.NONE, pods, FROZEN_CLOCK))
                 .containsExactly(
                         "new PodSecurity enforce level only checked against the first 3000 of 3501 existing pods",
-                        HEAD,
+                        SUMMARY_WARNING,
                         "a0 (and 2998 other pods): host namespaces",
                         "z: hostPath volumes");
     }
@@ -67,7 +69,7 @@ class ExistingPodsCheckTest {
                         "n", BASELINE, PodSecuritySettings.NONE, pods, () -> clock.getAndAdd(600_000_000)))
                 .containsExactly(
                         "new PodSecurity enforce level only checked against the first 2 of 3 existing pods",
-                        HEAD,
+                        SUMMARY_WARNING,
                         "a (and 1 other pod): host namespaces");
     }
 

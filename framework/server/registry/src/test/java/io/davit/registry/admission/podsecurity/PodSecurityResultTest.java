@@ -10,45 +10,46 @@ class PodSecurityResultTest {
 
     private static final EvaluatedPod WITH_HOST_PORT =
             pod("{'containers':[{'name':'c','image':'i','ports':[{'hostPort':80}]}]}");
-    private static final String PORT = "hostPort (container \"c\" uses hostPort 80)";
+    private static final String HOST_PORT_VIOLATION = "hostPort (container \"c\" uses hostPort 80)";
 
     @Test
     void rejectsPodsAndAnnotatesTheEnforcedPolicy() {
         PodSecurityResult result = PodSecurityResult.ofPod(policy("enforce", "baseline"), WITH_HOST_PORT);
-        assertThat(result.rejection()).isEqualTo("violates PodSecurity \"baseline:latest\": " + PORT);
+        assertThat(result.rejection()).isEqualTo("violates PodSecurity \"baseline:latest\": " + HOST_PORT_VIOLATION);
         assertThat(result.warning()).as("no warning beside a refusal").isEmpty();
-        assertThat(result.notes()).isEqualTo(Map.of("enforce-policy", "baseline:latest"));
+        assertThat(result.auditAnnotations()).isEqualTo(Map.of("enforce-policy", "baseline:latest"));
     }
 
     @Test
     void warnsAboutPods() {
         PodSecurityResult result = PodSecurityResult.ofPod(policy("warn", "baseline"), WITH_HOST_PORT);
         assertThat(result.rejection()).isEmpty();
-        assertThat(result.warning()).isEqualTo("would violate PodSecurity \"baseline:latest\": " + PORT);
-        assertThat(result.notes()).isEqualTo(Map.of("enforce-policy", "privileged:latest"));
+        assertThat(result.warning()).isEqualTo("would violate PodSecurity \"baseline:latest\": " + HOST_PORT_VIOLATION);
+        assertThat(result.auditAnnotations()).isEqualTo(Map.of("enforce-policy", "privileged:latest"));
     }
 
     @Test
     void recordsViolationsAsAuditAnnotations() {
         PodSecurityResult result = PodSecurityResult.ofPod(policy("audit", "baseline"), WITH_HOST_PORT);
         assertThat(result.warning()).isEmpty();
-        assertThat(result.notes())
-                .containsEntry("audit-violations", "would violate PodSecurity \"baseline:latest\": " + PORT);
+        assertThat(result.auditAnnotations())
+                .containsEntry(
+                        "audit-violations", "would violate PodSecurity \"baseline:latest\": " + HOST_PORT_VIOLATION);
     }
 
     @Test
     void onlyWarnsAboutTemplates() {
         PodSecurityResult result = PodSecurityResult.ofTemplate(policy("enforce", "baseline"), WITH_HOST_PORT);
         assertThat(result)
-                .isEqualTo(
-                        new PodSecurityResult("", "would violate PodSecurity \"baseline:latest\": " + PORT, Map.of()));
+                .isEqualTo(new PodSecurityResult(
+                        "", "would violate PodSecurity \"baseline:latest\": " + HOST_PORT_VIOLATION, Map.of()));
     }
 
     @Test
     void anInvalidLabelEnforcesRestrictedAndIsAudited() {
         PodSecurityResult result = PodSecurityResult.ofPod(policy("enforce", "strict"), WITH_HOST_PORT);
-        assertThat(result.rejection()).startsWith("violates PodSecurity \"restricted:latest\": " + PORT);
-        assertThat(result.notes())
+        assertThat(result.rejection()).startsWith("violates PodSecurity \"restricted:latest\": " + HOST_PORT_VIOLATION);
+        assertThat(result.auditAnnotations())
                 .containsEntry(
                         "error",
                         "Failed to parse policy: metadata.labels[pod-security.kubernetes.io/enforce]: Invalid value:"
@@ -56,7 +57,7 @@ class PodSecurityResultTest {
     }
 
     @Test
-    void onlyContainersAndTheirImagesMatterInUpdates() {
+    void reevaluatesUpdatesOnlyForContainerOrImageChanges() {
         EvaluatedPod old =
                 pod("{'containers':[{'name':'c','image':'i'}],'ephemeralContainers':[{'name':'e','image':'j'}]}");
         assertThat(PodUpdate.isSignificant(old, old)).isFalse();

@@ -13,20 +13,20 @@ import org.junit.jupiter.api.Test;
 /** One node has a pod with references of all kinds, the other has none. */
 class NodeAuthorizerTest {
 
-    private static final String OWN = "mine";
-    private static final String OTHER = "other";
-    private static final String UNRELATED = "no relationship found between node 'other' and this object";
+    private static final String OWN_NODE = "mine";
+    private static final String OTHER_NODE = "other";
+    private static final String UNRELATED_MESSAGE = "no relationship found between node 'other' and this object";
 
-    private final LocalRegistry local = new LocalRegistry();
+    private final LocalRegistry localRegistry = new LocalRegistry();
 
     @AfterEach
     void close() {
-        local.close();
+        localRegistry.close();
     }
 
     @BeforeEach
     void runPod() {
-        local.create(local.target("v1/pods", "default", "web"), """
+        localRegistry.create(localRegistry.target("v1/pods", "default", "web"), """
                 {'metadata':{'name':'web'},'spec':{
                   'nodeName':'mine','serviceAccountName':'robot','imagePullSecrets':[{'name':'pull'}],
                   'volumes':[
@@ -38,18 +38,18 @@ class NodeAuthorizerTest {
                   'containers':[{'name':'c','image':'i',
                     'env':[{'name':'E','valueFrom':{'secretKeyRef':{'name':'variable','key':'k'}}}],
                     'envFrom':[{'configMapRef':{'name':'variables'}}]}]}}""");
-        local.create(local.target("v1/persistentvolumes", "", "disk"), """
+        localRegistry.create(localRegistry.target("v1/persistentvolumes", "", "disk"), """
                 {'metadata':{'name':'disk'},'spec':{
                   'capacity':{'storage':'1Gi'},'accessModes':['ReadWriteOnce'],
                   'claimRef':{'namespace':'default','name':'data'},
                   'csi':{'driver':'d','volumeHandle':'h','nodePublishSecretRef':{'name':'mount','namespace':'drivers'}}}}""");
-        local.create(local.target("v1/persistentvolumeclaims", "default", "data"), """
+        localRegistry.create(localRegistry.target("v1/persistentvolumeclaims", "default", "data"), """
                 {'metadata':{'name':'data'},'spec':{'volumeName':'disk',
                   'accessModes':['ReadWriteOnce'],'resources':{'requests':{'storage':'1Gi'}}}}""");
     }
 
     @Test
-    void nodeReadsWhatItsPodsNeed() {
+    void nodeCanReadObjectsReferencedByItsPods() {
         for (String secret : new String[] {"files", "pull", "variable"}) {
             assertAllowsOnlyOwn(read("secrets", "default", secret));
         }
@@ -66,27 +66,29 @@ class NodeAuthorizerTest {
     }
 
     @Test
-    void nodeReadsNothingElse() {
-        assertThat(decide(OWN, read("secrets", "default", "unused")).reason())
+    void nodeCannotReadUnrelatedObjects() {
+        assertThat(decide(OWN_NODE, read("secrets", "default", "unused")).reason())
                 .isEqualTo("no relationship found between node 'mine' and this object");
-        assertThat(decide(OWN, read("secrets", "other", "files")).allowed()).isFalse();
-        assertThat(decide(OWN, new Action.OnResource("list", "", "secrets", "", "default", ""))
+        assertThat(decide(OWN_NODE, read("secrets", "other", "files")).allowed())
+                .isFalse();
+        assertThat(decide(OWN_NODE, new Action.OnResource("list", "", "secrets", "", "default", ""))
                         .allowed())
                 .isFalse();
-        assertThat(decide(OWN, read("nodes", "", OWN)).allowed()).isTrue();
-        assertThat(decide(OWN, read("nodes", "", OTHER)).allowed()).isFalse();
-        assertThat(decide(OWN, new Action.OnResource("create", "", "namespaces", "", "", ""))
+        assertThat(decide(OWN_NODE, read("nodes", "", OWN_NODE)).allowed()).isTrue();
+        assertThat(decide(OWN_NODE, read("nodes", "", OTHER_NODE)).allowed()).isFalse();
+        assertThat(decide(OWN_NODE, new Action.OnResource("create", "", "namespaces", "", "", ""))
                         .allowed())
                 .isFalse();
     }
 
     @Test
-    void nodeListsNoPodsButItsOwn() {
-        assertThat(decide(OWN, pods("spec.nodeName=mine")).allowed()).isTrue();
-        assertThat(decide(OWN, pods("status.phase!=Failed,spec.nodeName=mine")).allowed())
+    void nodeListsOnlyItsOwnPods() {
+        assertThat(decide(OWN_NODE, pods("spec.nodeName=mine")).allowed()).isTrue();
+        assertThat(decide(OWN_NODE, pods("status.phase!=Failed,spec.nodeName=mine"))
+                        .allowed())
                 .isTrue();
         for (String selector : new String[] {"", "spec.nodeName!=mine", "spec.nodeName=other", "spec.nodeName"}) {
-            assertThat(decide(OWN, pods(selector)).reason())
+            assertThat(decide(OWN_NODE, pods(selector)).reason())
                     .as(selector)
                     .isEqualTo("can only list/watch pods with spec.nodeName field selector");
         }
@@ -94,26 +96,29 @@ class NodeAuthorizerTest {
 
     @Test
     void nodeRenewsItsOwnLeaseOnly() {
-        assertThat(decide(OWN, lease("kube-node-lease", OWN)).allowed()).isTrue();
-        assertThat(decide(OWN, lease("kube-node-lease", OTHER)).allowed()).isFalse();
-        assertThat(decide(OWN, lease("kube-system", OWN)).allowed()).isFalse();
+        assertThat(decide(OWN_NODE, lease("kube-node-lease", OWN_NODE)).allowed())
+                .isTrue();
+        assertThat(decide(OWN_NODE, lease("kube-node-lease", OTHER_NODE)).allowed())
+                .isFalse();
+        assertThat(decide(OWN_NODE, lease("kube-system", OWN_NODE)).allowed()).isFalse();
     }
 
     @Test
     void ignoresANodeNameWithoutTheNodesGroup() {
-        Decision decision = local.registry()
+        Decision decision = localRegistry
+                .registry()
                 .authorizer()
                 .decide(Caller.of("system:node:mine", "system:authenticated"), read("secrets", "default", "files"));
         assertThat(decision.allowed()).isFalse();
     }
 
     private void assertAllowsOnlyOwn(Action action) {
-        assertThat(decide(OWN, action).allowed()).as(action.toString()).isTrue();
-        assertThat(decide(OTHER, action).reason()).as(action.toString()).isEqualTo(UNRELATED);
+        assertThat(decide(OWN_NODE, action).allowed()).as(action.toString()).isTrue();
+        assertThat(decide(OTHER_NODE, action).reason()).as(action.toString()).isEqualTo(UNRELATED_MESSAGE);
     }
 
     private Decision decide(String node, Action action) {
-        return local.registry().authorizer().decide(Caller.of("system:node:" + node, "system:nodes"), action);
+        return localRegistry.registry().authorizer().decide(Caller.of("system:node:" + node, "system:nodes"), action);
     }
 
     private static Action read(String resource, String namespace, String name) {

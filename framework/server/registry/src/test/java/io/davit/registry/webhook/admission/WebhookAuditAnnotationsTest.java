@@ -28,7 +28,7 @@ class WebhookAuditAnnotationsTest {
 
     private static final String PATCH = "[{\"op\":\"add\",\"path\":\"/data\",\"value\":{\"a\":\"b\"}}]";
 
-    private final Map<String, String> audited = new TreeMap<>();
+    private final Map<String, String> auditAnnotations = new TreeMap<>();
 
     @Test
     void reportsWhichWebhooksWereCalledAndWhatTheyChanged() {
@@ -40,11 +40,11 @@ class WebhookAuditAnnotationsTest {
                     "admissionregistration.k8s.io/v1/mutatingwebhookconfigurations",
                     "",
                     "metadata: {name: hooks}\nwebhooks:\n" + webhook("changes") + webhook("fails"));
-            audited.clear();
+            auditAnnotations.clear();
             create(registry, "v1/configmaps", "default", "metadata: {name: x}");
         }
 
-        assertThat(audited)
+        assertThat(auditAnnotations)
                 .containsEntry(
                         "mutation.webhook.admission.k8s.io/round_0_index_0",
                         "{\"configuration\":\"hooks\",\"webhook\":\"changes.example.com\",\"mutated\":true}")
@@ -97,7 +97,7 @@ class WebhookAuditAnnotationsTest {
                 Caller.of("jane", "system:masters"),
                 Json.object(),
                 warning -> {},
-                audited::put);
+                auditAnnotations::put);
         registry.writer().create(target, new Body(yaml.getBytes(StandardCharsets.UTF_8), Body.Format.YAML), options);
     }
 }

@@ -11,10 +11,10 @@ import javax.crypto.spec.SecretKeySpec;
 /**
  * An AES-GCM data encryption key (DEK).
  *
- * @param derives whether this is a seed from which a key is derived for each value with HKDF (RFC 5869), using 32
+ * @param isSeed whether this is a seed from which a key is derived for each value with HKDF (RFC 5869), using 32
  *     random bytes stored before the value. A seed can encrypt any number of values.
  */
-record DataKey(SecretKey key, boolean derives) {
+record DataKey(SecretKey key, boolean isSeed) {
 
     private static final int LENGTH = 32;
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -38,7 +38,7 @@ record DataKey(SecretKey key, boolean derives) {
     }
 
     byte[] decrypt(byte[] associatedData, byte[] stored) throws GeneralSecurityException {
-        if (!derives) {
+        if (!isSeed) {
             return AesGcm.decrypt(key, 0, associatedData, stored);
         }
         if (stored.length < LENGTH) {

@@ -26,10 +26,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KmsProvider implements Provider {
 
-    private static final DekSourceType SEED = DekSourceType.HKDF_SHA256_XNONCE_AES_GCM_SEED;
+    private static final DekSourceType SEED_SOURCE_TYPE = DekSourceType.HKDF_SHA256_XNONCE_AES_GCM_SEED;
 
     private static final long STATUS_INTERVAL_NANOS = Duration.ofMinutes(1).toNanos();
-    private static final int MAX_KEYS = 1000;
+    private static final int MAX_CACHED_KEYS = 1000;
 
     private final byte[] prefix;
     private final KmsPluginClient plugin;
@@ -40,7 +40,7 @@ public final class KmsProvider implements Provider {
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<ByteString, DataKey> eldest) {
-            return size() > MAX_KEYS;
+            return size() > MAX_CACHED_KEYS;
         }
     });
 
@@ -56,9 +56,9 @@ public final class KmsProvider implements Provider {
     }
 
     /**
-     * @param since when the plugin last confirmed this key ID
+     * @param confirmedAt when the plugin last confirmed this key ID
      */
-    private record WriteKey(DataKey key, EncryptResponse encrypted, long since) {}
+    private record WriteKey(DataKey key, EncryptResponse encrypted, long confirmedAt) {}
 
     @Override
     public byte[] prefix() {
@@ -73,7 +73,7 @@ public final class KmsProvider implements Provider {
                 .setKeyId(now.encrypted.getKeyId())
                 .setEncryptedDekSource(now.encrypted.getCiphertext())
                 .putAllAnnotations(now.encrypted.getAnnotationsMap())
-                .setEncryptedDekSourceType(SEED)
+                .setEncryptedDekSourceType(SEED_SOURCE_TYPE)
                 .build()
                 .toByteArray();
         byte[] stored = Arrays.copyOf(prefix, prefix.length + message.length);
@@ -83,7 +83,7 @@ public final class KmsProvider implements Provider {
 
     @Override
     public byte[] decrypt(byte[] associatedData, byte[] stored) throws GeneralSecurityException {
-        EncryptedObject message = message(stored);
+        EncryptedObject message = parseMessage(stored);
         return key(message).decrypt(associatedData, message.getEncryptedData().toByteArray());
     }
 
@@ -91,7 +91,7 @@ public final class KmsProvider implements Provider {
     @Override
     public boolean isCurrent(byte[] stored) {
         try {
-            return message(stored).getKeyId().equals(writeKey().encrypted.getKeyId());
+            return parseMessage(stored).getKeyId().equals(writeKey().encrypted.getKeyId());
         } catch (GeneralSecurityException e) {
             return true;
         }
@@ -102,7 +102,7 @@ public final class KmsProvider implements Provider {
         plugin.close();
     }
 
-    private EncryptedObject message(byte[] stored) throws GeneralSecurityException {
+    private EncryptedObject parseMessage(byte[] stored) throws GeneralSecurityException {
         try {
             return EncryptedObject.parser().parseFrom(stored, prefix.length, stored.length - prefix.length);
         } catch (IOException e) {
@@ -114,7 +114,7 @@ public final class KmsProvider implements Provider {
         ByteString encrypted = message.getEncryptedDekSource();
         DataKey key = keyCache.get(encrypted);
         if (key == null) {
-            key = DataKey.of(plugin.decrypt(message), message.getEncryptedDekSourceType() == SEED);
+            key = DataKey.of(plugin.decrypt(message), message.getEncryptedDekSourceType() == SEED_SOURCE_TYPE);
             keyCache.put(encrypted, key);
         }
         return key;
@@ -125,7 +125,7 @@ public final class KmsProvider implements Provider {
         try {
             WriteKey existing = writeKey;
             long now = System.nanoTime();
-            if (existing != null && now - existing.since < STATUS_INTERVAL_NANOS) {
+            if (existing != null && now - existing.confirmedAt < STATUS_INTERVAL_NANOS) {
                 return existing;
             }
             WriteKey next;

@@ -21,7 +21,7 @@ final class SecretboxProvider implements Provider {
     private static final int TAG_LENGTH = 16;
 
     /** The length of the Poly1305 key, which is taken from the start of the key stream. */
-    private static final int TAG_KEY = 32;
+    private static final int MAC_KEY_LENGTH = 32;
 
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -81,8 +81,8 @@ final class SecretboxProvider implements Provider {
     }
 
     private static Poly1305 mac(XSalsa20Engine stream) {
-        byte[] tagKey = new byte[TAG_KEY];
-        stream.processBytes(tagKey, 0, TAG_KEY, tagKey, 0);
+        byte[] tagKey = new byte[MAC_KEY_LENGTH];
+        stream.processBytes(tagKey, 0, MAC_KEY_LENGTH, tagKey, 0);
         Poly1305 mac = new Poly1305();
         mac.init(new KeyParameter(tagKey));
         return mac;

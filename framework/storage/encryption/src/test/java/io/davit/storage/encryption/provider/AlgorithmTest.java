@@ -71,7 +71,7 @@ class AlgorithmTest {
     }
 
     @Test
-    void aValueUnderAnotherKeyOfTheStoreIsRejected() throws Exception {
+    void rejectsAValueMovedToAnotherStorageKey() throws Exception {
         Provider provider = provider(Algorithm.AESGCM);
         byte[] stored = provider.encrypt(ASSOCIATED_DATA, VALUE.getBytes(UTF_8));
 

@@ -21,16 +21,16 @@ enum EtcdErrorKind {
     /** The revision has been compacted. */
     COMPACTED,
     /** The revision does not exist yet. */
-    FUTURE,
+    FUTURE_REVISION,
     /** The database has reached its quota: only reads and deletions work. Writes that were committed before the alarm are applied despite the error. */
-    FULL,
+    NO_SPACE,
     BUSY,
     TOO_LARGE,
     /** The request was not applied, and may succeed later or on another member. */
-    NOT_DONE,
+    NOT_APPLIED,
     /** There was no response, so the request may have been applied. */
-    UNANSWERED,
-    REFUSED;
+    NO_RESPONSE,
+    REJECTED;
 
     private static final String QUOTA_REACHED =
             "etcd is full: it accepts only deletions until its history is compacted, its members are"
@@ -40,50 +40,50 @@ enum EtcdErrorKind {
         Status status = e.getStatus();
         String text = status.getDescription() == null ? "" : status.getDescription();
         return switch (status.getCode()) {
-            case OUT_OF_RANGE -> text.contains("compacted") ? COMPACTED : FUTURE;
+            case OUT_OF_RANGE -> text.contains("compacted") ? COMPACTED : FUTURE_REVISION;
             case RESOURCE_EXHAUSTED ->
-                text.contains("space exceeded") ? FULL : text.contains("larger than max") ? TOO_LARGE : BUSY;
-            case INVALID_ARGUMENT -> text.contains("too large") ? TOO_LARGE : REFUSED;
+                text.contains("space exceeded") ? NO_SPACE : text.contains("larger than max") ? TOO_LARGE : BUSY;
+            case INVALID_ARGUMENT -> text.contains("too large") ? TOO_LARGE : REJECTED;
             case UNAVAILABLE ->
                 // A cluster reports itself unhealthy for a few seconds after a membership change.
-                text.contains("no leader") || text.contains("unhealthy cluster") || neverArrived(status.getCause())
-                        ? NOT_DONE
-                        : UNANSWERED;
-            case DEADLINE_EXCEEDED, CANCELLED, UNKNOWN, INTERNAL, ABORTED -> UNANSWERED;
-            default -> REFUSED;
+                text.contains("no leader") || text.contains("unhealthy cluster") || isConnectFailure(status.getCause())
+                        ? NOT_APPLIED
+                        : NO_RESPONSE;
+            case DEADLINE_EXCEEDED, CANCELLED, UNKNOWN, INTERNAL, ABORTED -> NO_RESPONSE;
+            default -> REJECTED;
         };
     }
 
     /** Returns whether a read should be retried. */
-    boolean passes() {
-        return this == NOT_DONE || this == UNANSWERED;
+    boolean isRetriable() {
+        return this == NOT_APPLIED || this == NO_RESPONSE;
     }
 
-    StoreException explain(URI member, StatusRuntimeException e, boolean write) {
+    StoreException toStoreException(URI member, StatusRuntimeException e, boolean write) {
         String reason = Member.describe(e.getStatus());
         return switch (this) {
-            case COMPACTED, FUTURE -> new RevisionRefusedException(this == COMPACTED, e);
-            case FULL ->
+            case COMPACTED, FUTURE_REVISION -> new RevisionRefusedException(this == COMPACTED, e);
+            case NO_SPACE ->
                 write ? UnknownOutcomeException.ambiguousError(QUOTA_REACHED, e) : new StoreException(QUOTA_REACHED, e);
             case BUSY -> UnavailableException.overloaded("etcd is overloaded: try again (" + reason + ")", e);
             case TOO_LARGE -> new StoreException("the value exceeds etcd's --max-request-bytes", e);
-            case NOT_DONE -> UnavailableException.unreachable(unreachable(member, reason), e);
-            case UNANSWERED ->
+            case NOT_APPLIED -> UnavailableException.unreachable(unreachableMessage(member, reason), e);
+            case NO_RESPONSE ->
                 write
                         ? new UnknownOutcomeException(
                                 "the etcd write timed out and may have been applied: read the object before you retry ("
                                         + reason + ")",
                                 e)
-                        : UnavailableException.unreachable(unreachable(member, reason), e);
-            case REFUSED -> new StoreException("etcd at " + member + " rejected the request: " + reason, e);
+                        : UnavailableException.unreachable(unreachableMessage(member, reason), e);
+            case REJECTED -> new StoreException("etcd at " + member + " rejected the request: " + reason, e);
         };
     }
 
-    private static String unreachable(URI member, String reason) {
+    private static String unreachableMessage(URI member, String reason) {
         return "etcd is not responding at " + member + ": " + reason;
     }
 
-    private static boolean neverArrived(@Nullable Throwable cause) {
+    private static boolean isConnectFailure(@Nullable Throwable cause) {
         for (Throwable each = cause; each != null; each = each.getCause()) {
             if (each instanceof ConnectException
                     || each instanceof UnknownHostException

@@ -102,7 +102,10 @@ public final class Members implements AutoCloseable {
     public <Q, A> Iterator<A> stream(MethodDescriptor<Q, A> method, Q request) {
         Member member = current();
         return member.stream(
-                method, request, CallOptions.DEFAULT, e -> EtcdErrorKind.of(e).explain(member.url(), e, false));
+                method,
+                request,
+                CallOptions.DEFAULT,
+                e -> EtcdErrorKind.of(e).toStoreException(member.url(), e, false));
     }
 
     private <Q, A> A call(MethodDescriptor<Q, A> method, Q request, Duration timeout, boolean write) {
@@ -119,17 +122,17 @@ public final class Members implements AutoCloseable {
             } catch (StatusRuntimeException e) {
                 EtcdErrorKind etcdErrorKind = EtcdErrorKind.of(e);
                 boolean interrupted = Thread.currentThread().isInterrupted();
-                if (etcdErrorKind.passes() && !interrupted) {
+                if (etcdErrorKind.isRetriable() && !interrupted) {
                     leave(member);
                 }
-                boolean retriable = etcdErrorKind == EtcdErrorKind.NOT_DONE
-                        || (etcdErrorKind == EtcdErrorKind.UNANSWERED && !write);
+                boolean retriable = etcdErrorKind == EtcdErrorKind.NOT_APPLIED
+                        || (etcdErrorKind == EtcdErrorKind.NO_RESPONSE && !write);
                 boolean late = isUnresponsive() || System.nanoTime() - startTime > maxNanos;
                 if (closed) {
-                    throw closedException(e, write && etcdErrorKind == EtcdErrorKind.UNANSWERED);
+                    throw closedException(e, write && etcdErrorKind == EtcdErrorKind.NO_RESPONSE);
                 }
                 if (interrupted || !retriable || late) {
-                    throw etcdErrorKind.explain(member.url(), e, write);
+                    throw etcdErrorKind.toStoreException(member.url(), e, write);
                 }
                 LockSupport.parkNanos(delay.toNanos());
                 delay = delay.multipliedBy(2).compareTo(MAX_BACKOFF) < 0 ? delay.multipliedBy(2) : MAX_BACKOFF;

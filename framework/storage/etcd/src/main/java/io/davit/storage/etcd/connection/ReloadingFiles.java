@@ -24,7 +24,7 @@ final class ReloadingFiles<T> {
     private final List<Path> files;
     private final Reader<T> reader;
     private T value;
-    private List<FileTime> read;
+    private List<FileTime> loadedTimes;
 
     interface Reader<T> {
         T read() throws IOException, GeneralSecurityException;
@@ -37,7 +37,7 @@ final class ReloadingFiles<T> {
         this.files = files;
         this.reader = reader;
         try {
-            this.read = times();
+            this.loadedTimes = modificationTimes();
             this.value = reader.read();
         } catch (IOException | GeneralSecurityException | PkiException e) {
             throw new StoreException("cannot use " + files + " for etcd: " + describe(e), e);
@@ -46,10 +46,10 @@ final class ReloadingFiles<T> {
 
     synchronized T get() {
         try {
-            List<FileTime> now = times();
-            if (!now.equals(read)) {
+            List<FileTime> now = modificationTimes();
+            if (!now.equals(loadedTimes)) {
                 value = reader.read();
-                read = now;
+                loadedTimes = now;
             }
         } catch (IOException | GeneralSecurityException | PkiException e) {
             LOG.log(
@@ -61,7 +61,7 @@ final class ReloadingFiles<T> {
         return value;
     }
 
-    private List<FileTime> times() throws IOException {
+    private List<FileTime> modificationTimes() throws IOException {
         List<FileTime> times = new ArrayList<>();
         for (Path file : files) {
             times.add(Files.getLastModifiedTime(file));

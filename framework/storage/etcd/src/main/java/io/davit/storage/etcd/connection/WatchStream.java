@@ -63,7 +63,7 @@ public final class WatchStream implements AutoCloseable {
         try {
             stream.reliableProgress = EtcdVersion.of(member.version(TIMEOUT)).hasReliableProgressNotify();
         } catch (StatusRuntimeException e) {
-            throw EtcdErrorKind.of(e).explain(member.url(), e, false);
+            throw EtcdErrorKind.of(e).toStoreException(member.url(), e, false);
         }
         stream.start(WatchRequest.newBuilder()
                 .setCreateRequest(WatchCreateRequest.newBuilder()
@@ -148,7 +148,7 @@ public final class WatchStream implements AutoCloseable {
         @Override
         public void onError(Throwable failure) {
             StoreException cause = failure instanceof StatusRuntimeException rejection
-                    ? EtcdErrorKind.of(rejection).explain(member.url(), rejection, false)
+                    ? EtcdErrorKind.of(rejection).toStoreException(member.url(), rejection, false)
                     : new StoreException("the etcd watch failed: " + failure.getMessage(), failure);
             terminate(cause);
         }

@@ -63,7 +63,7 @@ public final class Membership implements AutoCloseable {
      * @return false if the cluster already has a learner, since etcd allows only one
      */
     public boolean addLearner(URI peer) {
-        return isDone(
+        return tryChange(
                 "too many learner members",
                 () -> members.write(
                         ClusterGrpc.getMemberAddMethod(),
@@ -75,7 +75,7 @@ public final class Membership implements AutoCloseable {
 
     /** Promotes a learner to a voting member; returns false if it has not caught up yet. */
     public boolean promote(long id) {
-        return isDone(
+        return tryChange(
                 "in sync with leader",
                 () -> members.write(
                         ClusterGrpc.getMemberPromoteMethod(),
@@ -92,7 +92,7 @@ public final class Membership implements AutoCloseable {
     /**
      * @param later the part of etcd's error message that means the change must be retried later
      */
-    private static boolean isDone(String later, Runnable change) {
+    private static boolean tryChange(String later, Runnable change) {
         try {
             change.run();
             return true;

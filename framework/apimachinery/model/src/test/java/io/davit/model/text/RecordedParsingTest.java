@@ -1,0 +1,117 @@
+package io.davit.model.text;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.model.json.Json;
+import io.davit.model.name.Ip;
+import io.davit.model.name.IpFault;
+import io.davit.model.quantity.Quantity;
+import io.davit.model.text.Timestamp.Form;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.format.DateTimeFormatter;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+
+/** Every reader of a text beside the one of Go that Kubernetes has for it: {@code texts.tsv} has its answers. */
+class RecordedParsingTest {
+
+    private interface Parser {
+        JsonNode of(String text) throws UnreadableException;
+    }
+
+    @TestFactory
+    List<DynamicTest> parsesLikeGo() throws IOException {
+        try (InputStream file =
+                Objects.requireNonNull(RecordedParsingTest.class.getResourceAsStream("/texts.tsv"), "texts.tsv")) {
+            return new String(file.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.startsWith("#"))
+                    .map(line -> line.split("\t", -1))
+                    .map(parts -> DynamicTest.dynamicTest(parts[0] + " " + parts[1], () -> check(parts)))
+                    .toList();
+        }
+    }
+
+    private static void check(String[] parts) {
+        String text = Json.parse(parts[1]).stringValue();
+        String rest = String.join("\t", Arrays.asList(parts).subList(2, parts.length));
+        assertThat(read(parts, text)).isEqualTo(rest);
+    }
+
+    private static String read(String[] parts, String text) {
+        return switch (parts[0]) {
+            case "time SECONDS" -> resultOf(text, each -> time(Timestamp.parse(each, Form.SECONDS)));
+            case "time MICROS" -> resultOf(text, each -> time(Timestamp.parse(each, Form.MICROS)));
+            case "time DATE" -> resultOf(text, each -> time(Timestamp.parse(each, Form.DATE)));
+            case "date-time value" -> resultOf(text, each -> time(Timestamp.parseDateTime(each)));
+            case "duration" ->
+                resultOf(text, each -> number(Durations.parse(each).toNanos()));
+            case "duration format" ->
+                resultOf(text, each -> number(Durations.parseFreely(each).toNanos()));
+            case "url" -> resultOf(text, each -> parts(Url.parse(each)));
+            case "url request" ->
+                resultOf(text, each -> {
+                    Url.parseRequest(each);
+                    return Json.parse("true");
+                });
+            case "mail" -> (MailAddress.isOne(text) ? "=" : "!");
+            case "ip" -> ip(text);
+            case "quantity" -> whole(Quantity.parse(text)).toString();
+            case "quantity sum" -> {
+                Quantity other = Quantity.parse(Json.parse(parts[2]).stringValue());
+                ArrayNode all = whole(Quantity.parse(text).plus(other));
+                all.addAll(whole(Quantity.parse(text).minus(other)));
+                yield parts[2] + "\t" + all;
+            }
+            default -> throw new IllegalArgumentException(parts[0]);
+        };
+    }
+
+    private static String resultOf(String text, Parser reading) {
+        try {
+            return "=\t" + reading.of(text);
+        } catch (UnreadableException e) {
+            return "!\t" + Json.text(Json.parse(Json.quote(e.message())));
+        }
+    }
+
+    private static JsonNode time(Timestamp time) {
+        return Json.object()
+                .stringNode(DateTimeFormatter.ISO_INSTANT.format(time.instant()).replaceAll("(\\.[0-9]*?)0+Z$", "$1Z"));
+    }
+
+    private static JsonNode number(long value) {
+        return Json.object().numberNode(value);
+    }
+
+    private static JsonNode parts(Url url) {
+        return Json.array()
+                .add(url.scheme())
+                .add(url.user())
+                .add(url.host())
+                .add(url.hostname())
+                .add(url.port())
+                .add(url.escapedPath())
+                .add(Objects.requireNonNullElse(url.query(), ""))
+                .add(url.fragment())
+                .add(url.text());
+    }
+
+    private static String ip(String text) {
+        Ip ip = Ip.standard(text);
+        return ip == null ? "!\t" + Json.quote(IpFault.of(text)) : "=\t" + Json.quote(ip.toString());
+    }
+
+    private static ArrayNode whole(Quantity quantity) {
+        OptionalLong number = quantity.wholeNumber();
+        return Json.array().add(number.orElse(0)).add(number.isPresent());
+    }
+}

@@ -1,0 +1,281 @@
+package io.davit.patch.managed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Stories of several writers and one object. */
+class ApplyScenariosTest {
+
+    private static final String STRING_SCHEMA = "{'type':'string'}";
+    private static final String SCHEMA = "{'type':'object','properties':{"
+            + "'a':" + STRING_SCHEMA + ",'b':" + STRING_SCHEMA + ",'n':{'type':'integer'},"
+            + "'map':{'type':'object','additionalProperties':" + STRING_SCHEMA + "},"
+            + "'whole':{'type':'object','x-kubernetes-map-type':'atomic','additionalProperties':" + STRING_SCHEMA + "},"
+            + "'list':{'type':'array','items':" + STRING_SCHEMA + "},"
+            + "'set':{'type':'array','x-kubernetes-list-type':'set','items':" + STRING_SCHEMA + "},"
+            + "'ports':{'type':'array','x-kubernetes-list-type':'map','x-kubernetes-list-map-keys':['port','protocol'],"
+            + "'items':{'type':'object','properties':{'port':{'type':'integer'},'protocol':{'type':'string','default':'TCP'},"
+            + "'name':" + STRING_SCHEMA + "}}},"
+            + "'free':{'type':'object','x-kubernetes-preserve-unknown-fields':true},"
+            + "'any':{'x-kubernetes-preserve-unknown-fields':true}}}";
+
+    private final ApplyScenario story = ApplyScenario.of(SCHEMA);
+
+    @Test
+    void theApplierOwnsTheAppliedFields() {
+        story.applies("one", "{'a':'1','map':{'x':'1'},'set':['p'],'ports':[{'port':80}]}")
+                .assertSpec("{'a':'1','map':{'x':'1'},'set':['p'],'ports':[{'port':80}]}")
+                .assertOwners(
+                        "one Apply: a map.x ports[port=80,protocol=\"TCP\"] ports[port=80,protocol=\"TCP\"].port set[=\"p\"]");
+    }
+
+    @Test
+    void equalValuesAreSharedAndOtherValuesConflict() {
+        story.applies("one", "{'a':'1','b':'1'}")
+                .applies("two", "{'a':'1'}")
+                .assertOwners("one Apply: a b", "two Apply: a");
+
+        assertThat(story.applyError("two", "{'a':'2'}"))
+                .isEqualTo("Apply failed with 1 conflict: conflict with \"one\": .spec.a");
+        assertThat(story.applyError("three", "{'a':'2','b':'2'}"))
+                .isEqualTo("Apply failed with 3 conflicts: conflicts with \"one\":\n- .spec.a\n- .spec.b\n"
+                        + "conflicts with \"two\":\n- .spec.a");
+        story.assertSpec("{'a':'1','b':'1'}").assertOwners("one Apply: a b", "two Apply: a");
+    }
+
+    @Test
+    void forceTransfersOwnership() {
+        story.applies("one", "{'a':'1','b':'1'}")
+                .forceApplies("two", "{'a':'2'}")
+                .assertSpec("{'a':'2','b':'1'}")
+                .assertOwners("one Apply: b", "two Apply: a")
+                .forceApplies("two", "{'a':'2','b':'2'}")
+                .assertOwners("two Apply: a b");
+    }
+
+    @Test
+    void prunesOmittedFieldsUnlessAnotherManagerOwnsThem() {
+        story.applies("one", "{'a':'1','b':'1','map':{'x':'1','y':'1'},'set':['p','q']}")
+                .applies("two", "{'b':'1','map':{'y':'1'},'set':['q','r']}")
+                .applies("one", "{}")
+                .assertSpec("{'b':'1','map':{'y':'1'},'set':['q','r']}")
+                .assertOwners("one Apply: .spec", "two Apply: b map.y set[=\"q\"] set[=\"r\"]")
+                .applies("two", "{}")
+                .assertOwners("one Apply: .spec", "two Apply: .spec");
+        assertThat(story.object().path("spec").isEmpty()).isTrue();
+    }
+
+    @Test
+    void keepsMapKeysAddedByAnUpdater() {
+        story.applies("one", "{'map':{'x':'1'},'ports':[{'port':80}]}")
+                .updates("up", "{'map':{'x':'1','y':'2'},'ports':[{'port':80,'name':'n'},{'port':81}]}")
+                .assertOwners(
+                        "one Apply: map.x ports[port=80,protocol=\"TCP\"] ports[port=80,protocol=\"TCP\"].port",
+                        "up Update: map.y ports[port=81,protocol=\"TCP\"] ports[port=80,protocol=\"TCP\"].name"
+                                + " ports[port=81,protocol=\"TCP\"].port")
+                .applies("one", "{}")
+                // an element goes with whoever applied it, also where somebody else has written into it
+                .assertSpec("{'map':{'y':'2'},'ports':[{'port':81}]}");
+    }
+
+    @Test
+    void anUpdateTakesOwnershipOfChangedFields() {
+        story.applies("one", "{'a':'1','b':'1','set':['p','q']}")
+                .updates("up", "{'a':'2','b':'1','set':['p']}")
+                .assertOwners("one Apply: b set[=\"p\"]", "up Update: a");
+        assertThat(story.applyError("one", "{'a':'1'}"))
+                .isEqualTo("Apply failed with 1 conflict: conflict with \"up\" using v1: .spec.a");
+    }
+
+    @Test
+    void atomicValuesAreOwnedAsAUnit() {
+        story.applies("one", "{'whole':{'x':'1'},'list':['p']}").assertOwners("one Apply: list whole");
+        assertThat(story.applyError("two", "{'whole':{'y':'1'},'list':['p','q']}"))
+                .contains("- .spec.list\n- .spec.whole");
+        story.forceApplies("two", "{'whole':{'y':'1'},'list':['q']}").assertSpec("{'whole':{'y':'1'},'list':['q']}");
+    }
+
+    @Test
+    void keyedListItemsAreOwnedByTheirApplier() {
+        story.applies("one", "{'ports':[{'port':80,'name':'web'},{'port':53,'protocol':'UDP'}]}")
+                .applies("two", "{'ports':[{'port':443},{'port':80}]}")
+                .assertSpec("{'ports':[{'port':443},{'port':80,'name':'web'},{'port':53,'protocol':'UDP'}]}")
+                .applies("one", "{'ports':[]}")
+                .assertSpec("{'ports':[{'port':443},{'port':80}]}");
+    }
+
+    @Test
+    void sharedItemsFollowTheAppliedOrder() {
+        story.applies("one", "{'set':['a','b','c','d']}")
+                .applies("two", "{'set':['d','x','b','y']}")
+                .assertSpec("{'set':['a','c','d','x','b','y']}");
+    }
+
+    @Test
+    void rejectsDuplicateItemsInAnApplyButNotInTheLiveObject() {
+        assertThat(story.applyError("one", "{'set':['a','a']}"))
+                .endsWith(".spec.set: duplicate entries for key [=\"a\"]");
+
+        story.updates("up", "{'set':['a','a','b'],'ports':[{'port':80},{'port':80,'name':'n'}]}")
+                .assertOwners("up Update: .spec ports set ports[port=80,protocol=\"TCP\"] set[=\"a\"] set[=\"b\"]")
+                .applies("one", "{'set':['b','c']}")
+                .assertSpec("{'set':['a','a','b','c'],'ports':[{'port':80},{'port':80,'name':'n'}]}")
+                .forceApplies("one", "{'set':['a']}")
+                .assertSpec("{'set':['a','b'],'ports':[{'port':80},{'port':80,'name':'n'}]}");
+    }
+
+    @Test
+    void unknownFieldsAndWrongTypesAreRejectedAsAWhole() {
+        assertThat(story.applyError("one", "{'unknown':'x'}"))
+                .isEqualTo("failed to create typed patch object (/thing; /v1, Kind=Thing): .spec.unknown: field not"
+                        + " declared in schema");
+        assertThat(story.applyError("one", "{'n':'x','map':{'k':1},'ports':[{'port':80,'extra':1}],'list':{}}"))
+                .contains(
+                        ".spec.n: expected numeric",
+                        ".spec.map.k: expected string, got &value.valueUnstructured{Value:1}",
+                        ".spec.list: expected list")
+                .contains(".spec.ports[port=80,protocol=\"TCP\"].extra: field not declared in schema");
+        assertThat(story.applyError("one", "{'ports':[{'protocol':1}]}")).contains("protocol: expected string");
+        assertThat(story.applyError("one", "{'ports':[null]}")).contains("may not have a null element");
+        assertThat(story.applyError("one", "{'set':[{}]}")).contains("has an element that's a map type");
+        assertThat(story.object()).isEmpty();
+    }
+
+    @Test
+    void schemalessMapsAreGranularAndListsAtomic() {
+        story.applies("one", "{'free':{'a':{'b':[1]},'e':{}},'any':{'x':1}}")
+                .assertOwners("one Apply: any.x free.a free.e free.a.b")
+                .applies("two", "{'free':{'a':{'c':null}}}")
+                .assertSpec("{'free':{'a':{'b':[1],'c':null},'e':{}},'any':{'x':1}}")
+                .forceApplies("two", "{'any':'text'}")
+                .assertSpec("{'free':{'a':{'b':[1]},'e':{}},'any':'text'}")
+                .assertOwners("one Apply: free.a free.e free.a.b", "two Apply: any");
+    }
+
+    @Test
+    void emptyAndNullContainersAreOwnedAndRemoveNothing() {
+        story.applies("one", "{'map':{'x':'1'}}")
+                .applies("two", "{'map':{}}")
+                .applies("three", "{'map':null}")
+                .assertSpec("{'map':{'x':'1'}}")
+                .assertOwners("one Apply: map.x", "two Apply: map", "three Apply: map");
+    }
+
+    @Test
+    void anIdenticalApplyIsANoOp() {
+        story.applies("one", "{'a':'1','set':['p']}");
+        var before = story.object().deepCopy();
+
+        story.applies("one", "{'set':['p'],'a':'1'}");
+
+        assertThat(story.object()).isEqualTo(before);
+    }
+
+    @Test
+    void aManagerThatOnlySharesFieldsHasNoTimestamp() {
+        story.applies("one", "{'a':'1'}").applies("two", "{'a':'1'}");
+        assertThat(story.managers()).containsExactly("two Apply v1 -: a", "one Apply v1 01: a");
+
+        story.forceApplies("two", "{'a':'2'}").applies("one", "{'a':'2','b':'1'}");
+        assertThat(story.managers()).containsExactly("two Apply v1 03: a", "one Apply v1 04: a b");
+    }
+
+    @Test
+    void updatesAreUntrackedUntilTheFirstApply() {
+        story.updates("up", "{'a':'1','b':'1'}")
+                .assertOwners("up Update: .spec a b")
+                .setsManagedFields("up", "[{}]")
+                .assertOwners()
+                .updates("up", "{'a':'2','b':'1'}")
+                .assertOwners();
+        assertThat(story.applyError("one", "{'a':'3'}"))
+                .isEqualTo("Apply failed with 1 conflict: conflict with \"before-first-apply\" using v1: .spec.a");
+        story.applies("one", "{'a':'2'}").assertOwners("before-first-apply Update: .spec a b", "one Apply: a");
+    }
+
+    @Test
+    void acceptsEditedManagedFieldsAndIgnoresMalformedOnes() {
+        story.applies("one", "{'a':'1','b':'1'}")
+                .setsManagedFields(
+                        "up",
+                        "[{'manager':'two','operation':'Apply','apiVersion':'v1','fieldsType':'FieldsV1','fieldsV1':{'f:spec':{'f:a':{}}}}]")
+                .assertOwners("two Apply: a")
+                .setsManagedFields(
+                        "up",
+                        "[{'manager':'three','operation':'Steal','apiVersion':'v1','fieldsType':'FieldsV1','fieldsV1':{}}]")
+                .assertOwners("two Apply: a")
+                .setsManagedFields(
+                        "up",
+                        "[{'manager':'three','operation':'Apply','apiVersion':'v9','fieldsType':'FieldsV1','fieldsV1':{'f:spec':{}}}]")
+                .assertOwners();
+    }
+
+    @Test
+    void onlyUpdatersAreTrackedPerApiVersion() {
+        ApplyScenario versions = ApplyScenario.of(
+                Map.of(
+                        "v1",
+                        SCHEMA,
+                        "v2",
+                        SCHEMA.replace(
+                                "'set':{'type':'array','x-kubernetes-list-type':'set'", "'set':{'type':'array'")),
+                "v1");
+        versions.apply("one", "v2", "{'a':'1','b':'1','set':['p']}", false);
+        assertThat(versions.managers()).containsExactly("one Apply v2 01: a b set");
+        assertThat(versions.applyError("two", "{'set':['q']}"))
+                .isEqualTo("Apply failed with 1 conflict: conflict with \"one\": .spec.set");
+
+        versions.apply("one", "v1", "{'a':'1','set':['p']}", false)
+                .assertSpec("{'a':'1','set':['p']}")
+                .assertOwners("one Apply: a set[=\"p\"]")
+                .update("up", "v1", "{'a':'1','b':'1','set':['p']}")
+                .update("up", "v2", "{'a':'1','b':'1','n':1,'set':['p']}");
+        assertThat(versions.managers())
+                .containsExactly("one Apply v1 03: a set[=\"p\"]", "up Update v1 04: b", "up Update v2 05: n");
+    }
+
+    @Test
+    void dropsManagersOfRemovedVersions() {
+        ApplyScenario versions = ApplyScenario.of(Map.of("v1", SCHEMA, "v2", SCHEMA), "v1");
+        versions.apply("one", "v2", "{'a':'1','b':'1'}", false);
+
+        versions.withSchema(SCHEMA)
+                .applies("two", "{'a':'2'}")
+                .assertSpec("{'a':'2','b':'1'}")
+                .assertOwners("two Apply: a");
+    }
+
+    @Test
+    void migratesOwnershipFromGranularToAtomic() {
+        story.applies("one", "{'map':{'x':'1'},'set':['p']}").applies("two", "{'map':{'y':'1'}}");
+        ApplyScenario changed = story.withSchema(SCHEMA.replace("'map':{", "'map':{'x-kubernetes-map-type':'atomic',")
+                .replace("'x-kubernetes-list-type':'set'", "'x-kubernetes-list-type':'atomic'"));
+
+        changed.applies("two", "{'map':{'x':'1','y':'1'},'a':'1'}")
+                .assertOwners("one Apply: map set", "two Apply: a map");
+    }
+
+    @Test
+    void migratesOwnershipFromAtomicToGranular() {
+        story.applies("one", "{'whole':{'x':'1'}}");
+        ApplyScenario changed = story.withSchema(SCHEMA.replace("'x-kubernetes-map-type':'atomic',", ""));
+
+        changed.applies("two", "{'whole':{'x':'2'}}")
+                .assertSpec("{'whole':{'x':'2'}}")
+                .assertOwners("one Apply: whole", "two Apply: whole.x");
+    }
+
+    @Test
+    void mergesTheOldestUpdateEntries() {
+        StringBuilder map = new StringBuilder("{'map':{");
+        for (int i = 0; i < 13; i++) {
+            map.append(i == 0 ? "" : ",").append("'k").append((char) ('a' + i)).append("':'1'");
+            story.updates("up" + (char) ('a' + i), map + "}}");
+        }
+        assertThat(story.managers())
+                .hasSize(10)
+                .anyMatch(m -> m.equals("ancient-changes Update v1 04: .spec map map.ka map.kb map.kc map.kd"));
+    }
+}

@@ -1,0 +1,65 @@
+package io.davit.apiserver;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.registry.metrics.FlowMetrics;
+import java.time.Duration;
+import java.util.concurrent.atomic.LongAdder;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.logging.LogLevel;
+import org.springframework.boot.logging.LoggerConfiguration;
+import org.springframework.boot.logging.LoggingSystem;
+import reactor.netty.http.HttpResources;
+
+/** Tests and development start a server inside another Spring Boot application. */
+class HostApplicationIsolationTest {
+
+    private static final String WEB_APPLICATION_TYPE = "spring.main.web-application-type";
+
+    @Test
+    void doesNotStartTheApplicationsWebServer() {
+        assertThat(new SpringApplication(Object.class).getWebApplicationType()).isEqualTo(WebApplicationType.NONE);
+    }
+
+    @Test
+    void doesNotReadTheConfigurationOfTheApplication() throws Exception {
+        System.setProperty(WEB_APPLICATION_TYPE, "none");
+        try (LocalServer server = LocalServer.start()) {
+            assertThat(readinessStatus(server)).isEqualTo(200);
+        } finally {
+            System.clearProperty(WEB_APPLICATION_TYPE);
+        }
+    }
+
+    @Test
+    void survivesDisposalOfTheApplicationsEventLoops() throws Exception {
+        try (LocalServer server = LocalServer.start()) {
+            HttpResources.disposeLoopsAndConnectionsLater(Duration.ZERO, Duration.ofSeconds(5))
+                    .block();
+
+            assertThat(readinessStatus(server)).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void doesNotReconfigureLoggingOrMetrics() {
+        LoggingSystem logging = LoggingSystem.get(HostApplicationIsolationTest.class.getClassLoader());
+        LongAdder seats = FlowMetrics.SEATS.withLabels("leader-election");
+        LocalServer.start().close();
+        logging.setLogLevel("com.example", LogLevel.TRACE);
+        long before = seats.sum();
+
+        LocalServer.start().close();
+
+        assertThat(logging.getLoggerConfiguration("com.example"))
+                .extracting(LoggerConfiguration::getConfiguredLevel)
+                .isEqualTo(LogLevel.TRACE);
+        assertThat(seats.sum()).isEqualTo(before).isZero();
+    }
+
+    private static int readinessStatus(LocalServer server) throws Exception {
+        return server.send("GET", "/readyz", "", "").statusCode();
+    }
+}

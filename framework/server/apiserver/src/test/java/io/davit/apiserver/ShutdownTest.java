@@ -1,0 +1,40 @@
+package io.davit.apiserver;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.Test;
+
+/** What clients see of a server that stops. */
+class ShutdownTest {
+
+    @Test
+    void endsWatchesWithTheLastChunk() throws Exception {
+        LocalServer server = LocalServer.start();
+        try (SSLSocket watch = watch(server)) {
+            long startTime = System.nanoTime();
+            server.close();
+
+            String all = new String(watch.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            assertThat(all).endsWith("\r\n0\r\n\r\n");
+            assertThat(Duration.ofNanos(System.nanoTime() - startTime)).isLessThan(Duration.ofSeconds(3));
+        }
+    }
+
+    /** An open watch, of which the head and the first event have come. */
+    private static SSLSocket watch(LocalServer server) throws Exception {
+        SSLSocket socket = (SSLSocket) server.tls().getSocketFactory().createSocket("127.0.0.1", server.port());
+        String request = "GET /api/v1/namespaces?watch=true HTTP/1.1\r\nHost: davit\r\nAuthorization: Bearer "
+                + LocalServer.ADMIN_TOKEN + "\r\n\r\n";
+        socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+        InputStream in = socket.getInputStream();
+        StringBuilder seen = new StringBuilder();
+        while (seen.indexOf("\"ADDED\"") < 0) {
+            seen.append((char) in.read());
+        }
+        return socket;
+    }
+}

@@ -1,0 +1,164 @@
+package io.davit.apiserver.replicas;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.await.Await;
+import io.davit.storage.StoreException;
+import io.davit.storage.etcd.EtcdOptions;
+import io.davit.storage.etcd.EtcdStore;
+import io.davit.storage.etcd.LocalEtcd;
+import io.davit.storage.etcd.NeedsEtcd;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Clients of three servers on one etcd, whatever fails meanwhile: all that they were told could have happened one after the other.
+ *
+ * <p>{@code -Ddavit.failover=long} repeats the failures for 5 minutes.
+ */
+@NeedsEtcd
+@Timeout(600)
+class ReplicaLinearizabilityTest {
+
+    private static final Duration DURATION =
+            "long".equals(System.getProperty("davit.failover")) ? Duration.ofMinutes(5) : Duration.ZERO;
+    private static final int SERVERS = 3;
+    private static final int CLIENTS = 6;
+
+    /** Before anything fails. */
+    private static final int INITIAL_WRITES = 100;
+
+    /** The writes between two faults. */
+    private static final int WRITES_BETWEEN_FAULTS = 20;
+
+    /** For longer than a server's Lease lasts. */
+    private static final Duration FREEZE_DURATION = Duration.ofSeconds(17);
+
+    @TempDir
+    Path tempDir;
+
+    @Test
+    void requestsAreLinearizableUnderFailures() throws Exception {
+        List<LocalEtcd> members = LocalEtcd.startCluster(3, tempDir);
+        try {
+            verify(members, (servers, store, clients) -> {
+                long end = System.nanoTime() + DURATION.toNanos();
+                do {
+                    injectFaults(servers, members, store, clients);
+                } while (System.nanoTime() < end);
+            });
+        } finally {
+            members.forEach(LocalEtcd::close);
+        }
+    }
+
+    @Test
+    void requestsAreLinearizableWhileEtcdIsFull() throws Exception {
+        try (LocalEtcd etcd = LocalEtcd.start(tempDir.resolve("etcd"), "--quota-backend-bytes=6000000")) {
+            verify(List.of(etcd), (servers, store, clients) -> {
+                fill(store);
+                Await.atMost(Duration.ofMinutes(2))
+                        .until(clients::rejected, rejected -> rejected >= WRITES_BETWEEN_FAULTS);
+            });
+        }
+    }
+
+    private interface Scenario {
+        void run(ForkedServers servers, EtcdStore store, Clients clients) throws InterruptedException;
+    }
+
+    private void verify(List<LocalEtcd> members, Scenario day) throws Exception {
+        URI[] urls = members.stream().map(LocalEtcd::url).toArray(URI[]::new);
+        Queue<String> problems = new ConcurrentLinkedQueue<>();
+        try (EtcdStore store = EtcdStore.open(EtcdOptions.at(urls));
+                ForkedServers servers = new ForkedServers(SERVERS, tempDir, urls);
+                RecordedHistory history = new RecordedHistory(store, "/registry/configmaps/default/");
+                ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            Clients clients = new Clients(servers);
+            PagingClient pagingClient = new PagingClient(servers, history, problems::add);
+            List<Future<?>> running = new ArrayList<>();
+            for (int i = 0; i < CLIENTS; i++) {
+                int number = i;
+                running.add(threads.submit(() -> {
+                    clients.run(number);
+                    return null;
+                }));
+            }
+            running.add(threads.submit(() -> {
+                pagingClient.run();
+                return null;
+            }));
+
+            clients.awaitWrites(INITIAL_WRITES);
+            day.run(servers, store, clients);
+
+            clients.stop();
+            pagingClient.stop();
+            for (Future<?> each : running) {
+                each.get();
+            }
+            System.out.printf(
+                    "histories: %d writes acknowledged, %d refused by a full etcd, %d lists in pages%n",
+                    clients.acknowledgedWrites(), clients.rejected(), pagingClient.lists());
+            assertThat(problems).isEmpty();
+            assertThat(clients.nonLinearizableKeys()).isEmpty();
+        }
+    }
+
+    /** One server is frozen until its Lease is over; the others have a bad time meanwhile. */
+    private static void injectFaults(ForkedServers servers, List<LocalEtcd> members, EtcdStore store, Clients clients)
+            throws InterruptedException {
+        long thaw = System.nanoTime() + FREEZE_DURATION.toNanos();
+        servers.freeze(2);
+
+        clients.awaitWrites(WRITES_BETWEEN_FAULTS);
+        servers.kill(0);
+        compact(store);
+        servers.start(0);
+
+        LocalEtcd leader =
+                members.stream().filter(LocalEtcd::isLeader).findFirst().orElseThrow();
+        leader.kill();
+        clients.awaitWrites(WRITES_BETWEEN_FAULTS);
+        leader.start();
+        leader.awaitReady();
+
+        members.getFirst().freeze();
+        clients.awaitWrites(WRITES_BETWEEN_FAULTS);
+        members.getFirst().thaw();
+        clients.awaitWrites(WRITES_BETWEEN_FAULTS);
+        compact(store);
+
+        Thread.sleep(Math.max(0, Duration.ofNanos(thaw - System.nanoTime()).toMillis()));
+        servers.thaw(2);
+        clients.awaitWrites(WRITES_BETWEEN_FAULTS);
+        // it ends where etcd has compacted what it missed
+        servers.restartIfExited(2);
+    }
+
+    private static void compact(EtcdStore store) {
+        store.catchUp();
+        store.compact(store.revision());
+    }
+
+    private static void fill(EtcdStore store) {
+        try {
+            for (int i = 0; i < 100; i++) {
+                store.compareAndSet("/registry/filling/" + i, 0, new byte[100_000]);
+            }
+        } catch (StoreException full) {
+            assertThat(full).hasMessageContaining("etcd is full");
+        }
+    }
+}

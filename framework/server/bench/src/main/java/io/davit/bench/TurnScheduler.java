@@ -1,0 +1,73 @@
+package io.davit.bench;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Phaser;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import reactor.core.publisher.Mono;
+
+/**
+ * Loads servers in alternating turns, so that changes in the machine's speed affect them equally. Each server has its
+ * own thread, and all threads must take the same sequence of turns.
+ */
+final class TurnScheduler {
+
+    private static final Duration ROUND_DURATION = Duration.ofSeconds(1);
+
+    private final Phaser rounds;
+    private final Lock turnLock = new ReentrantLock();
+    private final int servers;
+
+    TurnScheduler(int servers) {
+        this.servers = servers;
+        this.rounds = new Phaser(servers);
+    }
+
+    /** Waits until all servers have finished the previous round, and runs the step while the others are idle. */
+    <T> T runInTurn(Supplier<T> step) {
+        if (rounds.arriveAndAwaitAdvance() < 0) {
+            throw new BenchException("the benchmark was canceled");
+        }
+        turnLock.lock();
+        try {
+            return step.get();
+        } finally {
+            turnLock.unlock();
+        }
+    }
+
+    void run(Runnable step) {
+        runInTurn(() -> {
+            step.run();
+            return step;
+        });
+    }
+
+    /**
+     * Runs a {@link ClosedLoopLoad} in short turns. The CPU time includes what the server does between its turns, such as
+     * garbage collection and JIT compilation.
+     */
+    LoadResult load(ProcessUsage usage, int clients, Duration time, IntFunction<Mono<?>> request) {
+        long count = servers == 1 ? 1 : Math.max(1, time.dividedBy(ROUND_DURATION));
+        List<LoadResult> results = new ArrayList<>();
+        Duration cpuBefore = runInTurn(usage::cpu);
+        for (int turn = 0; turn < count; turn++) {
+            results.add(runInTurn(() -> ClosedLoopLoad.run(usage, clients, time.dividedBy(count), request)));
+        }
+        return LoadResult.sum(results, usage.cpu().minus(cpuBefore));
+    }
+
+    /** Lets the other servers continue without the calling thread's server. */
+    void leave() {
+        rounds.arriveAndDeregister();
+    }
+
+    /** Makes all further turns fail. */
+    void cancel() {
+        rounds.forceTermination();
+    }
+}

@@ -1,0 +1,45 @@
+package io.davit.registry.write;
+
+import io.davit.model.meta.Meta;
+import io.davit.model.name.GeneratedName;
+import java.time.Clock;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.UUID;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Sets the server-generated metadata of a new object: UID, creation timestamp and generated name. */
+final class MetadataInitializer {
+
+    private static final List<String> SERVER_FIELDS =
+            List.of("uid", "creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds", "selfLink");
+
+    private final Clock clock;
+
+    MetadataInitializer(Clock clock) {
+        this.clock = clock;
+    }
+
+    /**
+     * Clears the server-generated fields. A resourceVersion is kept, and rejected just before the object would be
+     * stored.
+     */
+    void wipeSystemFields(ObjectNode object) {
+        Meta.of(object).node().remove(SERVER_FIELDS);
+    }
+
+    void fillSystemFields(ObjectNode object) {
+        Meta meta = Meta.of(object);
+        ObjectNode node = meta.node();
+        node.put("uid", UUID.randomUUID().toString());
+        node.put("creationTimestamp", now());
+        if (meta.name().isEmpty() && !meta.generateName().isEmpty()) {
+            meta.name(GeneratedName.from(meta.generateName()));
+        }
+    }
+
+    /** Returns the current timestamp, with second precision. */
+    String now() {
+        return clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
+    }
+}

@@ -1,0 +1,131 @@
+package io.davit.registry.policy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.model.GroupVersionResource;
+import io.davit.model.json.Json;
+import io.davit.policy.MatchConstraints;
+import io.davit.policy.MatchedVersion;
+import io.davit.registry.Registry;
+import io.davit.registry.admission.Operation;
+import io.davit.registry.request.ResourceTarget;
+import io.davit.registry.resource.Body;
+import io.davit.registry.resource.ServedVersion;
+import io.davit.registry.write.WriteOptions;
+import io.davit.storage.memory.MemoryStore;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
+
+class MatchConstraintsTest {
+
+    private static final String HPA_V1 = """
+            {"matchPolicy":"%s","namespaceSelector":%s,"objectSelector":%s,"excludeResourceRules":%s,
+             "resourceRules":[{"operations":["CREATE","UPDATE"],"apiGroups":["autoscaling"],"apiVersions":["v1"],
+               "resources":["horizontalpodautoscalers"]}]}""";
+
+    private final MemoryStore store = MemoryStore.create();
+    private final Registry registry = Registry.open(store, Clock.systemUTC());
+
+    @AfterEach
+    void close() {
+        registry.close();
+        store.close();
+    }
+
+    @Test
+    void exactPolicyMatchesOnlyThatVersion() {
+        MatchConstraints exact = constraint("Exact", "{}", "{}", "[]");
+        assertThat(exact.match(autoscaler("v1", object("")))).isNotNull();
+        assertThat(exact.match(autoscaler("v2", object("")))).isNull();
+    }
+
+    @Test
+    void equivalentPolicyConvertsToTheRulesVersion() {
+        MatchedVersion match = Objects.requireNonNull(
+                constraint("Equivalent", "{}", "{}", "[]").match(autoscaler("v2", object(""))));
+        assertThat(match.resource().version()).isEqualTo("v1");
+        assertThat(match.kind().version()).isEqualTo("v1");
+    }
+
+    @Test
+    void anExcludedRequestDoesNotMatch() {
+        String excluded = """
+                [{"operations":["*"],"apiGroups":["*"],"apiVersions":["*"],"resources":["*"],"resourceNames":["a"]}]""";
+        MatchConstraints constraint = constraint("Equivalent", "{}", "{}", excluded);
+        assertThat(constraint.match(autoscaler("v1", object("")))).isNull();
+    }
+
+    @Test
+    void theObjectSelectorMatchesTheOldOrNewObject() {
+        MatchConstraints constraint = constraint("Exact", "{}", "{\"matchLabels\":{\"use\":\"me\"}}", "[]");
+        assertThat(constraint.match(autoscaler("v1", object("")))).isNull();
+        assertThat(constraint.match(autoscaler("v1", object("\"use\":\"me\"")))).isNotNull();
+        assertThat(constraint.match(update(object(""), object("\"use\":\"me\""))))
+                .isNotNull();
+    }
+
+    @Test
+    void theNamespaceIsSelectedByItsLabels() {
+        create(
+                "namespaces",
+                "",
+                "{\"apiVersion\":\"v1\",\"kind\":\"Namespace\",\"metadata\":{\"name\":\"blue\",\"labels\":{\"team\":\"blue\"}}}");
+        MatchConstraints constraint = constraint("Exact", "{\"matchLabels\":{\"team\":\"blue\"}}", "{}", "[]");
+        assertThat(constraint.match(autoscaler("v1", object("")))).isNull();
+        ServedVersion servedVersion = served("autoscaling", "v1", "horizontalpodautoscalers");
+        assertThat(constraint.match(request(Operation.CREATE, servedVersion, "blue", object(""), null)))
+                .isNotNull();
+    }
+
+    private MatchConstraints constraint(String policy, String namespaces, String objects, String excluded) {
+        return MatchConstraints.of(tree(HPA_V1.formatted(policy, namespaces, objects, excluded)));
+    }
+
+    private AdmittedRequest autoscaler(String version, ObjectNode object) {
+        return request(
+                Operation.CREATE, served("autoscaling", version, "horizontalpodautoscalers"), "default", object, null);
+    }
+
+    private AdmittedRequest update(ObjectNode object, ObjectNode old) {
+        return request(
+                Operation.UPDATE, served("autoscaling", "v1", "horizontalpodautoscalers"), "default", object, old);
+    }
+
+    private AdmittedRequest request(
+            Operation operation,
+            ServedVersion servedVersion,
+            String namespace,
+            @Nullable ObjectNode object,
+            @Nullable ObjectNode old) {
+        ResourceTarget target = ResourceTarget.of(servedVersion, namespace, "a");
+        return new AdmittedRequest(
+                WriteOptions.system().attributes(operation, target, object, old),
+                registry.catalog(),
+                registry.authorizer());
+    }
+
+    private static ObjectNode object(String labels) {
+        return tree("{\"metadata\":{\"name\":\"a\",\"labels\":{" + labels + "}}}");
+    }
+
+    private void create(String resource, String namespace, String json) {
+        registry.writer()
+                .create(
+                        ResourceTarget.of(served("", "v1", resource), namespace, ""),
+                        Body.of(tree(json)),
+                        WriteOptions.system());
+    }
+
+    private ServedVersion served(String group, String version, String resource) {
+        return Objects.requireNonNull(registry.catalog().find(new GroupVersionResource(group, version, resource)));
+    }
+
+    private static ObjectNode tree(String json) {
+        return Json.parseObject(json.getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,36 @@
+package io.davit.etcdfile;
+
+import io.davit.model.json.Json;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Objects;
+import java.util.zip.GZIPInputStream;
+import tools.jackson.databind.JsonNode;
+
+/** A snapshot that {@code record.sh} made with a real etcd, and what etcdctl said then. */
+enum RecordedSnapshot {
+    ETCD_3_4("etcd-3.4"),
+    ETCD_3_6("etcd-3.6");
+
+    private final String name;
+
+    RecordedSnapshot(String name) {
+        this.name = name;
+    }
+
+    byte[] snapshot() throws IOException {
+        try (InputStream in = new GZIPInputStream(open(".db.gz"))) {
+            return in.readAllBytes();
+        }
+    }
+
+    JsonNode expected() throws IOException {
+        try (InputStream in = open(".json")) {
+            return Json.parse(in.readAllBytes());
+        }
+    }
+
+    private InputStream open(String end) {
+        return Objects.requireNonNull(RecordedSnapshot.class.getResourceAsStream(name + end));
+    }
+}
