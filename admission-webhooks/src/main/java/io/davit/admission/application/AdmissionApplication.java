@@ -60,7 +60,7 @@ import org.springframework.context.annotation.Import;
 @Import({ReportRoutes.class, ServiceEvents.class, AdmissionApplication.PolicyWebhooks.class})
 public class AdmissionApplication {
 
-    static final String NAME = "spring.application.name=davit-admission-webhooks";
+    static final String APPLICATION_NAME_PROPERTY = "spring.application.name=davit-admission-webhooks";
 
     private static final Logger LOG = LoggerFactory.getLogger(AdmissionApplication.class);
     private static final Duration DISCOVERY_INTERVAL = Duration.ofSeconds(30);
@@ -80,7 +80,7 @@ public class AdmissionApplication {
         return new SpringApplicationBuilder(AdmissionApplication.class)
                 .sources(more)
                 .properties(
-                        NAME,
+                        APPLICATION_NAME_PROPERTY,
                         "spring.main.banner-mode=off",
                         "server.port=8081",
                         "davit.management-server.enabled=true");
@@ -89,7 +89,7 @@ public class AdmissionApplication {
     @Bean
     ImageVerifier imageVerifier(ImageVerificationProperties properties, ClusterClient api, KubernetesClient client) {
         if (properties.registries().isEmpty()) {
-            return ImageVerifier.failing(image -> AllowedRegistries.rejection(image.registry()));
+            return ImageVerifier.failing(image -> AllowedRegistries.rejectionMessage(image.registry()));
         }
         try {
             return new CachingImageVerifier(
@@ -135,7 +135,7 @@ public class AdmissionApplication {
     WatchedObjects watchedObjects(
             ClusterClient api, ActivePolicies policies, AdmissionProperties properties, MeterRegistry meters) {
         WatchedObjects watched = new WatchedObjects(api, properties.cacheBytes(), Clock.systemUTC());
-        Gauge.builder("davit.admission.cache", watched::bytes)
+        Gauge.builder("davit.admission.cache", watched::estimatedBytes)
                 .description("Estimated size of the objects that policies read")
                 .baseUnit("bytes")
                 .register(meters);
@@ -166,7 +166,7 @@ public class AdmissionApplication {
     @Bean
     WebhookMonitor webhookMonitor(ObjectProvider<WebhookStatus> webhooks, ServiceEvents events, MeterRegistry meters) {
         WebhookMonitor monitor = new WebhookMonitor(webhooks::getIfAvailable, events, Clock.systemUTC());
-        Gauge.builder("davit.admission.unregistered.timestamp", monitor::lastUnregistered)
+        Gauge.builder("davit.admission.unregistered.timestamp", monitor::lastUnregistrationTime)
                 .description("Time at which the watchdog last unregistered the webhooks")
                 .baseUnit("seconds")
                 .register(meters);
@@ -206,7 +206,7 @@ public class AdmissionApplication {
                 diagnostics,
                 properties.failurePolicy(),
                 Clock.systemUTC());
-        Gauge.builder("davit.admission.resources.not.ready", controller::notReady)
+        Gauge.builder("davit.admission.resources.not.ready", controller::notReadyCount)
                 .description("Policies and exceptions whose Ready condition is false")
                 .register(meters);
         try {

@@ -28,29 +28,29 @@ final class BackgroundScan implements Runnable {
     private final ActivePolicies policies;
     private final @Nullable PolicyReportWriter writer;
     private final ClusterReader cluster;
-    private final WatchedObjects watched;
+    private final WatchedObjects watchedObjects;
     private final ScanReports.Limits limits;
     private final Clock clock;
-    private final MultiGauge results;
+    private final MultiGauge resultGauges;
     private volatile @Nullable ScanReports lastReports;
-    private volatile Map<ScanReports.Tally, Long> tallies = Map.of();
+    private volatile Map<ScanReports.CountKey, Long> resultCounts = Map.of();
 
     /** @param writer null if reports are not stored in the cluster */
     BackgroundScan(
             ActivePolicies policies,
             ClusterReader cluster,
-            WatchedObjects watched,
+            WatchedObjects watchedObjects,
             @Nullable PolicyReportWriter writer,
             ScanReports.Limits limits,
             Clock clock,
             MeterRegistry meters) {
         this.policies = policies;
         this.cluster = cluster;
-        this.watched = watched;
+        this.watchedObjects = watchedObjects;
         this.writer = writer;
         this.limits = limits;
         this.clock = clock;
-        this.results = MultiGauge.builder("davit.admission.scan.results")
+        this.resultGauges = MultiGauge.builder("davit.admission.scan.results")
                 .description("Objects in the last scan, by policy and result")
                 .register(meters);
         Gauge.builder(
@@ -81,20 +81,20 @@ final class BackgroundScan implements Runnable {
         ClusterScan.run(
                 policies.get(),
                 cluster,
-                watched.knownObjects(),
+                watchedObjects.knownObjects(),
                 this::namespace,
                 reports,
                 writer == null ? (_, _) -> {} : workloads::add);
         lastReports = reports;
-        tallies = reports.tallies();
+        resultCounts = reports.resultCounts();
         // Reuse gauges across scans: a scrape during a replacement would see a duplicate and fail.
-        results.register(tallies.keySet().stream()
+        resultGauges.register(resultCounts.keySet().stream()
                 .<MultiGauge.Row<?>>map(each -> MultiGauge.Row.of(
                         Tags.of("policy", each.policy(), "result", each.status().name()),
-                        () -> tallies.getOrDefault(each, 0L)))
+                        () -> resultCounts.getOrDefault(each, 0L)))
                 .toList());
         reports.recordSkipped().forEach((resource, reason) -> LOG.warn("The scan skipped {}: {}", resource, reason));
-        LOG.info("Scanned {} objects", reports.objects());
+        LOG.info("Scanned {} objects", reports.objectCount());
         if (writer != null) {
             writer.write(workloads.reports(reports));
         }
@@ -102,9 +102,9 @@ final class BackgroundScan implements Runnable {
 
     private ObjectNode namespace(String name) {
         try {
-            return watched.namespace(name);
+            return watchedObjects.namespace(name);
         } catch (ApiException deletedDuringScan) {
-            return watched.knownObjects().namespace(name);
+            return watchedObjects.knownObjects().namespace(name);
         }
     }
 }

@@ -35,9 +35,9 @@ final class ConfiguredPolicies {
     static PolicySet read(AdmissionProperties properties, List<JavaPolicy> beans, Clock clock, ImageVerifier images) {
         try {
             List<Manifest> manifests =
-                    new ArrayList<>(BuiltInPolicies.manifestsFor(ready(properties), properties.parameters()));
+                    new ArrayList<>(BuiltInPolicies.manifestsFor(builtInActions(properties), properties.parameters()));
             if (properties.directory() != null) {
-                manifests.addAll(PolicyResources.expand(files(properties.directory()), properties.action()));
+                manifests.addAll(PolicyResources.expand(readDirectory(properties.directory()), properties.action()));
             }
             for (JavaPolicy bean : beans) {
                 if (manifests.stream()
@@ -51,8 +51,8 @@ final class ConfiguredPolicies {
                             PolicyObjects.binding(PolicyObjects.VALIDATING, bean.name(), properties.action())));
                 }
             }
-            List<JavaPolicy> java =
-                    Stream.concat(BuiltInPolicies.JAVA.stream(), beans.stream()).toList();
+            List<JavaPolicy> java = Stream.concat(BuiltInPolicies.JAVA_POLICIES.stream(), beans.stream())
+                    .toList();
             return new PolicySet(validate(manifests, properties, java), java, clock, images);
         } catch (UnreadableManifestException e) {
             throw new FailureAnalyzedException(
@@ -77,11 +77,12 @@ final class ConfiguredPolicies {
 
     private static List<Manifest> validate(
             List<Manifest> manifests, AdmissionProperties properties, List<JavaPolicy> java) {
-        List<Manifest> valid = PolicyFiles.validate(PolicyObjects.allBound(manifests, properties.action()), java);
+        List<Manifest> valid =
+                PolicyFiles.validate(PolicyObjects.withMissingBindings(manifests, properties.action()), java);
         for (Manifest each : valid) {
             Meta meta = Meta.of(each.object());
             if (properties.allowExistingViolations()
-                    && PolicyObjects.is(each.object(), PolicyObjects.VALIDATING)
+                    && PolicyObjects.isKind(each.object(), PolicyObjects.VALIDATING)
                     && !meta.annotations().containsKey(PolicyObjects.ALLOW_EXISTING_VIOLATIONS)) {
                 meta.annotation(PolicyObjects.ALLOW_EXISTING_VIOLATIONS, "true");
             }
@@ -89,14 +90,14 @@ final class ConfiguredPolicies {
         return valid;
     }
 
-    private static Map<String, Action> ready(AdmissionProperties properties) {
+    private static Map<String, Action> builtInActions(AdmissionProperties properties) {
         Map<String, Action> actions = new TreeMap<>();
         properties.ready().forEach((name, value) -> {
             if (value.equals("false")) {
                 return;
             }
-            actions.put(name, value.equals("true") ? properties.action() : action(name, value));
-            BuiltInPolicies.parameter(name)
+            actions.put(name, value.equals("true") ? properties.action() : parseAction(name, value));
+            BuiltInPolicies.parameterName(name)
                     .filter(parameter -> !properties.parameters().containsKey(parameter))
                     .ifPresent(parameter -> {
                         throw new UnreadableManifestException(name, "requires the parameter " + parameter);
@@ -105,7 +106,7 @@ final class ConfiguredPolicies {
         return actions;
     }
 
-    private static Action action(String policy, String value) {
+    private static Action parseAction(String policy, String value) {
         return Stream.of(Action.values())
                 .filter(each -> each.name().equalsIgnoreCase(value))
                 .findFirst()
@@ -114,12 +115,12 @@ final class ConfiguredPolicies {
     }
 
     /** Reads every file of a mounted ConfigMap, regardless of extension, except the kubelet's dot files. */
-    private static List<Manifest> files(Path directory) {
+    private static List<Manifest> readDirectory(Path directory) {
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(file -> Files.isRegularFile(file)
                             && !file.getFileName().toString().startsWith("."))
                     .sorted()
-                    .flatMap(file -> required(file).stream())
+                    .flatMap(file -> readNonEmpty(file).stream())
                     // A kustomization yields the files that it lists once more.
                     .distinct()
                     .toList();
@@ -128,7 +129,7 @@ final class ConfiguredPolicies {
         }
     }
 
-    private static List<Manifest> required(Path file) {
+    private static List<Manifest> readNonEmpty(Path file) {
         List<Manifest> manifests = Manifests.read(file);
         if (manifests.isEmpty()) {
             throw new UnreadableManifestException(

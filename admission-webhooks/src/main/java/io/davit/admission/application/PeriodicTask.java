@@ -48,12 +48,12 @@ final class PeriodicTask implements SmartLifecycle {
 
     @Override
     public void start() {
-        Thread started = Thread.ofPlatform().name(name).unstarted(this::repeat);
+        Thread started = Thread.ofPlatform().name(name).unstarted(this::runLoop);
         thread = started;
         started.start();
     }
 
-    private void repeat() {
+    private void runLoop() {
         try {
             while (isRunning()) {
                 triggers.drainPermits();

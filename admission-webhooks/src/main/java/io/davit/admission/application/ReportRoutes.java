@@ -37,11 +37,11 @@ final class ReportRoutes implements ManagementRoute {
     @Override
     public WebEndpointResponse<byte[]> get(@Nullable InetSocketAddress client) {
         if (!isLocal(client)) {
-            return text(403, "reports are only served through kubectl port-forward");
+            return textResponse(403, "reports are only served through kubectl port-forward");
         }
         return scan.lastReports()
                 .map(reports -> new WebEndpointResponse<>(Json.bytes(reports.toJson()), MediaType.APPLICATION_JSON))
-                .orElseGet(() -> text(503, "no scan has completed yet"));
+                .orElseGet(() -> textResponse(503, "no scan has completed yet"));
     }
 
     /** Serves the reports in a custom build with WebFlux. */
@@ -61,7 +61,7 @@ final class ReportRoutes implements ManagementRoute {
                 && (address instanceof Inet6Address || address.getHostAddress().equals("127.0.0.1"));
     }
 
-    private static WebEndpointResponse<byte[]> text(int status, String line) {
+    private static WebEndpointResponse<byte[]> textResponse(int status, String line) {
         return new WebEndpointResponse<>((line + "\n").getBytes(StandardCharsets.UTF_8), status, MediaType.TEXT_PLAIN);
     }
 }

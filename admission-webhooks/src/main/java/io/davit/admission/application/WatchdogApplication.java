@@ -23,7 +23,7 @@ final class WatchdogApplication {
     static SpringApplicationBuilder builder() {
         return new SpringApplicationBuilder(WatchdogApplication.class)
                 .web(WebApplicationType.NONE)
-                .properties(AdmissionApplication.NAME, "spring.main.banner-mode=off");
+                .properties(AdmissionApplication.APPLICATION_NAME_PROPERTY, "spring.main.banner-mode=off");
     }
 
     @Bean

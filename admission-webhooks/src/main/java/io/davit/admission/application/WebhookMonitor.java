@@ -32,7 +32,7 @@ final class WebhookMonitor {
     }
 
     /** Returns when the watchdog last unregistered the webhooks, in epoch seconds, or 0. */
-    long lastUnregistered() {
+    long lastUnregistrationTime() {
         return Optional.ofNullable(webhooks.get())
                 .flatMap(WebhookStatus::lastUnregistered)
                 .map(Instant::getEpochSecond)

@@ -40,7 +40,7 @@ public record CheckableKind(BuiltInKind kind, KindCodec codec) {
     public ObjectNode withDefaults(ObjectNode object) {
         codec.decode(object);
         ObjectNode copy = object.deepCopy();
-        kind.strategy().defaults(copy);
+        kind.strategy().setDefaults(copy);
         return copy;
     }
 
@@ -53,7 +53,7 @@ public record CheckableKind(BuiltInKind kind, KindCodec codec) {
         Decoded decoded = codec.decode(object);
         decoded.requireNoProblems();
         ObjectNode read = decoded.object();
-        kind.strategy().defaults(read);
+        kind.strategy().setDefaults(read);
         kind.strategy().prepareForCreate(read);
         FieldErrors errors = new FieldErrors();
         String name = Meta.of(read).name();

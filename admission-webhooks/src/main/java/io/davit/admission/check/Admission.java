@@ -28,11 +28,11 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class Admission {
 
-    private static final GroupVersionKind DEFINITION =
+    private static final GroupVersionKind CRD_KIND =
             new GroupVersionKind("apiextensions.k8s.io", "v1", "CustomResourceDefinition");
 
     /** The fields of an exported object that only its cluster can interpret. */
-    private static final List<String> SERVER_POPULATED = List.of("uid", "resourceVersion", "managedFields");
+    private static final List<String> SERVER_POPULATED_FIELDS = List.of("uid", "resourceVersion", "managedFields");
 
     private final DryRunApiServer api;
     private final List<Manifest> manifests;
@@ -41,13 +41,13 @@ final class Admission {
     Admission(DryRunApiServer api, UnknownKinds unknown, List<Manifest> manifests) {
         this.api = api;
         this.manifests = manifests;
-        api.mutation().use(null);
-        create(DEFINITION::equals);
-        unknown.define(manifests.stream()
+        api.mutation().configure(null);
+        create(CRD_KIND::equals);
+        unknown.createMissingCrds(manifests.stream()
                 .filter(each -> !each.kind().equals(PolicyException.KIND))
                 .toList());
         if (MutationStep.isNeededFor(manifests)) {
-            api.mutation().use(mutationSetup());
+            api.mutation().configure(mutationSetup());
         } else {
             createMutatingPolicies();
         }
@@ -55,7 +55,7 @@ final class Admission {
     }
 
     private static boolean isMutating(GroupVersionKind kind) {
-        return PolicyObjects.contain(kind) && kind.kind().startsWith(PolicyObjects.MUTATING);
+        return PolicyObjects.isPolicyOrBinding(kind) && kind.kind().startsWith(PolicyObjects.MUTATING);
     }
 
     /** Parameters and lookups are the objects among the manifests, before mutation. */
@@ -87,7 +87,7 @@ final class Admission {
 
     private void createMutatingPolicies() {
         Set<GroupVersionKind> parameters = manifests.stream()
-                .filter(each -> PolicyObjects.is(each.object(), PolicyObjects.MUTATING))
+                .filter(each -> PolicyObjects.isKind(each.object(), PolicyObjects.MUTATING))
                 .map(each -> Manifest.kindOf(each.object().at("/spec/paramKind")))
                 // The server would act on these, for example by calling a webhook.
                 .filter(kind -> !Set.of("admissionregistration.k8s.io", "apiregistration.k8s.io")
@@ -120,10 +120,10 @@ final class Admission {
         }
         ObjectNode object = manifest.object().deepCopy();
         if (object.get("metadata") instanceof ObjectNode metadata) {
-            metadata.remove(SERVER_POPULATED);
+            metadata.remove(SERVER_POPULATED_FIELDS);
         }
-        if (kind.equals(DEFINITION)) {
-            return api.define(object);
+        if (kind.equals(CRD_KIND)) {
+            return api.createCrd(object);
         }
         String namespace = resource.namespaced() ? namespace(object) : "";
         Response home = namespace.isEmpty() ? Response.accepted(Json.object()) : api.namespace(namespace);
@@ -134,7 +134,7 @@ final class Admission {
         if (!dryRun) {
             return api.apply(path, object);
         }
-        autoscale(object);
+        applyHpaMinReplicas(object);
         Response response = api.dryRun(path, object);
         return !response.isOk() && kind.equals(PortableService.KIND)
                 ? PortableService.check(object, each -> api.dryRun(path, each))
@@ -147,7 +147,7 @@ final class Admission {
     }
 
     /** A workload that leaves its replicas to a HorizontalPodAutoscaler runs with at least that one's minimum. */
-    private void autoscale(ObjectNode workload) {
+    private void applyHpaMinReplicas(ObjectNode workload) {
         if (!(workload.get("spec") instanceof ObjectNode spec)
                 || spec.hasNonNull("replicas")
                 || !Manifest.kindOf(workload).group().equals("apps")) {

@@ -18,7 +18,7 @@ final class DavitKinds {
 
     static final String GROUP = "davit.io";
 
-    private static final Map<GroupVersionKind, ObjectNode> DEFINITIONS =
+    private static final Map<GroupVersionKind, ObjectNode> CRDS =
             Manifests.read("CRDs", io.davit.crds.Manifests.ofAllOperators().getBytes(StandardCharsets.UTF_8)).stream()
                     .map(Manifest::object)
                     .collect(Collectors.toMap(
@@ -31,14 +31,14 @@ final class DavitKinds {
     private DavitKinds() {}
 
     /** Returns the CRD of an operator's kind. */
-    static Optional<ObjectNode> definition(GroupVersionKind kind) {
-        return Optional.ofNullable(DEFINITIONS.get(kind));
+    static Optional<ObjectNode> findCrd(GroupVersionKind kind) {
+        return Optional.ofNullable(CRDS.get(kind));
     }
 
     /** Returns the kinds that differ from one only in version or case. */
     static List<GroupVersionKind> similarKinds(GroupVersionKind kind) {
         return Stream.concat(
-                        DEFINITIONS.keySet().stream(),
+                        CRDS.keySet().stream(),
                         Stream.of(PolicyResources.VALIDATING, PolicyResources.MUTATING, PolicyException.KIND))
                 .filter(each -> each.kind().equalsIgnoreCase(kind.kind()))
                 .toList();

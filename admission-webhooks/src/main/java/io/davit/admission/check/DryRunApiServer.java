@@ -39,9 +39,9 @@ import tools.jackson.databind.node.ObjectNode;
 final class DryRunApiServer implements AutoCloseable {
 
     private static final String CONTENT_TYPE = "Content-Type";
-    private static final String MANAGER = "check";
+    private static final String FIELD_MANAGER = "check";
     private static final String JSON = "application/json";
-    private static final String DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
+    private static final String CRD_PATH = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
     private static final int CONFLICT = 409;
     private static final int NOT_FOUND = 404;
     private static final int MAX_POLLS = 1_000;
@@ -76,7 +76,7 @@ final class DryRunApiServer implements AutoCloseable {
             String root = resource.group().isEmpty()
                     ? "/api/" + resource.version()
                     : "/apis/" + resource.group() + "/" + resource.version();
-            return root + (namespaced ? "/namespaces/" + segment(namespace) : "") + "/" + resource.resource();
+            return root + (namespaced ? "/namespaces/" + encodePathSegment(namespace) : "") + "/" + resource.resource();
         }
     }
 
@@ -97,7 +97,7 @@ final class DryRunApiServer implements AutoCloseable {
             return code < 300;
         }
 
-        private boolean has(String condition, String status) {
+        private boolean hasCondition(String condition, String status) {
             return body.at("/status/conditions")
                     .valueStream()
                     .anyMatch(each -> each.path("type").asString("").equals(condition)
@@ -152,22 +152,23 @@ final class DryRunApiServer implements AutoCloseable {
     Response dryRun(String path, ObjectNode object) {
         String dryRunQuery = "dryRun=All&fieldValidation=Strict";
         Response created = send("POST", path + "?" + dryRunQuery, CONTENT_TYPE, JSON, object);
-        return created.code() == CONFLICT ? apply(path, object, MANAGER, dryRunQuery) : created;
+        return created.code() == CONFLICT ? apply(path, object, FIELD_MANAGER, dryRunQuery) : created;
     }
 
     /** Creates or updates the object. */
     Response apply(String path, ObjectNode object) {
-        return apply(path, object, MANAGER, "fieldValidation=Strict");
+        return apply(path, object, FIELD_MANAGER, "fieldValidation=Strict");
     }
 
     Response apply(String path, ObjectNode object, String manager, String query) {
-        String one = path + "/" + segment(Meta.of(object).name()) + "?fieldManager=" + manager + "&force=true&" + query;
+        String one = path + "/" + encodePathSegment(Meta.of(object).name()) + "?fieldManager=" + manager
+                + "&force=true&" + query;
         return send("PATCH", one, CONTENT_TYPE, "application/apply-patch+yaml", object);
     }
 
     /** Returns a namespace, creating it if necessary, because it may exist in the real cluster. */
     Response namespace(String name) {
-        Response existing = get("/api/v1/namespaces/" + segment(name));
+        Response existing = get("/api/v1/namespaces/" + encodePathSegment(name));
         if (existing.isOk()) {
             return existing;
         }
@@ -177,8 +178,8 @@ final class DryRunApiServer implements AutoCloseable {
     }
 
     /** Creates a CRD without its conversion webhook, so that a manifest cannot trigger outbound requests. */
-    Response define(ObjectNode definition) {
-        Response response = dryRun(DEFINITIONS, definition);
+    Response createCrd(ObjectNode definition) {
+        Response response = dryRun(CRD_PATH, definition);
         if (!response.isOk()) {
             return response;
         }
@@ -186,16 +187,16 @@ final class DryRunApiServer implements AutoCloseable {
         if (copy.get("spec") instanceof ObjectNode spec) {
             spec.remove("conversion");
         }
-        Response applied = apply(DEFINITIONS, copy);
-        return applied.isOk() ? awaitDefinition(Meta.of(definition).name()) : applied;
+        Response applied = apply(CRD_PATH, copy);
+        return applied.isOk() ? awaitEstablished(Meta.of(definition).name()) : applied;
     }
 
     /** Waits for a new CRD to be established. If it never is, the response has the reason. */
-    private Response awaitDefinition(String name) {
-        String path = DEFINITIONS + "/" + segment(name);
+    private Response awaitEstablished(String name) {
+        String path = CRD_PATH + "/" + encodePathSegment(name);
         Response definition = get(path);
-        for (int poll = 0; poll < MAX_POLLS && !definition.has("Established", "True"); poll++) {
-            if (definition.has("NamesAccepted", "False")) {
+        for (int poll = 0; poll < MAX_POLLS && !definition.hasCondition("Established", "True"); poll++) {
+            if (definition.hasCondition("NamesAccepted", "False")) {
                 return new Response(CONFLICT, Json.object().put("message", "its names conflict with another CRD"));
             }
             LockSupport.parkNanos(POLL_NANOS);
@@ -204,7 +205,7 @@ final class DryRunApiServer implements AutoCloseable {
         return definition;
     }
 
-    private static String segment(String name) {
+    private static String encodePathSegment(String name) {
         return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
     }
 

@@ -26,14 +26,14 @@ final class IneffectivePolicies {
 
     private final List<Manifest> manifests;
     private final List<ServedResource> servedResources;
-    private final UnknownKinds unknown;
+    private final UnknownKinds unknownKinds;
     private final KnownObjects knownObjects;
 
     /** @param manifests policies, bindings and possible parameters, with their defaults */
-    IneffectivePolicies(List<Manifest> manifests, List<ServedResource> servedResources, UnknownKinds unknown) {
+    IneffectivePolicies(List<Manifest> manifests, List<ServedResource> servedResources, UnknownKinds unknownKinds) {
         this.manifests = manifests;
         this.servedResources = servedResources;
-        this.unknown = unknown;
+        this.unknownKinds = unknownKinds;
         this.knownObjects =
                 KnownObjects.of(manifests.stream().map(Manifest::object).toList());
     }
@@ -41,12 +41,12 @@ final class IneffectivePolicies {
     List<CheckedManifest> warnings() {
         List<CheckedManifest> warnings = new ArrayList<>();
         for (Manifest each : manifests) {
-            if (PolicyObjects.contain(each.kind())) {
+            if (PolicyObjects.isPolicyOrBinding(each.kind())) {
                 boolean binding = each.kind().kind().endsWith(PolicyObjects.BINDING);
                 String policy = binding
                         ? each.object().at("/spec/policyName").asString("")
                         : Meta.of(each.object()).name();
-                List<Finding> findings = (binding ? ofBinding(each, policy) : ofRules(rules(each.object())))
+                List<Finding> findings = (binding ? bindingWarnings(each, policy) : ruleWarnings(rules(each.object())))
                         .stream()
                                 .distinct()
                                 .map(reason -> new Finding(policy, false, reason))
@@ -63,7 +63,7 @@ final class IneffectivePolicies {
         return MatchConstraints.of(policy.at("/spec/matchConstraints")).rules();
     }
 
-    private List<String> ofRules(List<ResourceRule> rules) {
+    private List<String> ruleWarnings(List<ResourceRule> rules) {
         List<String> warnings = new ArrayList<>();
         for (ResourceRule rule : rules) {
             rule.resources()
@@ -76,7 +76,7 @@ final class IneffectivePolicies {
     }
 
     private static boolean matchesCreation(ResourceRule rule) {
-        return has(rule.operations(), "CREATE")
+        return containsOrWildcard(rule.operations(), "CREATE")
                 && rule.resources().stream().anyMatch(each -> !each.contains("/") || each.endsWith("/*"));
     }
 
@@ -84,20 +84,22 @@ final class IneffectivePolicies {
     private Optional<String> unmatchedWarning(ResourceRule rule, String resource) {
         String name = resource.split("/", -1)[0];
         List<ServedResource> inGroups = servedResources.stream()
-                .filter(each -> has(rule.groups(), each.resource().group()))
+                .filter(each ->
+                        containsOrWildcard(rule.groups(), each.resource().group()))
                 .toList();
         if (inGroups.stream().anyMatch(each -> covers(rule, name, each))
                 || name.endsWith("reviews")
                 || name.equals("bindings")) {
             return Optional.empty();
         }
-        boolean closed = rule.groups().stream().allMatch(group -> !group.equals(ALL) && unknown.isClosed(group));
+        boolean closed =
+                rule.groups().stream().allMatch(group -> !group.equals(ALL) && unknownKinds.isReservedGroup(group));
         Optional<ServedResource> servedResource = (closed ? servedResources : inGroups)
                 .stream()
                         .filter(each -> name.equalsIgnoreCase(each.resource().resource())
                                 || name.equalsIgnoreCase(each.kind().kind()))
                         // The versions of a kind without its CRD are unknown.
-                        .filter(each -> !unknown.hasPlaceholder(each.kind())
+                        .filter(each -> !unknownKinds.hasPlaceholder(each.kind())
                                 || !name.equals(each.resource().resource()))
                         .findFirst();
         if (!closed && servedResource.isEmpty() && name.equals(name.toLowerCase(Locale.ROOT))) {
@@ -120,32 +122,33 @@ final class IneffectivePolicies {
 
     private static boolean covers(ResourceRule rule, String name, ServedResource served) {
         return (name.equals(ALL) || name.equals(served.resource().resource()))
-                && has(rule.versions(), served.resource().version())
+                && containsOrWildcard(rule.versions(), served.resource().version())
                 && !rule.scope().equals(served.namespaced() ? "Cluster" : "Namespaced");
     }
 
-    private List<String> ofBinding(Manifest manifest, String policyName) {
+    private List<String> bindingWarnings(Manifest manifest, String policyName) {
         String kind = manifest.kind().kind().replace(PolicyObjects.BINDING, "");
         Optional<ObjectNode> policy = manifests.stream()
                 .map(Manifest::object)
                 .filter(each ->
-                        PolicyObjects.is(each, kind) && Meta.of(each).name().equals(policyName))
+                        PolicyObjects.isKind(each, kind) && Meta.of(each).name().equals(policyName))
                 .findFirst();
         if (policy.isEmpty()) {
-            return BuiltInPolicies.JAVA.stream().anyMatch(each -> each.name().equals(policyName))
+            return BuiltInPolicies.JAVA_POLICIES.stream()
+                            .anyMatch(each -> each.name().equals(policyName))
                     ? List.of()
                     : List.of("can match nothing: the " + kind + " " + policyName + " is not among the files");
         }
         PolicyBinding binding = PolicyBinding.of(manifest.object());
-        List<ResourceRule> bindingRules = binding.constraint().rules();
-        List<String> warnings = new ArrayList<>(ofRules(bindingRules));
+        List<ResourceRule> bindingRules = binding.matchResources().rules();
+        List<String> warnings = new ArrayList<>(ruleWarnings(bindingRules));
         if (!bindingRules.isEmpty()
                 && rules(policy.get()).stream()
                         .noneMatch(rule -> bindingRules.stream().anyMatch(other -> overlap(rule, other)))) {
             warnings.add("can match nothing: its resourceRules select none of the policy's resources");
         }
         GroupVersionKind paramKind = Manifest.kindOf(policy.get().at("/spec/paramKind"));
-        ParamReference reference = binding.params();
+        ParamReference reference = binding.paramRef();
         if (reference != null
                 && !reference.required()
                 && !paramKind.kind().isEmpty()
@@ -176,7 +179,7 @@ final class IneffectivePolicies {
                 || one.stream().anyMatch(other::contains);
     }
 
-    private static boolean has(List<String> values, String desired) {
+    private static boolean containsOrWildcard(List<String> values, String desired) {
         return values.contains(ALL) || values.contains(desired);
     }
 

@@ -36,7 +36,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ManifestCheck implements AutoCloseable {
 
     private final DryRunApiServer api = new DryRunApiServer();
-    private final UnknownKinds unknown = new UnknownKinds(api);
+    private final UnknownKinds unknownKinds = new UnknownKinds(api);
 
     /**
      * Returns one result for each manifest, in order, followed by the warnings about policies that can match nothing.
@@ -63,9 +63,11 @@ public final class ManifestCheck implements AutoCloseable {
                 Stream.concat(policies.stream(), manifests.stream()).toList();
         List<Manifest> bindings = PolicyObjects.missingBindings(all, Action.Deny);
         Admission admission = new Admission(
-                api, unknown, Stream.concat(all.stream(), bindings.stream()).toList());
+                api,
+                unknownKinds,
+                Stream.concat(all.stream(), bindings.stream()).toList());
         List<Manifest> activePolicies = new ArrayList<>();
-        policies.forEach(each -> required(each, admission.of(each)).ifPresent(activePolicies::add));
+        policies.forEach(each -> defaultedPolicy(each, admission.of(each)).ifPresent(activePolicies::add));
         List<Manifest> accepted = manifests.stream()
                 .filter(each -> admission.of(each).isOk())
                 .map(each -> withObject(each, admission.of(each).body()))
@@ -76,14 +78,14 @@ public final class ManifestCheck implements AutoCloseable {
                 new PolicySet(
                         Stream.concat(activePolicies.stream(), bindings.stream())
                                 .toList(),
-                        BuiltInPolicies.JAVA,
+                        BuiltInPolicies.JAVA_POLICIES,
                         Clock.systemUTC()),
                 KnownObjects.of(accepted.stream().map(Manifest::object).toList()),
                 servedResources);
         return Stream.concat(
                         manifests.stream()
                                 .map(each -> new CheckedManifest(each, findings(each, admission.of(each), evaluation))),
-                        new IneffectivePolicies(activePolicies, servedResources, unknown).warnings().stream())
+                        new IneffectivePolicies(activePolicies, servedResources, unknownKinds).warnings().stream())
                 .toList();
     }
 
@@ -94,19 +96,19 @@ public final class ManifestCheck implements AutoCloseable {
     }
 
     /** Returns a policy, binding or parameter with its defaults, which affect its meaning. */
-    private Optional<Manifest> required(Manifest policy, Response response) {
-        if (api.resource(policy.kind()) == null || unknown.hasPlaceholder(policy.kind())) {
+    private Optional<Manifest> defaultedPolicy(Manifest policy, Response response) {
+        if (api.resource(policy.kind()) == null || unknownKinds.hasPlaceholder(policy.kind())) {
             PolicyFiles.rejectMisspelled(policy);
             if (!response.isOk()) {
-                Finding finding = unknown.finding(policy.kind());
-                if (finding.rejected() && !unknown.hasPlaceholder(policy.kind())) {
-                    throw policy.rejected(finding.message());
+                Finding finding = unknownKinds.finding(policy.kind());
+                if (finding.rejected() && !unknownKinds.hasPlaceholder(policy.kind())) {
+                    throw policy.rejection(finding.message());
                 }
                 return Optional.empty();
             }
         }
         if (!response.isOk()) {
-            throw policy.rejected(response.message());
+            throw policy.rejection(response.message());
         }
         return Optional.of(withObject(policy, response.body()));
     }
@@ -117,11 +119,11 @@ public final class ManifestCheck implements AutoCloseable {
         }
         Resource resource = api.resource(manifest.kind());
         if (resource == null) {
-            return List.of(unknown.finding(manifest.kind()));
+            return List.of(unknownKinds.finding(manifest.kind()));
         }
         List<Finding> findings = new ArrayList<>();
         ObjectNode object = response.body();
-        if (unknown.hasPlaceholder(manifest.kind())) {
+        if (unknownKinds.hasPlaceholder(manifest.kind())) {
             // Without a CRD, this may not even be meant for a cluster, so only a policy can reject it.
             findings.add(Finding.partlyChecked("unknown kind " + manifest.kind().kind() + " in "
                     + manifest.kind().apiVersion() + "; add its CustomResourceDefinition"
@@ -141,7 +143,7 @@ public final class ManifestCheck implements AutoCloseable {
                         .map(each -> each.message().contains(ImageVerifier.OFFLINE)
                                         && evaluation
                                                 .policies()
-                                                .verifyingImages()
+                                                .imagePolicyNames()
                                                 .contains(result.policy())
                                 ? Finding.partlyChecked(each.message())
                                 : new Finding(result.policy(), each.action() == Action.Deny, each.message())))
@@ -164,10 +166,10 @@ public final class ManifestCheck implements AutoCloseable {
                     && !other.resource().equals(resource)) {
                 Map<String, MatchConstraints> unconverted =
                         new TreeMap<>(evaluation.policies().validatingConstraints());
-                if (api.mutation().isInUse()) {
+                if (api.mutation().isConfigured()) {
                     evaluation
                             .policies()
-                            .mutating()
+                            .mutatingPolicies()
                             .forEach(each -> unconverted.putIfAbsent(each.name(), each.constraints()));
                 }
                 unconverted.forEach((name, constraints) -> {
@@ -183,7 +185,7 @@ public final class ManifestCheck implements AutoCloseable {
     }
 
     private static boolean matchesOnly(MatchConstraints constraints, ReviewedRequest one, ReviewedRequest other) {
-        return constraints.equivalent() && constraints.match(other) == null && constraints.match(one) != null;
+        return constraints.matchEquivalent() && constraints.match(other) == null && constraints.match(one) != null;
     }
 
     @Override

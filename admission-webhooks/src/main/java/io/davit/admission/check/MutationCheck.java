@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Compares the results of mutating policies with expected objects. Both get their defaults first. */
 public final class MutationCheck {
 
-    private static final List<String> GENERATED =
+    private static final List<String> GENERATED_FIELDS =
             List.of("uid", "resourceVersion", "creationTimestamp", "generation", "managedFields");
 
     private MutationCheck() {}
@@ -32,10 +32,10 @@ public final class MutationCheck {
             return List.of();
         }
         List<Manifest> expanded = PolicyResources.expand(policies, Action.Deny);
-        List<Response> actual = admit(PolicyObjects.allBound(expanded, Action.Deny), inputs);
+        List<Response> actual = admit(PolicyObjects.withMissingBindings(expanded, Action.Deny), inputs);
         List<Response> desired = admit(
                 expanded.stream()
-                        .filter(each -> !PolicyObjects.contain(each.kind()))
+                        .filter(each -> !PolicyObjects.isPolicyOrBinding(each.kind()))
                         .toList(),
                 expected);
         List<String> unpaired =
@@ -81,8 +81,8 @@ public final class MutationCheck {
         if (!expected.isOk()) {
             return List.of("the expected object is invalid: " + expected.message());
         }
-        ObjectNode found = comparable(actual.body());
-        ObjectNode desired = comparable(expected.body());
+        ObjectNode found = withoutGeneratedFields(actual.body());
+        ObjectNode desired = withoutGeneratedFields(expected.body());
         return JsonPatchDiff.between(found, desired)
                 .valueStream()
                 .map(operation -> operation.path("path").asString(""))
@@ -91,7 +91,7 @@ public final class MutationCheck {
     }
 
     /** Removes generated values. A Job repeats its UID and name in labels. */
-    private static ObjectNode comparable(ObjectNode object) {
+    private static ObjectNode withoutGeneratedFields(ObjectNode object) {
         Meta meta = Meta.of(object);
         String text = Json.text(object);
         if (!meta.uid().isEmpty()) {
@@ -101,7 +101,7 @@ public final class MutationCheck {
             text = text.replace(Json.quote(meta.name()), Json.quote(meta.generateName()));
         }
         ObjectNode copy = (ObjectNode) Json.parse(text);
-        Meta.of(copy).node().remove(GENERATED);
+        Meta.of(copy).node().remove(GENERATED_FIELDS);
         copy.remove("status");
         return copy;
     }

@@ -38,7 +38,7 @@ final class MutationStep implements AdmissionStep {
                 .flatMap(each -> PolicyException.of(each).policies().stream())
                 .collect(Collectors.toSet());
         return manifests.stream()
-                .filter(each -> PolicyObjects.is(each.object(), PolicyObjects.MUTATING))
+                .filter(each -> PolicyObjects.isKind(each.object(), PolicyObjects.MUTATING))
                 .map(each -> Meta.of(each.object()))
                 .anyMatch(policy -> excepted.contains(policy.name())
                         || policy.annotations().containsKey(PolicyObjects.POD_TEMPLATES)
@@ -46,11 +46,11 @@ final class MutationStep implements AdmissionStep {
     }
 
     /** @param other null to mutate nothing */
-    void use(@Nullable Setup other) {
+    void configure(@Nullable Setup other) {
         setup = other;
     }
 
-    boolean isInUse() {
+    boolean isConfigured() {
         return setup != null;
     }
 

@@ -17,7 +17,7 @@ final class PortableService {
 
     static final GroupVersionKind KIND = new GroupVersionKind("", "v1", "Service");
 
-    private static final List<String> ALLOCATED =
+    private static final List<String> ALLOCATED_FIELDS =
             List.of("clusterIP", "clusterIPs", "ipFamilies", "ipFamilyPolicy", "healthCheckNodePort");
     private static final String NODE_PORT = "nodePort";
 
@@ -29,11 +29,11 @@ final class PortableService {
         if (unallocated.get("spec") instanceof ObjectNode spec) {
             // A headless Service is validated by other rules.
             boolean headless = spec.path("clusterIP").asString("").equals("None");
-            spec.remove(ALLOCATED);
+            spec.remove(ALLOCATED_FIELDS);
             if (headless) {
                 spec.put("clusterIP", "None");
             }
-            spec.path("ports").forEach(port -> copy(NODE_PORT, Json.object(), port));
+            spec.path("ports").forEach(port -> copyField(NODE_PORT, Json.object(), port));
         }
         Response response = dryRun.apply(unallocated);
         if (!response.isOk()) {
@@ -41,9 +41,9 @@ final class PortableService {
         }
         JsonNode written = service.path("spec");
         JsonNode admitted = response.body().path("spec");
-        ALLOCATED.forEach(field -> copy(field, written, admitted));
+        ALLOCATED_FIELDS.forEach(field -> copyField(field, written, admitted));
         for (int i = 0; i < admitted.path("ports").size(); i++) {
-            copy(
+            copyField(
                     NODE_PORT,
                     written.path("ports").path(i),
                     admitted.path("ports").path(i));
@@ -59,7 +59,7 @@ final class PortableService {
     }
 
     /** Copies a field, or its absence. */
-    private static void copy(String field, JsonNode from, JsonNode to) {
+    private static void copyField(String field, JsonNode from, JsonNode to) {
         if (to instanceof ObjectNode target) {
             target.remove(field);
             if (from.hasNonNull(field)) {

@@ -30,29 +30,29 @@ final class UnknownKinds {
     private static final GroupVersionKind KUBECONFIG = new GroupVersionKind("", "v1", "Config");
 
     private final DryRunApiServer api;
-    private final List<ServedResource> builtIn;
+    private final List<ServedResource> builtInResources;
     private final Set<String> builtInGroups;
 
     /** The placeholder CRDs, by group and kind. */
-    private final Map<String, ObjectNode> placeholders = new HashMap<>();
+    private final Map<String, ObjectNode> placeholderCrds = new HashMap<>();
 
     /** @param api a server without CRDs */
     UnknownKinds(DryRunApiServer api) {
         this.api = api;
-        this.builtIn = api.servedResources();
+        this.builtInResources = api.servedResources();
         this.builtInGroups = Stream.concat(
-                        builtIn.stream().map(each -> each.kind().group()),
+                        builtInResources.stream().map(each -> each.kind().group()),
                         Stream.of("extensions", "authentication.k8s.io", "authorization.k8s.io"))
                 .collect(Collectors.toSet());
     }
 
     /** Returns whether no CRD can add a resource to the group. A CRD's group contains a dot. */
-    boolean isClosed(String group) {
+    boolean isReservedGroup(String group) {
         return builtInGroups.contains(group) || !group.contains(".");
     }
 
     boolean hasPlaceholder(GroupVersionKind kind) {
-        return placeholders.containsKey(key(kind));
+        return placeholderCrds.containsKey(key(kind));
     }
 
     private static String key(GroupVersionKind kind) {
@@ -60,9 +60,9 @@ final class UnknownKinds {
     }
 
     /** Creates a CRD for each custom resource that has none: Davit's own, or else a placeholder. */
-    void define(Collection<Manifest> manifests) {
+    void createMissingCrds(Collection<Manifest> manifests) {
         Map<String, List<Manifest>> unknown = manifests.stream()
-                .filter(each -> !isClosed(each.kind().group()) && api.resource(each.kind()) == null)
+                .filter(each -> !isReservedGroup(each.kind().group()) && api.resource(each.kind()) == null)
                 .collect(Collectors.groupingBy(each -> key(each.kind()), LinkedHashMap::new, Collectors.toList()));
         if (unknown.isEmpty()) {
             return;
@@ -72,22 +72,22 @@ final class UnknownKinds {
             GroupVersionKind kind = objects.getFirst().kind();
             if (kind.group().equals(DavitKinds.GROUP)) {
                 objects.stream()
-                        .flatMap(each -> DavitKinds.definition(each.kind()).stream())
+                        .flatMap(each -> DavitKinds.findCrd(each.kind()).stream())
                         .findFirst()
-                        .ifPresent(api::define);
+                        .ifPresent(api::createCrd);
             } else if (hasPlaceholder(kind)
                     || similarKinds(kind, served).stream().noneMatch(each -> inGroupOf(kind, each))) {
-                ObjectNode definition = placeholders.containsKey(key)
-                        ? placeholders.get(key).deepCopy()
-                        : placeholder(kind, objects, manifests);
+                ObjectNode definition = placeholderCrds.containsKey(key)
+                        ? placeholderCrds.get(key).deepCopy()
+                        : placeholderCrd(kind, objects, manifests);
                 objects.forEach(each -> addVersion(definition, each.kind().version()));
                 String name = Meta.of(definition).name();
                 boolean taken = !hasPlaceholder(kind)
                         && served.stream()
                                 .anyMatch(each -> name.equals(each.resource().resource() + "."
                                         + each.resource().group()));
-                if (!taken && api.define(definition).isOk()) {
-                    placeholders.put(key, definition);
+                if (!taken && api.createCrd(definition).isOk()) {
+                    placeholderCrds.put(key, definition);
                 }
             }
         });
@@ -98,13 +98,13 @@ final class UnknownKinds {
     }
 
     /** Infers the plural and the scope from the policies' rules, and otherwise from the objects. */
-    private static ObjectNode placeholder(GroupVersionKind kind, List<Manifest> objects, Collection<Manifest> all) {
+    private static ObjectNode placeholderCrd(GroupVersionKind kind, List<Manifest> objects, Collection<Manifest> all) {
         List<ResourceRule> rules = all.stream()
                 .flatMap(each -> MatchConstraints.of(each.object().at("/spec/matchConstraints")).rules().stream())
                 .filter(rule ->
                         rule.groups().contains(kind.group()) || rule.groups().contains("*"))
                 .toList();
-        List<String> plurals = plurals(kind.kind());
+        List<String> plurals = candidatePlurals(kind.kind());
         String plural = plurals.stream()
                 .filter(each -> rules.stream().anyMatch(rule -> rule.resources().contains(each)))
                 .findFirst()
@@ -144,7 +144,7 @@ final class UnknownKinds {
     }
 
     /** Returns the possible resource names of a kind, the most likely first. */
-    private static List<String> plurals(String kind) {
+    private static List<String> candidatePlurals(String kind) {
         String name = kind.toLowerCase(Locale.ROOT);
         List<String> plurals = new ArrayList<>();
         if (name.matches(".*[^aeiou]y")) {
@@ -191,8 +191,8 @@ final class UnknownKinds {
         boolean isDavitKind = kind.group().equals(DavitKinds.GROUP);
         List<GroupVersionKind> kinds = isDavitKind
                 ? DavitKinds.similarKinds(kind)
-                : isClosed(kind.group())
-                        ? similarKinds(kind, builtIn)
+                : isReservedGroup(kind.group())
+                        ? similarKinds(kind, builtInResources)
                         : similarKinds(kind, api.servedResources()).stream()
                                 .filter(each -> inGroupOf(kind, each))
                                 .toList();

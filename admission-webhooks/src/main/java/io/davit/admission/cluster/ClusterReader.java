@@ -56,7 +56,7 @@ public interface ClusterReader {
                 : "&fieldSelector=" + URLEncoder.encode(fieldSelector, StandardCharsets.UTF_8);
         String next = "";
         do {
-            next = page(
+            next = readPage(
                     resource.path(namespace) + "?limit=250&continue=" + URLEncoder.encode(next, StandardCharsets.UTF_8)
                             + selection,
                     item -> action.accept(resource.withTypeMeta(item)));
@@ -64,7 +64,7 @@ public interface ClusterReader {
     }
 
     /** Passes the items of one page to the action, and returns the continue token, which is empty for the last page. */
-    default String page(String path, Consumer<ObjectNode> action) {
+    default String readPage(String path, Consumer<ObjectNode> action) {
         ObjectNode page = get(path);
         page.path("items").forEach(item -> action.accept((ObjectNode) item));
         return page.at("/metadata/continue").asString("");

@@ -30,9 +30,9 @@ public final class ClusterTypes implements MutatingPolicyChain.Types {
 
     private final ClusterReader cluster;
     private final Clock clock;
-    private final Map<GroupVersionResource, Read> read = new ConcurrentHashMap<>();
+    private final Map<GroupVersionResource, CachedType> cache = new ConcurrentHashMap<>();
 
-    private record Read(Type type, Instant at) {}
+    private record CachedType(Type type, Instant loadedAt) {}
 
     public ClusterTypes(ClusterReader cluster, Clock clock) {
         this.cluster = cluster;
@@ -44,12 +44,12 @@ public final class ClusterTypes implements MutatingPolicyChain.Types {
         if (KindCodec.of(version.kind()) != null) {
             return Optional.of(Type.builtIn(BuiltInSchemas.of(version.kind())));
         }
-        Read cached = read.get(version.resource());
-        if (cached != null && cached.at().plus(CACHE_TTL).isAfter(clock.instant())) {
+        CachedType cached = cache.get(version.resource());
+        if (cached != null && cached.loadedAt().plus(CACHE_TTL).isAfter(clock.instant())) {
             return Optional.of(cached.type());
         }
         Optional<Type> type = typeFromCrd(version.resource());
-        type.ifPresent(found -> read.put(version.resource(), new Read(found, clock.instant())));
+        type.ifPresent(found -> cache.put(version.resource(), new CachedType(found, clock.instant())));
         return type;
     }
 

@@ -16,7 +16,7 @@ public final class StoredWorkloads implements Owners.Source {
     private static final Logger LOG = LoggerFactory.getLogger(StoredWorkloads.class);
 
     private final ClusterReader cluster;
-    private final Set<GroupVersionResource> forbidden = ConcurrentHashMap.newKeySet();
+    private final Set<GroupVersionResource> forbiddenResources = ConcurrentHashMap.newKeySet();
 
     public StoredWorkloads(ClusterReader cluster) {
         this.cluster = cluster;
@@ -30,7 +30,7 @@ public final class StoredWorkloads implements Owners.Source {
         try {
             return Optional.of(cluster.get(ServedResource.path(resource, namespace) + "/" + name));
         } catch (ClusterReader.RequestFailedException e) {
-            if (e.isForbidden() ? forbidden.add(resource) : !e.isNotFound()) {
+            if (e.isForbidden() ? forbiddenResources.add(resource) : !e.isNotFound()) {
                 LOG.warn(
                         "Cannot read an owner, so its exceptions and violations are not inherited: {}", e.getMessage());
             }

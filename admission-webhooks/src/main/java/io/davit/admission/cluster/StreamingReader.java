@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Reads lists one object at a time, because a page of large objects may not fit into memory. */
 record StreamingReader(ClusterClient api) implements ClusterReader {
 
-    private static final ObjectReader VALUES =
+    private static final ObjectReader VALUE_READER =
             Json.mapper().reader().without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
     @Override
@@ -30,18 +30,18 @@ record StreamingReader(ClusterClient api) implements ClusterReader {
     }
 
     @Override
-    public String page(String path, Consumer<ObjectNode> action) {
+    public String readPage(String path, Consumer<ObjectNode> action) {
         try (InputStream body = api.open(path);
-                JsonParser from = VALUES.createParser(body)) {
+                JsonParser from = VALUE_READER.createParser(body)) {
             String next = "";
             from.nextToken();
             for (String field = from.nextName(); field != null; field = from.nextName()) {
                 if (from.nextToken() == JsonToken.START_ARRAY && field.equals("items")) {
                     while (from.nextToken() == JsonToken.START_OBJECT) {
-                        action.accept((ObjectNode) VALUES.readTree(from));
+                        action.accept((ObjectNode) VALUE_READER.readTree(from));
                     }
                 } else if (field.equals("metadata")) {
-                    next = VALUES.readTree(from).path("continue").asString("");
+                    next = VALUE_READER.readTree(from).path("continue").asString("");
                 } else {
                     from.skipChildren();
                 }

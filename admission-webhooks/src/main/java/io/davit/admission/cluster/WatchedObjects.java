@@ -47,7 +47,7 @@ public final class WatchedObjects implements AutoCloseable {
     private final ClusterReader cluster;
     private final KnownObjects knownObjects = new KnownObjects();
     private final Map<RequiredObjects, Informer<GenericKubernetesResource>> watches = new ConcurrentHashMap<>();
-    private final Map<GroupVersionKind, Instant> suspended = new ConcurrentHashMap<>();
+    private final Map<GroupVersionKind, Instant> suspendedUntil = new ConcurrentHashMap<>();
     private final CacheBudget budget;
     private final Clock clock;
     private final Set<GroupVersionKind> unservedKinds = ConcurrentHashMap.newKeySet();
@@ -66,8 +66,8 @@ public final class WatchedObjects implements AutoCloseable {
     }
 
     /** Returns the estimated heap usage of the cache. */
-    public long bytes() {
-        return budget.bytes();
+    public long estimatedBytes() {
+        return budget.estimatedBytes();
     }
 
     public KnownObjects knownObjects() {
@@ -92,7 +92,7 @@ public final class WatchedObjects implements AutoCloseable {
      */
     public synchronized void watch(Collection<RequiredObjects> required) {
         List<RequiredObjects> missing = required.stream()
-                .filter(each -> !watches.containsKey(each) && !suspended.containsKey(each.kind()))
+                .filter(each -> !watches.containsKey(each) && !suspendedUntil.containsKey(each.kind()))
                 .toList();
         if (missing.isEmpty()) {
             return;
@@ -116,10 +116,10 @@ public final class WatchedObjects implements AutoCloseable {
 
     /** Like {@link #watch}, and also reloads the evicted objects that may fit again. */
     public synchronized void refresh(Collection<RequiredObjects> required) {
-        suspended.forEach((kind, until) -> {
+        suspendedUntil.forEach((kind, until) -> {
             if (!clock.instant().isBefore(until)) {
                 budget.track(kind);
-                suspended.remove(kind);
+                suspendedUntil.remove(kind);
             }
         });
         watch(required);
@@ -186,7 +186,7 @@ public final class WatchedObjects implements AutoCloseable {
                     .join();
         } catch (CompletionException e) {
             stop(objects);
-            if (!suspended.containsKey(objects.kind())) {
+            if (!suspendedUntil.containsKey(objects.kind())) {
                 throw new ClusterReader.RequestFailedException(0, path + " cannot be watched: " + watch.problem());
             }
         }
@@ -197,7 +197,7 @@ public final class WatchedObjects implements AutoCloseable {
         try {
             json = api.toTree(read).toString().getBytes(StandardCharsets.UTF_8);
         } finally {
-            keepOnlyIdentity(read);
+            stripToIdentity(read);
         }
         ObjectNode object = resource.withTypeMeta(Json.parseObject(json));
         if (deleted) {
@@ -205,12 +205,12 @@ public final class WatchedObjects implements AutoCloseable {
         } else {
             budget.put(object);
         }
-        budget.untracked().forEach(this::suspend);
+        budget.untrackedKinds().forEach(this::suspend);
         listener.run();
     }
 
     /** The informer needs no more to detect changes, and its copy would be outside the budget. */
-    private static void keepOnlyIdentity(GenericKubernetesResource object) {
+    private static void stripToIdentity(GenericKubernetesResource object) {
         ObjectMeta identity = new ObjectMeta();
         identity.setNamespace(object.getMetadata().getNamespace());
         identity.setName(object.getMetadata().getName());
@@ -220,7 +220,7 @@ public final class WatchedObjects implements AutoCloseable {
     }
 
     private void suspend(GroupVersionKind kind) {
-        suspended.putIfAbsent(kind, clock.instant().plus(UNTRACKED_RETRY_INTERVAL));
+        suspendedUntil.putIfAbsent(kind, clock.instant().plus(UNTRACKED_RETRY_INTERVAL));
         watches.keySet().stream().filter(each -> each.kind().equals(kind)).forEach(this::stop);
     }
 

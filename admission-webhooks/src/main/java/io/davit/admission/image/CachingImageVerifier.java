@@ -53,14 +53,14 @@ public final class CachingImageVerifier implements ImageVerifier, AutoCloseable 
         this.transport = transport;
         this.secrets = secrets;
         this.clock = clock;
-        this.verifiedDigests = cache(clock).expireAfterWrite(ttl).build();
-        this.attempts = cache(clock)
+        this.verifiedDigests = newCacheBuilder(clock).expireAfterWrite(ttl).build();
+        this.attempts = newCacheBuilder(clock)
                 .expireAfter(Expiry.<Key, Attempt>creating(
                         (_, attempt) -> clock.instant().until(attempt.expiry())))
                 .buildAsync();
     }
 
-    private static Caffeine<Object, Object> cache(InstantSource clock) {
+    private static Caffeine<Object, Object> newCacheBuilder(InstantSource clock) {
         return Caffeine.newBuilder()
                 .maximumSize(MAX_CACHED)
                 .ticker(() -> TimeUnit.MILLISECONDS.toNanos(clock.millis()));
@@ -68,7 +68,7 @@ public final class CachingImageVerifier implements ImageVerifier, AutoCloseable 
 
     @Override
     public boolean allows(String registry) {
-        return transport.allowed().entryFor(registry).isPresent();
+        return transport.allowedRegistries().entryFor(registry).isPresent();
     }
 
     @Override
@@ -79,9 +79,9 @@ public final class CachingImageVerifier implements ImageVerifier, AutoCloseable 
         if (cached != null) {
             return CompletableFuture.completedFuture(cached);
         }
-        Optional<String> entry = transport.allowed().entryFor(image.registry());
+        Optional<String> entry = transport.allowedRegistries().entryFor(image.registry());
         if (entry.isEmpty()) {
-            return failed(AllowedRegistries.rejection(image.registry()));
+            return failed(AllowedRegistries.rejectionMessage(image.registry()));
         }
         ExecutorService executor = workers.computeIfAbsent(
                 entry.get(),

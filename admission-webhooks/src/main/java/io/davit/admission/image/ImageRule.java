@@ -110,9 +110,9 @@ public final class ImageRule {
      */
     public Map<PodImage, Verification> verify(
             ImageVerifier verifier, String namespace, JsonNode pod, @Nullable JsonNode old, long deadline) {
-        Set<PodImage> unchanged = old == null ? Set.of() : Set.copyOf(PodImage.in(old));
+        Set<PodImage> unchanged = old == null ? Set.of() : Set.copyOf(PodImage.findAll(old));
         Map<PodImage, Future<Verification>> started = new LinkedHashMap<>();
-        for (PodImage each : PodImage.in(pod)) {
+        for (PodImage each : PodImage.findAll(pod)) {
             if (unchanged.contains(each)) {
                 continue;
             }

@@ -11,7 +11,7 @@ import tools.jackson.databind.JsonNode;
  */
 public record PodImage(String pointer, String image) {
 
-    static List<PodImage> in(JsonNode pod) {
+    static List<PodImage> findAll(JsonNode pod) {
         List<PodImage> images = new ArrayList<>();
         for (String list : List.of("initContainers", "containers", "ephemeralContainers", "volumes")) {
             for (int i = 0; i < pod.path("spec").path(list).size(); i++) {

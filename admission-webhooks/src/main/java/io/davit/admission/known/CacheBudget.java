@@ -33,9 +33,9 @@ public final class CacheBudget {
     private static final int TRACKING_BYTES = 600;
 
     private final KnownObjects knownObjects;
-    private final long limit;
+    private final long maxBytes;
     private final Map<RequiredObjects, Usage> collections = new HashMap<>();
-    private final Set<GroupVersionKind> untracked = new HashSet<>();
+    private final Set<GroupVersionKind> untrackedKinds = new HashSet<>();
     private long cachedBytes;
     private long trackingBytes;
 
@@ -48,34 +48,34 @@ public final class CacheBudget {
         boolean cached = true;
     }
 
-    /** @param limit in bytes */
-    public CacheBudget(KnownObjects knownObjects, long limit) {
+    /** @param maxBytes in bytes */
+    public CacheBudget(KnownObjects knownObjects, long maxBytes) {
         this.knownObjects = knownObjects;
-        this.limit = limit;
+        this.maxBytes = maxBytes;
     }
 
     /** Returns the estimated heap usage. */
-    public synchronized long bytes() {
+    public synchronized long estimatedBytes() {
         return cachedBytes + trackingBytes;
     }
 
     public synchronized void put(ObjectNode object) {
         RequiredObjects collection = collection(object);
-        if (untracked.contains(collection.kind())) {
+        if (untrackedKinds.contains(collection.kind())) {
             return;
         }
         Usage usage = collections.computeIfAbsent(collection, any -> new Usage());
         Meta meta = Meta.of(object);
-        Entry entry = new Entry(meta.resourceVersion(), size(object));
-        count(usage, meta.name(), usage.entries.put(meta.name(), entry), -1);
-        count(usage, meta.name(), entry, 1);
+        Entry entry = new Entry(meta.resourceVersion(), estimateSize(object));
+        updateUsage(usage, meta.name(), usage.entries.put(meta.name(), entry), -1);
+        updateUsage(usage, meta.name(), entry, 1);
         if (usage.cached) {
             knownObjects.put(object);
         }
-        if (trackingBytes > limit / 2) {
+        if (trackingBytes > maxBytes / 2) {
             untrackMostNumerousKind();
         }
-        while (bytes() > limit) {
+        while (estimatedBytes() > maxBytes) {
             evictLargest();
         }
     }
@@ -85,7 +85,7 @@ public final class CacheBudget {
         Usage usage = collections.get(collection);
         if (usage != null) {
             String name = Meta.of(object).name();
-            count(usage, name, usage.entries.remove(name), -1);
+            updateUsage(usage, name, usage.entries.remove(name), -1);
             knownObjects.remove(object);
             if (usage.entries.isEmpty()) {
                 collections.remove(collection);
@@ -94,7 +94,7 @@ public final class CacheBudget {
         }
     }
 
-    private void count(Usage usage, String name, @Nullable Entry entry, long sign) {
+    private void updateUsage(Usage usage, String name, @Nullable Entry entry, long sign) {
         if (entry != null) {
             long tracking = sign * (TRACKING_BYTES + 2L * name.length());
             usage.bytes += sign * entry.bytes();
@@ -119,7 +119,7 @@ public final class CacheBudget {
         collections.forEach((collection, usage) -> kinds.merge(collection.kind(), usage.trackingBytes, Long::sum));
         GroupVersionKind kind =
                 Collections.max(kinds.entrySet(), Map.Entry.comparingByValue()).getKey();
-        untracked.add(kind);
+        untrackedKinds.add(kind);
         evict(new RequiredObjects(kind, ""));
         forget(collection -> collection.kind().equals(kind));
     }
@@ -130,23 +130,23 @@ public final class CacheBudget {
                 "The {}{} ({} MiB), so the policies that read them fail",
                 objects,
                 KnownObjects.OVER_BUDGET,
-                limit >> 20);
+                maxBytes >> 20);
     }
 
     /** Returns the kinds with so many objects that not even their names fit. The caller must stop watching them. */
-    public synchronized Set<GroupVersionKind> untracked() {
-        return Set.copyOf(untracked);
+    public synchronized Set<GroupVersionKind> untrackedKinds() {
+        return Set.copyOf(untrackedKinds);
     }
 
     /** Accepts an untracked kind again. It remains unavailable until it has {@linkplain #markSynced synced}. */
     public synchronized void track(GroupVersionKind kind) {
-        untracked.remove(kind);
+        untrackedKinds.remove(kind);
     }
 
     /** Records that all required objects of a kind have been put. */
     public synchronized void markSynced(GroupVersionKind kind) {
         RequiredObjects all = new RequiredObjects(kind, "");
-        if (!untracked.contains(kind) && isComplete(all)) {
+        if (!untrackedKinds.contains(kind) && isComplete(all)) {
             knownObjects.markRestored(all);
         }
     }
@@ -159,7 +159,7 @@ public final class CacheBudget {
             trackingBytes -= usage.trackingBytes;
             cachedBytes -= usage.cached ? usage.bytes : 0;
             knownObjects.in(each.kind(), each.namespace()).forEach(knownObjects::remove);
-            if (!each.namespace().isEmpty() || !untracked.contains(each.kind())) {
+            if (!each.namespace().isEmpty() || !untrackedKinds.contains(each.kind())) {
                 knownObjects.markRestored(each);
             }
         }
@@ -182,7 +182,7 @@ public final class CacheBudget {
     /** Leaves a tenth of the budget free, so that the next write does not evict the collection again. */
     private synchronized boolean reserve(RequiredObjects collection) {
         Usage usage = collections.get(collection);
-        if (usage != null && !usage.cached && bytes() + usage.bytes <= limit - limit / 10) {
+        if (usage != null && !usage.cached && estimatedBytes() + usage.bytes <= maxBytes - maxBytes / 10) {
             usage.cached = true;
             cachedBytes += usage.bytes;
         }
@@ -221,7 +221,7 @@ public final class CacheBudget {
     }
 
     /** Estimates the heap size of a tree, which for small values is many times that of its JSON. */
-    private static long size(JsonNode node) {
+    private static long estimateSize(JsonNode node) {
         if (node.isString()) {
             String text = node.stringValue();
             return 64 + text.length() * (text.chars().allMatch(each -> each <= 0xFF) ? 1L : 2L);
@@ -231,7 +231,7 @@ public final class CacheBudget {
             size += 64 + name.length();
         }
         for (JsonNode child : node) {
-            size += size(child);
+            size += estimateSize(child);
         }
         return size;
     }

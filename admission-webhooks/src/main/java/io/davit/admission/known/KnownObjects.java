@@ -27,7 +27,7 @@ public final class KnownObjects {
     /** The end of each message of {@link #unavailable}. */
     public static final String OVER_BUDGET = " exceed the memory budget of the policy cache";
 
-    private final Map<GroupVersionKind, OfKind> kinds = new ConcurrentHashMap<>();
+    private final Map<GroupVersionKind, KindStore> kinds = new ConcurrentHashMap<>();
     private final Set<RequiredObjects> evicted = ConcurrentHashMap.newKeySet();
     private final AtomicInteger evictions = new AtomicInteger();
 
@@ -48,38 +48,38 @@ public final class KnownObjects {
      * @param object must have {@code apiVersion} and {@code kind}
      */
     public void put(ObjectNode object) {
-        kind(Manifest.kindOf(object)).replace(key(object), object);
+        storeFor(Manifest.kindOf(object)).replace(key(object), object);
     }
 
     public void remove(ObjectNode object) {
-        kind(Manifest.kindOf(object)).replace(key(object), null);
+        storeFor(Manifest.kindOf(object)).replace(key(object), null);
     }
 
     /**
      * @param namespace empty for a cluster-scoped object
      */
     public @Nullable ObjectNode get(GroupVersionKind kind, String namespace, String name) {
-        return kind(kind).objects.get(namespace + "/" + name);
+        return storeFor(kind).objects.get(namespace + "/" + name);
     }
 
     /** Returns the objects in a namespace, sorted by name. */
     public Collection<ObjectNode> in(GroupVersionKind kind, String namespace) {
         // '0' follows '/'
-        return kind(kind).objects.subMap(namespace + "/", namespace + "0").values();
+        return storeFor(kind).objects.subMap(namespace + "/", namespace + "0").values();
     }
 
     /** Returns the objects in all namespaces, sorted by namespace and name. */
     public Collection<ObjectNode> all(GroupVersionKind kind) {
-        return Collections.unmodifiableCollection(kind(kind).objects.values());
+        return Collections.unmodifiableCollection(storeFor(kind).objects.values());
     }
 
     /** Returns any object of the kind. */
-    Optional<ObjectNode> any(GroupVersionKind kind) {
-        return Optional.ofNullable(kind(kind).objects.firstEntry()).map(Map.Entry::getValue);
+    Optional<ObjectNode> findAny(GroupVersionKind kind) {
+        return Optional.ofNullable(storeFor(kind).objects.firstEntry()).map(Map.Entry::getValue);
     }
 
     public List<ObjectNode> find(Index index, String key) {
-        return kind(index.kind()).find(index, key);
+        return storeFor(index.kind()).find(index, key);
     }
 
     /** Returns the namespace. An unknown namespace has only its name label. */
@@ -122,15 +122,15 @@ public final class KnownObjects {
                 : Optional.of("the " + objects + OVER_BUDGET);
     }
 
-    private OfKind kind(GroupVersionKind kind) {
-        return kinds.computeIfAbsent(kind, any -> new OfKind());
+    private KindStore storeFor(GroupVersionKind kind) {
+        return kinds.computeIfAbsent(kind, any -> new KindStore());
     }
 
     private static String key(ObjectNode object) {
         return Meta.of(object).namespace() + "/" + Meta.of(object).name();
     }
 
-    private static final class OfKind {
+    private static final class KindStore {
 
         private final ConcurrentSkipListMap<String, ObjectNode> objects = new ConcurrentSkipListMap<>();
         private final Map<Index, Map<String, Set<String>>> indexes = new HashMap<>();

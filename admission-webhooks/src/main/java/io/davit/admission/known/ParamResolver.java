@@ -15,17 +15,17 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Resolves the parameters of policies.
  *
- * @param supplied the parameters supplied with the policies
+ * @param suppliedParams the parameters supplied with the policies
  * @param clusterObjects the cluster's objects, used as a fallback
  */
-public record ParamResolver(KnownObjects supplied, KnownObjects clusterObjects) implements ParamSource {
+public record ParamResolver(KnownObjects suppliedParams, KnownObjects clusterObjects) implements ParamSource {
 
     @Override
-    public Objects of(ParamKind paramKind) {
+    public ParamLister of(ParamKind paramKind) {
         GroupVersionKind kind = paramKind.kind();
         return (reference, namespace) -> {
-            String location = reference.in(isNamespaced(kind, reference), namespace);
-            List<ObjectNode> found = find(supplied, kind, reference, location);
+            String location = reference.resolveNamespace(isNamespaced(kind, reference), namespace);
+            List<ObjectNode> found = find(suppliedParams, kind, reference, location);
             if (!found.isEmpty()) {
                 return found;
             }
@@ -45,8 +45,9 @@ public record ParamResolver(KnownObjects supplied, KnownObjects clusterObjects) 
 
     /** If the kind has no objects, its scope does not matter. */
     private boolean isNamespaced(GroupVersionKind kind, ParamReference reference) {
-        return supplied.any(kind)
-                .or(() -> clusterObjects.any(kind))
+        return suppliedParams
+                .findAny(kind)
+                .or(() -> clusterObjects.findAny(kind))
                 .map(any -> !Meta.of(any).namespace().isEmpty())
                 .orElse(!reference.namespace().isEmpty());
     }

@@ -28,7 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class BuiltInPolicies {
 
     /** The default set, suitable for nearly every cluster. */
-    public static final List<String> DEFAULTS = List.of(
+    public static final List<String> DEFAULT_POLICIES = List.of(
             "cluster-admin-bindings",
             "escalating-rights",
             "external-addresses",
@@ -43,13 +43,13 @@ public final class BuiltInPolicies {
             "wildcard-rights");
 
     /** The policies implemented in Java. */
-    public static final List<JavaPolicy> JAVA = List.of(new IngressHosts());
+    public static final List<JavaPolicy> JAVA_POLICIES = List.of(new IngressHosts());
 
     /** The parameter that selects the version of the Pod Security Standards, such as {@code v1.30}. */
     public static final String POD_SECURITY_VERSION = "podSecurityVersion";
 
     /** Stricter policies, and those that need parameters. */
-    private static final List<String> MORE = List.of(
+    private static final List<String> OPTIONAL_POLICIES = List.of(
             "host-access",
             "image-digests",
             "image-registries",
@@ -63,18 +63,21 @@ public final class BuiltInPolicies {
     /** This standard includes the baseline one. */
     private static final String RESTRICTED = "pod-security-restricted";
 
-    private static final List<String> SYSTEM = List.of("kube-system", "kube-public", "kube-node-lease");
+    private static final List<String> SYSTEM_NAMESPACES = List.of("kube-system", "kube-public", "kube-node-lease");
     private static final Pattern VERSION = Pattern.compile("v?1\\.(?<minor>2[5-9]|[3-9]\\d)");
 
     private BuiltInPolicies() {}
 
     public static List<String> names() {
-        return Stream.concat(DEFAULTS.stream(), MORE.stream()).sorted().toList();
+        return Stream.concat(DEFAULT_POLICIES.stream(), OPTIONAL_POLICIES.stream())
+                .sorted()
+                .toList();
     }
 
     /** Returns a policy with its examples and matching parameters. */
     public static TestedPolicy withExamples(String name) {
-        List<Manifest> manifests = Stream.concat(bound(name, Action.Deny).stream(), parameters(name).stream())
+        List<Manifest> manifests = Stream.concat(
+                        policyWithBinding(name, Action.Deny).stream(), exampleParameters(name).stream())
                 .map(object -> new Manifest(name, 1, object))
                 .toList();
         List<Manifest> bad = new ArrayList<>(read(name + "/bad.yaml"));
@@ -95,15 +98,15 @@ public final class BuiltInPolicies {
         rejectUnknown(parameters.keySet());
         List<Manifest> all = new ArrayList<>();
         actions.forEach((name, action) -> {
-            List<ObjectNode> objects = new ArrayList<>(bound(name, action));
+            List<ObjectNode> objects = new ArrayList<>(policyWithBinding(name, action));
             Action baseline = actions.get(BASELINE);
             if (name.equals(RESTRICTED) && (baseline == action || baseline == Action.Deny)) {
                 omitBaseline(objects.getFirst());
             }
             Optional.ofNullable(parameters.get(POD_SECURITY_VERSION))
                     .ifPresent(version -> setVersion(objects.getFirst(), version));
-            parameter(name).filter(parameters::containsKey).ifPresent(parameter -> {
-                ObjectNode configMap = parameters(name).orElseThrow();
+            parameterName(name).filter(parameters::containsKey).ifPresent(parameter -> {
+                ObjectNode configMap = exampleParameters(name).orElseThrow();
                 configMap.putObject("data").put(parameter, parameters.get(parameter));
                 objects.add(configMap);
             });
@@ -125,7 +128,7 @@ public final class BuiltInPolicies {
             return;
         }
         Set<String> known = new TreeSet<>(Set.of(POD_SECURITY_VERSION));
-        names().forEach(name -> parameter(name).ifPresent(known::add));
+        names().forEach(name -> parameterName(name).ifPresent(known::add));
         for (String parameter : parameters) {
             if (!known.contains(parameter)) {
                 throw new UnreadableManifestException(
@@ -152,7 +155,7 @@ public final class BuiltInPolicies {
      * Returns a policy, unless it is a Java policy, and its binding. System namespaces are excluded so that system
      * components can always start.
      */
-    private static List<ObjectNode> bound(String name, Action action) {
+    private static List<ObjectNode> policyWithBinding(String name, Action action) {
         if (!names().contains(name)) {
             throw new UnreadableManifestException(name, "is not a known policy: see ./davit policy list");
         }
@@ -163,7 +166,7 @@ public final class BuiltInPolicies {
     }
 
     private static Optional<JavaPolicy> javaPolicy(String name) {
-        return JAVA.stream().filter(each -> each.name().equals(name)).findFirst();
+        return JAVA_POLICIES.stream().filter(each -> each.name().equals(name)).findFirst();
     }
 
     private static ObjectNode binding(String name, Action action) {
@@ -176,8 +179,8 @@ public final class BuiltInPolicies {
                 .put("key", "kubernetes.io/metadata.name")
                 .put("operator", "NotIn")
                 .putArray("values");
-        SYSTEM.forEach(system::add);
-        parameters(name)
+        SYSTEM_NAMESPACES.forEach(system::add);
+        exampleParameters(name)
                 .map(Meta::of)
                 .ifPresent(params -> spec.putObject("paramRef")
                         .put("name", params.name())
@@ -187,14 +190,14 @@ public final class BuiltInPolicies {
     }
 
     /** Returns the name of the policy's parameter, if it has one. */
-    public static Optional<String> parameter(String name) {
-        return parameters(name)
+    public static Optional<String> parameterName(String name) {
+        return exampleParameters(name)
                 .map(configMap ->
                         configMap.path("data").propertyNames().iterator().next());
     }
 
     /** Returns the ConfigMap with an example of the policy's parameter. */
-    private static Optional<ObjectNode> parameters(String name) {
+    private static Optional<ObjectNode> exampleParameters(String name) {
         return read(name + "/params.yaml").stream().map(Manifest::object).findFirst();
     }
 
@@ -202,7 +205,7 @@ public final class BuiltInPolicies {
     public static String description(String name) {
         return javaPolicy(name)
                 .map(JavaPolicy::description)
-                .orElseGet(() -> bound(name, Action.Deny)
+                .orElseGet(() -> policyWithBinding(name, Action.Deny)
                         .getFirst()
                         .at("/metadata/annotations/kubernetes.io~1description")
                         .asString(""));
@@ -224,17 +227,17 @@ public final class BuiltInPolicies {
 
     private static ObjectNode podMatchConstraints() {
         try {
-            return (ObjectNode) YamlBody.read(bytes("pods.yaml")).root();
+            return (ObjectNode) YamlBody.read(readResource("pods.yaml")).root();
         } catch (YamlBody.InvalidYamlException e) {
             throw new IllegalStateException("pods.yaml: " + e.message(), e);
         }
     }
 
     private static List<Manifest> read(String file) {
-        return Manifests.read(file, bytes(file));
+        return Manifests.read(file, readResource(file));
     }
 
-    private static byte[] bytes(String file) {
+    private static byte[] readResource(String file) {
         try (InputStream in = BuiltInPolicies.class.getResourceAsStream(file)) {
             return in == null ? new byte[0] : in.readAllBytes();
         } catch (IOException e) {

@@ -20,21 +20,26 @@ import java.util.stream.Stream;
  * Policies with test examples.
  *
  * @param manifests the policies, bindings, parameters, and the CRDs that the examples need
- * @param good objects that pass all the policies
- * @param bad objects that each violate at least one policy
+ * @param goodExamples objects that pass all the policies
+ * @param badExamples objects that each violate at least one policy
  * @param expected what the mutating policies make of good objects
  */
 public record TestedPolicy(
-        String name, List<Manifest> manifests, List<Manifest> good, List<Manifest> bad, List<Manifest> expected) {
+        String name,
+        List<Manifest> manifests,
+        List<Manifest> goodExamples,
+        List<Manifest> badExamples,
+        List<Manifest> expected) {
 
     private static final String GOOD = "good";
     private static final String BAD = "bad";
     private static final String EXPECTED = "expected";
 
     /** Reads the objects in a file or directory tree, excluding examples. */
-    public static List<Manifest> withoutExamples(Path path) {
+    public static List<Manifest> readWithoutExamples(Path path) {
         return Manifests.read(path).stream()
-                .filter(each -> !Files.isDirectory(path) || PolicyObjects.contain(each.kind()) || !isExample(each))
+                .filter(each ->
+                        !Files.isDirectory(path) || PolicyObjects.isPolicyOrBinding(each.kind()) || !isExample(each))
                 .toList();
     }
 
@@ -49,12 +54,12 @@ public record TestedPolicy(
      *
      * @throws UnreadableManifestException if there are none
      */
-    public static List<TestedPolicy> in(Path directory) {
+    public static List<TestedPolicy> findAll(Path directory) {
         try (Stream<Path> found = Files.walk(directory, FileVisitOption.FOLLOW_LINKS)) {
             List<TestedPolicy> all = new ArrayList<>();
             for (Path each : found.filter(Files::isDirectory).sorted().toList()) {
                 TestedPolicy policy = read(each);
-                if (!policy.good.isEmpty() || !policy.bad.isEmpty() || !policy.expected.isEmpty()) {
+                if (!policy.goodExamples.isEmpty() || !policy.badExamples.isEmpty() || !policy.expected.isEmpty()) {
                     all.add(policy);
                 }
             }

@@ -28,15 +28,15 @@ import tools.jackson.databind.JsonNode;
  */
 final class Kustomization {
 
-    private static final List<String> NAMES = List.of("kustomization.yaml", "kustomization.yml", "Kustomization");
-    private static final List<String> RESOURCES = List.of("resources", "bases", "components");
-    private static final List<String> DESCRIPTIVE = List.of("apiVersion", "kind", "metadata");
+    private static final List<String> FILE_NAMES = List.of("kustomization.yaml", "kustomization.yml", "Kustomization");
+    private static final List<String> RESOURCE_FIELDS = List.of("resources", "bases", "components");
+    private static final List<String> DESCRIPTIVE_FIELDS = List.of("apiVersion", "kind", "metadata");
 
     /** The fields that list file names or inline documents. */
-    private static final List<String> INPUTS =
+    private static final List<String> INPUT_FIELDS =
             List.of("patchesStrategicMerge", "transformers", "generators", "validators", "configurations", "crds");
 
-    private static final Pattern REMOTE = Pattern.compile("://|^git(@|::)|^[\\w-]+(\\.[\\w-]+)+[/:].");
+    private static final Pattern REMOTE_REFERENCE = Pattern.compile("://|^git(@|::)|^[\\w-]+(\\.[\\w-]+)+[/:].");
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final Path file;
@@ -44,7 +44,7 @@ final class Kustomization {
     private final Set<Path> inputs = new HashSet<>();
     private final Set<Path> includes = new HashSet<>();
     private final List<String> problems = new ArrayList<>();
-    private final List<String> remote = new ArrayList<>();
+    private final List<String> remoteReferences = new ArrayList<>();
     private boolean changesObjects;
     private boolean component;
 
@@ -63,7 +63,7 @@ final class Kustomization {
     }
 
     static boolean isKustomizationFile(Path file) {
-        return NAMES.stream().anyMatch(file::endsWith);
+        return FILE_NAMES.stream().anyMatch(file::endsWith);
     }
 
     /** Returns empty if the file is not for Kustomize, such as a Kustomization of Flux. */
@@ -91,9 +91,9 @@ final class Kustomization {
     /** @param input whether the resources configure a plugin instead of being objects */
     private void collect(Path from, JsonNode root, boolean input) {
         root.forEachEntry((field, value) -> {
-            if (RESOURCES.contains(field)) {
+            if (RESOURCE_FIELDS.contains(field)) {
                 value.forEach(each -> followReference(from, each.asString(""), input));
-            } else if (!DESCRIPTIVE.contains(field) && !(value.isContainer() && value.isEmpty())) {
+            } else if (!DESCRIPTIVE_FIELDS.contains(field) && !(value.isContainer() && value.isEmpty())) {
                 changesObjects = true;
                 inputNames(field, value).forEach(each -> followReference(from, each, true));
             }
@@ -111,7 +111,7 @@ final class Kustomization {
                                 each.path("envs").valueStream()));
             case "helmCharts" -> value.valueStream().map(each -> each.path("valuesFile"));
             case "openapi" -> Stream.of(value.path("path"));
-            default -> INPUTS.contains(field) ? value.valueStream() : Stream.empty();
+            default -> INPUT_FIELDS.contains(field) ? value.valueStream() : Stream.empty();
         };
         return names.map(each -> each.asString(""))
                 .filter(each -> !each.isEmpty() && !each.contains("\n") && !each.startsWith("{"))
@@ -122,8 +122,8 @@ final class Kustomization {
     private void followReference(Path from, String name, boolean input) {
         Path target = from.resolveSibling(name.replace('\0', '?'));
         if (!Files.exists(target)) {
-            if (REMOTE.matcher(name).find()) {
-                remote.add(name);
+            if (REMOTE_REFERENCE.matcher(name).find()) {
+                remoteReferences.add(name);
             } else if (input) {
                 // Files with credentials are often kept out of a repository.
                 changesObjects = true;
@@ -133,35 +133,35 @@ final class Kustomization {
         } else if (Files.isDirectory(target)) {
             include(target, input);
         } else if (input) {
-            inputs.add(real(target));
+            inputs.add(toRealPath(target));
         } else {
-            resources.put(real(target), truncate(target));
+            resources.put(toRealPath(target), normalize(target));
         }
     }
 
     private void include(Path directory, boolean input) {
-        Path nested = NAMES.stream()
+        Path nested = FILE_NAMES.stream()
                 .map(directory::resolve)
                 .filter(Files::exists)
                 .findFirst()
-                .orElseGet(() -> directory.resolve(NAMES.getFirst()));
+                .orElseGet(() -> directory.resolve(FILE_NAMES.getFirst()));
         Optional<JsonNode> root = parse(nested);
         if (root.isEmpty()) {
             problems.add("refers to " + directory.normalize() + ", which has no valid kustomization");
-        } else if (real(nested).equals(realPath())) {
+        } else if (toRealPath(nested).equals(realPath())) {
             problems.add("includes itself");
-        } else if (includes.add(real(nested))) {
+        } else if (includes.add(toRealPath(nested))) {
             collect(nested, root.get(), input);
         }
     }
 
     /** Removes {@code ..} from a path, unless a symbolic link makes that wrong. */
-    private static Path truncate(Path path) {
-        return real(path.normalize()).equals(real(path)) ? path.normalize() : real(path);
+    private static Path normalize(Path path) {
+        return toRealPath(path.normalize()).equals(toRealPath(path)) ? path.normalize() : toRealPath(path);
     }
 
     /** Returns the identity of a file. A pipe has no real path. */
-    static Path real(Path path) {
+    static Path toRealPath(Path path) {
         try {
             return path.toRealPath();
         } catch (IOException e) {
@@ -174,7 +174,7 @@ final class Kustomization {
     }
 
     Path realPath() {
-        return real(file);
+        return toRealPath(file);
     }
 
     Path directory() {
@@ -203,7 +203,7 @@ final class Kustomization {
 
     /** Returns false if a build would yield exactly the objects in {@link #resources}. */
     boolean changesObjects() {
-        return changesObjects || !remote.isEmpty();
+        return changesObjects || !remoteReferences.isEmpty();
     }
 
     /** Returns the output of {@code kustomize build}, or else of {@code kubectl kustomize}. Plugins are disabled. */
@@ -211,15 +211,16 @@ final class Kustomization {
         if (component) {
             throw new BuildException("no kustomization among the files uses this component");
         }
-        if (!remote.isEmpty()) {
-            throw new BuildException(remote.getFirst() + " is remote; use the output of kubectl kustomize instead");
+        if (!remoteReferences.isEmpty()) {
+            throw new BuildException(
+                    remoteReferences.getFirst() + " is remote; use the output of kubectl kustomize instead");
         }
         String directory = directory().toAbsolutePath().toString();
         for (List<String> command :
                 List.of(List.of("kustomize", "build", directory), List.of("kubectl", "kustomize", directory))) {
             Optional<Process> process = start(command);
             if (process.isPresent()) {
-                return output(process.get());
+                return readOutput(process.get());
             }
         }
         throw new BuildException("neither kustomize nor kubectl is on the PATH");
@@ -233,7 +234,7 @@ final class Kustomization {
         }
     }
 
-    private static byte[] output(Process process) throws BuildException {
+    private static byte[] readOutput(Process process) throws BuildException {
         FutureTask<byte[]> out = readAsync(process.getInputStream());
         FutureTask<byte[]> err = readAsync(process.getErrorStream());
         try {

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 public final class ManifestTree {
 
     private final Predicate<Path> excluded;
-    private final boolean exactly;
+    private final boolean strict;
     private final Documents documents = new Documents();
     private final Set<Path> directories = new HashSet<>();
     private final Set<Path> explicitPaths = new HashSet<>();
@@ -28,10 +28,10 @@ public final class ManifestTree {
     /** The files as they are named in reports, by real path. */
     private final Map<Path, Path> files = new LinkedHashMap<>();
 
-    /** @param exactly whether a kustomization that cannot be built is invalid */
-    private ManifestTree(Predicate<Path> excluded, boolean exactly) {
+    /** @param strict whether a kustomization that cannot be built is invalid */
+    private ManifestTree(Predicate<Path> excluded, boolean strict) {
         this.excluded = excluded;
-        this.exactly = exactly;
+        this.strict = strict;
     }
 
     /**
@@ -43,7 +43,7 @@ public final class ManifestTree {
         return new ManifestTree(excluded, false).read(paths);
     }
 
-    static Documents readExactly(Path path) {
+    static Documents readStrictly(Path path) {
         return new ManifestTree(any -> false, true).read(List.of(path));
     }
 
@@ -96,7 +96,7 @@ public final class ManifestTree {
             if (Files.isDirectory(path)) {
                 visitDirectory(path);
             } else if (explicitPaths.contains(path)) {
-                files.putIfAbsent(Kustomization.real(path), path);
+                files.putIfAbsent(Kustomization.toRealPath(path), path);
             } else if (!Files.exists(path)) {
                 skip(path, "is a broken symbolic link", Manifests.isManifest(path));
             } else if (isChartValues(path)) {
@@ -140,12 +140,13 @@ public final class ManifestTree {
             skip(kustomization.file(), kustomization.problems().getFirst(), true);
         } else if (kustomization.changesObjects()) {
             try {
-                addBuilt(kustomization, Documents.parse(kustomization.file().toString(), kustomization.build()));
+                addBuildOutput(
+                        kustomization, Documents.parse(kustomization.file().toString(), kustomization.build()));
                 done.addAll(kustomization.resources().keySet());
                 done.addAll(kustomization.inputs());
                 return;
             } catch (Kustomization.BuildException e) {
-                skip(kustomization.file(), "cannot be built: " + e.getMessage(), exactly);
+                skip(kustomization.file(), "cannot be built: " + e.getMessage(), strict);
             }
         }
         kustomization.resources().forEach((real, file) -> {
@@ -159,7 +160,7 @@ public final class ManifestTree {
     }
 
     /** An object that the build leaves unchanged keeps the position of its source. */
-    private void addBuilt(Kustomization kustomization, Documents built) {
+    private void addBuildOutput(Kustomization kustomization, Documents built) {
         List<Manifest> sources = new ArrayList<>();
         kustomization
                 .resources()

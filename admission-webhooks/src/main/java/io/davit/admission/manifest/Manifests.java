@@ -7,7 +7,7 @@ import java.util.Locale;
 /** Reads manifests that must be valid, such as policies. {@link Documents} also accounts for all other content. */
 public final class Manifests {
 
-    private static final List<String> ENDINGS = List.of(".yaml", ".yml", ".json");
+    private static final List<String> EXTENSIONS = List.of(".yaml", ".yml", ".json");
 
     private Manifests() {}
 
@@ -18,7 +18,7 @@ public final class Manifests {
      * @throws UnreadableManifestException if a file is unreadable or invalid, or a kustomization cannot be built
      */
     public static List<Manifest> read(Path path) {
-        return ManifestTree.readExactly(path).validManifests();
+        return ManifestTree.readStrictly(path).validManifests();
     }
 
     /**
@@ -33,6 +33,6 @@ public final class Manifests {
     /** Returns whether a file found in a directory should be read. */
     public static boolean isManifest(Path file) {
         String name = file.getFileName().toString().toLowerCase(Locale.ROOT);
-        return ENDINGS.stream().anyMatch(name::endsWith) || Kustomization.isKustomizationFile(file);
+        return EXTENSIONS.stream().anyMatch(name::endsWith) || Kustomization.isKustomizationFile(file);
     }
 }

@@ -30,22 +30,24 @@ final class Amounts {
     }
 
     static String isQuantity(Term string) {
-        return string.kind() == Kind.QUANTITY ? Cel.TRUE : is(string, QUANTITY, "isQuantity(" + string.cel() + ")");
+        return string.kind() == Kind.QUANTITY
+                ? Cel.TRUE
+                : matchesSyntax(string, QUANTITY, "isQuantity(" + string.cel() + ")");
     }
 
     static String isDuration(Term string) {
-        return is(string, DURATION, Cel.call(string.cel(), "matches", Cel.string(DURATION.pattern())));
+        return matchesSyntax(string, DURATION, Cel.call(string.cel(), "matches", Cel.string(DURATION.pattern())));
     }
 
     static String isNumber(Term string) {
-        return is(string, NUMBER, Cel.call(string.cel(), "matches", Cel.string(NUMBER.pattern())));
+        return matchesSyntax(string, NUMBER, Cel.call(string.cel(), "matches", Cel.string(NUMBER.pattern())));
     }
 
     static String isVersion(Term string) {
-        return is(string, VERSION, "isSemver(" + string.cel() + ")");
+        return matchesSyntax(string, VERSION, "isSemver(" + string.cel() + ")");
     }
 
-    private static String is(Term string, Pattern syntax, String atRunTime) {
+    private static String matchesSyntax(Term string, Pattern syntax, String atRunTime) {
         String text = string.constantText();
         return text == null
                 ? atRunTime
@@ -54,11 +56,11 @@ final class Amounts {
     }
 
     /** Compares two numbers, either of which may be written as a string. */
-    static String numbers(Term left, String operator, Term right) {
+    static String compareNumbers(Term left, String operator, Term right) {
         String first = number(left);
         String second = number(right);
         if (NUMBER.matcher(first).matches() && NUMBER.matcher(second).matches()) {
-            return holds(new BigDecimal(first).compareTo(new BigDecimal(second)), operator);
+            return evaluateComparison(new BigDecimal(first).compareTo(new BigDecimal(second)), operator);
         }
         // The type checker allows only ordering between an int and a double.
         boolean mixed = operator.matches("[=!]=") && isDouble(first) != isDouble(second);
@@ -77,31 +79,31 @@ final class Amounts {
         return term.kind() == Kind.NUMBER ? term.cel() : "double(" + term.cel() + ")";
     }
 
-    static String quantities(Term left, String operator, Term right) {
+    static String compareQuantities(Term left, String operator, Term right) {
         String first = left.constantText();
         String second = right.constantText();
         if (first != null
                 && second != null
                 && Cel.all(isQuantity(left), isQuantity(right)).equals(Cel.TRUE)) {
-            return holds(Quantity.parse(first).compareTo(Quantity.parse(second)), operator);
+            return evaluateComparison(Quantity.parse(first).compareTo(Quantity.parse(second)), operator);
         }
         return "quantity(%s).compareTo(quantity(%s)) %s 0".formatted(left.cel(), right.cel(), operator);
     }
 
-    static String durations(Term left, String operator, Term right) {
+    static String compareDurations(Term left, String operator, Term right) {
         return "duration(%s) %s duration(%s)".formatted(left.cel(), operator, right.cel());
     }
 
     /** Converts a number into a duration string. */
-    static Term seconds(Term number) {
+    static Term secondsToDuration(Term number) {
         return Template.join(List.of(number, Term.constant("s")));
     }
 
-    static String versions(Term left, String operator, Term right) {
+    static String compareVersions(Term left, String operator, Term right) {
         return "semver(%s).compareTo(semver(%s)) %s 0".formatted(left.cel(), right.cel(), operator);
     }
 
-    private static String holds(int order, String operator) {
+    private static String evaluateComparison(int order, String operator) {
         return String.valueOf(
                 operator.equals("!=") ? order != 0 : operator.contains(order == 0 ? "=" : order < 0 ? "<" : ">"));
     }

@@ -14,7 +14,7 @@ final class Cel {
 
     static final String TRUE = "true";
     static final String FALSE = "false";
-    static final String EMPTY = "[]";
+    static final String EMPTY_LIST = "[]";
     static final String METADATA = "dyn(object != null ? object : oldObject).?metadata";
 
     /** The name of a Namespace, or the namespace of any other object. */
@@ -23,7 +23,7 @@ final class Cel {
     private static final String AND = "&&";
     private static final String OR = "||";
     private static final Pattern COMPARISON = Pattern.compile(" ([=!<>]=|[<>]) ");
-    private static final Map<String, String> OPPOSITES =
+    private static final Map<String, String> NEGATED_OPERATORS =
             Map.of("==", "!=", "!=", "==", "<", ">=", ">=", "<", ">", "<=", "<=", ">");
 
     private Cel() {}
@@ -58,7 +58,7 @@ final class Cel {
             case 1 -> required.getFirst();
             default ->
                 required.stream()
-                        .map(each -> CelSyntax.isLogical(each) ? grouped(each) : each)
+                        .map(each -> CelSyntax.isLogical(each) ? parenthesize(each) : each)
                         .collect(Collectors.joining(" " + operator + " "));
         };
     }
@@ -80,16 +80,16 @@ final class Cel {
         Matcher comparison = COMPARISON.matcher(CelSyntax.outline(term));
         if (!CelSyntax.isLogical(term) && comparison.find()) {
             return term.substring(0, comparison.start(1))
-                    + OPPOSITES.get(comparison.group(1))
+                    + NEGATED_OPERATORS.get(comparison.group(1))
                     + term.substring(comparison.end(1));
         }
         return term.startsWith("!") && CelSyntax.isPrimary(term.substring(1))
-                ? CelSyntax.ungrouped(term.substring(1))
+                ? CelSyntax.stripParentheses(term.substring(1))
                 : "!" + operand(term);
     }
 
     /** Removes the operands of one conjunction from another. */
-    static String without(String conjunction, String known) {
+    static String withoutOperands(String conjunction, String known) {
         List<String> rest = new ArrayList<>(CelSyntax.operands(conjunction, AND));
         rest.removeAll(CelSyntax.operands(known, AND));
         return all(rest);
@@ -123,11 +123,11 @@ final class Cel {
     }
 
     private static String branch(String term) {
-        return CelSyntax.isConditional(term) || CelSyntax.hasComment(term) ? grouped(term) : term;
+        return CelSyntax.isConditional(term) || CelSyntax.hasComment(term) ? parenthesize(term) : term;
     }
 
     /** Returns an expression that fails unless the condition holds. CEL has no function that raises an error. */
-    static String failingUnless(String condition, String value) {
+    static String failUnless(String condition, String value) {
         return conditional(condition, value, "{}['a field that the rule reads is missing']");
     }
 
@@ -146,9 +146,9 @@ final class Cel {
 
     static String concat(List<String> lists) {
         List<String> required =
-                lists.stream().filter(each -> !each.equals(EMPTY)).toList();
+                lists.stream().filter(each -> !each.equals(EMPTY_LIST)).toList();
         return switch (required.size()) {
-            case 0 -> EMPTY;
+            case 0 -> EMPTY_LIST;
             case 1 -> required.getFirst();
             default -> required.stream().map(Cel::branch).collect(Collectors.joining(" + "));
         };
@@ -156,11 +156,11 @@ final class Cel {
 
     /** Adds parentheses if the term has an operator. */
     static String operand(String term) {
-        return CelSyntax.isPrimary(term) ? term : grouped(term);
+        return CelSyntax.isPrimary(term) ? term : parenthesize(term);
     }
 
     /** A comment would swallow a parenthesis on its line. */
-    static String grouped(String term) {
+    static String parenthesize(String term) {
         return "(" + term.strip() + (CelSyntax.hasComment(term) ? "\n)" : ")");
     }
 

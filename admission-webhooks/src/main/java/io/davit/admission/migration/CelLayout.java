@@ -17,10 +17,10 @@ final class CelLayout {
     private CelLayout() {}
 
     static String of(String expression) {
-        return expression.contains("\n") || expression.contains("// ") ? expression : lines(expression, "");
+        return expression.contains("\n") || expression.contains("// ") ? expression : wrap(expression, "");
     }
 
-    private static String lines(String source, String indent) {
+    private static String wrap(String source, String indent) {
         if (indent.length() + source.length() <= WIDTH) {
             return source;
         }
@@ -29,14 +29,14 @@ final class CelLayout {
         int request = outline.indexOf(" ? ");
         int colon = outline.indexOf(" : ");
         if (request >= 0 && colon > request && !outline.contains(",")) {
-            return lines(source.substring(0, request), indent)
-                    + "\n" + inner + "? " + lines(source.substring(request + 3, colon), inner + INDENT)
-                    + "\n" + inner + ": " + lines(source.substring(colon + 3), inner + INDENT);
+            return wrap(source.substring(0, request), indent)
+                    + "\n" + inner + "? " + wrap(source.substring(request + 3, colon), inner + INDENT)
+                    + "\n" + inner + ": " + wrap(source.substring(colon + 3), inner + INDENT);
         }
         for (String separator : List.of(",", " ||", " &&", " +")) {
             if (outline.contains(separator)) {
                 return CelSyntax.split(source, separator).stream()
-                        .map(each -> lines(each, indent))
+                        .map(each -> wrap(each, indent))
                         .collect(Collectors.joining(separator + "\n" + indent));
             }
         }
@@ -44,26 +44,26 @@ final class CelLayout {
                 .results()
                 .filter(each -> each.group().length() > WIDTH / 5)
                 .max(Comparator.comparingInt(each -> each.group().length()))
-                .map(each -> opened(source, each.start(1), each.end(1), indent))
+                .map(each -> wrapBrackets(source, each.start(1), each.end(1), indent))
                 .orElse(source);
     }
 
     /** Moves the content of a pair of brackets to its own lines. */
-    private static String opened(String source, int start, int end, String indent) {
+    private static String wrapBrackets(String source, int start, int end, String indent) {
         if (start == 1) {
-            return source.charAt(0) + lines(source.substring(1, end), indent + " ") + rest(source, end, indent);
+            return source.charAt(0) + wrap(source.substring(1, end), indent + " ") + wrapRemainder(source, end, indent);
         }
         Matcher variables = LOOP_VARIABLES.matcher(source).region(start, end);
         int body = variables.lookingAt() ? variables.end() : start;
-        return lines(source.substring(0, start - 1), indent)
+        return wrap(source.substring(0, start - 1), indent)
                 + source.substring(start - 1, body).stripTrailing() + "\n" + indent + INDENT
-                + lines(source.substring(body, end), indent + INDENT) + rest(source, end, indent);
+                + wrap(source.substring(body, end), indent + INDENT) + wrapRemainder(source, end, indent);
     }
 
-    private static String rest(String source, int end, String indent) {
+    private static String wrapRemainder(String source, int end, String indent) {
         if (source.length() - end < WIDTH / 4) {
             return source.substring(end);
         }
-        return "\n" + indent + source.charAt(end) + lines(source.substring(end + 1), indent);
+        return "\n" + indent + source.charAt(end) + wrap(source.substring(end + 1), indent);
     }
 }

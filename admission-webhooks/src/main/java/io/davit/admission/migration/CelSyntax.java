@@ -24,7 +24,7 @@ final class CelSyntax {
     private CelSyntax() {}
 
     /** Returns text of the same length in which strings are replaced by {@code $}, and comments by {@code #}. */
-    static String code(String source) {
+    static String maskStringsAndComments(String source) {
         if (source.length() > MAX_LENGTH) {
             throw new NotConvertibleException("an expression would be longer than " + MAX_LENGTH + " characters");
         }
@@ -35,9 +35,9 @@ final class CelSyntax {
                 .replace(".?", "..");
     }
 
-    /** Like {@link #code}, but also replaces everything between brackets by {@code $}. */
+    /** Like {@link #maskStringsAndComments}, but also replaces everything between brackets by {@code $}. */
     static String outline(String source) {
-        char[] text = code(source).toCharArray();
+        char[] text = maskStringsAndComments(source).toCharArray();
         int depth = 0;
         for (int i = 0; i < text.length; i++) {
             char each = text[i];
@@ -76,7 +76,7 @@ final class CelSyntax {
         if (outline.contains("?") || outline.contains("#") || (operator.equals("&&") && outline.contains("||"))) {
             return List.of(source);
         }
-        return split(source, operator).stream().map(CelSyntax::ungrouped).toList();
+        return split(source, operator).stream().map(CelSyntax::stripParentheses).toList();
     }
 
     /** Splits at the separators that are outside brackets and strings. */
@@ -92,23 +92,23 @@ final class CelSyntax {
         return parts;
     }
 
-    static String ungrouped(String source) {
+    static String stripParentheses(String source) {
         return source.startsWith("(") && outline(source).indexOf(')') == source.length() - 1
                 ? source.substring(1, source.length() - 1)
                 : source;
     }
 
     /** Returns whether the name occurs as a variable or function. */
-    static boolean uses(String source, String name) {
+    static boolean usesIdentifier(String source, String name) {
         return source.contains(name)
                 && IDENTIFIER
-                        .matcher(code(source))
+                        .matcher(maskStringsAndComments(source))
                         .results()
                         .anyMatch(each -> each.group().equals(name));
     }
 
     /** Returns whether all words of a field's name occur, in strings or elsewhere. */
-    static boolean mentions(String source, String field) {
+    static boolean mentionsField(String source, String field) {
         return words(source).containsAll(words(field));
     }
 

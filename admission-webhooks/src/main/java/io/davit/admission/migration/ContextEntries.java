@@ -39,7 +39,9 @@ final class ContextEntries {
                             : variable(entry.path("variable"), scope);
             scope = scope.with(
                     name,
-                    scope.depth() == 0 ? value.declared(name, scope.draft().variables()) : value);
+                    scope.depth() == 0
+                            ? value.extractVariables(name, scope.draft().variables())
+                            : value);
         }
         return scope;
     }
@@ -56,7 +58,7 @@ final class ContextEntries {
 
     private static Term orDefault(Term value, Term fallback) {
         Term optional = value.ignoringErrors();
-        return Term.choice(optional.present(), optional.assumed(), fallback);
+        return Term.choice(optional.present(), optional.assumePresent(), fallback);
     }
 
     private static Term query(JsonNode entry, @Nullable Term input, Scope scope) {
@@ -66,14 +68,14 @@ final class ContextEntries {
         }
         return path.isEmpty()
                 ? input
-                : JmesPath.of(path, input.resolved(), scope).validIf(input.valid());
+                : JmesPath.of(path, input.assumeValid(), scope).validIf(input.valid());
     }
 
     private static Term configMap(JsonNode reference, Scope scope) {
         Fields.allowOnly(reference, "context.configMap", "name", "namespace");
         return new ObjectLookup(
                         scope.draft(),
-                        scope.kinds().served("v1", "configmaps"),
+                        scope.kinds().lookupResource("v1", "configmaps"),
                         Template.of(reference.path("namespace").asString(DEFAULT), scope))
                 .get(Template.of(reference.path("name").asString(""), scope).text());
     }
@@ -97,7 +99,7 @@ final class ContextEntries {
         }
         ObjectLookup lookup = new ObjectLookup(
                 scope.draft(),
-                scope.kinds().served(url.group("version"), url.group("resource")),
+                scope.kinds().lookupResource(url.group("version"), url.group("resource")),
                 template.term(Objects.requireNonNullElse(url.group("namespace"), ""))
                         .text());
         if (url.group("name") != null) {
@@ -109,7 +111,7 @@ final class ContextEntries {
         Term items = Term.of(
                 loop.filter(url.group("selector") == null ? Cel.TRUE : selects(url, loop.element(), template)),
                 all.shape());
-        return query(call, Term.wrapping("items", items).validIf(template.valid()), scope)
+        return query(call, Term.singleFieldObject("items", items).validIf(template.valid()), scope)
                 .strict();
     }
 

@@ -32,17 +32,17 @@ final class DraftVariables {
 
     /** Returns the expression that reads the variable. */
     String declare(String name, String expression) {
-        return PREFIX + namesByExpression.computeIfAbsent(expression, _ -> unique(name));
+        return PREFIX + namesByExpression.computeIfAbsent(expression, _ -> uniqueName(name));
     }
 
-    String lookup(KindResolver.Served served, String namespace) {
+    String lookup(KindResolver.LookupResource served, String namespace) {
         return PREFIX
                 + namesByLookup.computeIfAbsent(
                         new Lookup(served.apiVersion(), served.kind(), served.resource(), namespace),
-                        _ -> unique(served.resource() + "ByName"));
+                        _ -> uniqueName(served.resource() + "ByName"));
     }
 
-    private String unique(String preferred) {
+    private String uniqueName(String preferred) {
         String base = preferred.replaceAll("\\W", "_").replaceFirst("^(\\d.*|namespace|package|in|var|)$", "_$0");
         String name = base;
         for (int i = 2; !names.add(name); i++) {
@@ -52,7 +52,7 @@ final class DraftVariables {
     }
 
     /** Replaces the variables in an expression by their definitions. Lookups remain. */
-    String inlined(String expression, JsonNode spec) {
+    String inline(String expression, JsonNode spec) {
         Map<String, String> definitions = new HashMap<>();
         namesByExpression.forEach((text, name) -> definitions.put(name, text));
         spec.path("variables")
@@ -61,8 +61,11 @@ final class DraftVariables {
         String result = expression;
         // Each round resolves one level, so a circular definition is left for the compiler to report.
         for (int round = 0; round < definitions.size(); round++) {
-            for (MatchResult each :
-                    REFERENCE.matcher(CelSyntax.code(result)).results().toList().reversed()) {
+            for (MatchResult each : REFERENCE
+                    .matcher(CelSyntax.maskStringsAndComments(result))
+                    .results()
+                    .toList()
+                    .reversed()) {
                 result = result.substring(0, each.start())
                         + Cel.operand(definitions
                                 .getOrDefault(each.group(1), each.group())
@@ -76,7 +79,7 @@ final class DraftVariables {
     /** Returns the variables that an expression reads, as expressions. */
     static List<String> referencesIn(String expression) {
         return REFERENCE
-                .matcher(CelSyntax.code(expression))
+                .matcher(CelSyntax.maskStringsAndComments(expression))
                 .results()
                 .map(MatchResult::group)
                 .toList();
@@ -107,7 +110,7 @@ final class DraftVariables {
                                 lookup.apiVersion,
                                 lookup.kind,
                                 lookup.namespace.isEmpty() ? "" : ", namespace: " + Json.quote(lookup.namespace)));
-                draft.note("reads " + lookup.resource + " of " + lookup.apiVersion
+                draft.addNote("reads " + lookup.resource + " of " + lookup.apiVersion
                         + "; add them to policies.reads in the chart of the webhook service");
             }
         });

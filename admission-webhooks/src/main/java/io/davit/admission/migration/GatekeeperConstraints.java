@@ -22,7 +22,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class GatekeeperConstraints {
 
-    private static final Set<String> ADMISSION = Set.of("validation.gatekeeper.sh", "vap.k8s.io", "*");
+    private static final Set<String> ADMISSION_ENFORCEMENT_POINTS =
+            Set.of("validation.gatekeeper.sh", "vap.k8s.io", "*");
 
     private GatekeeperConstraints() {}
 
@@ -44,11 +45,12 @@ final class GatekeeperConstraints {
                 PolicyObjects.VALIDATING,
                 constraint.kind().kind() + "-" + Meta.of(constraint.object()).name(),
                 constraint);
-        draft.copy(source, "failurePolicy");
+        draft.copyToSpec(source, "failurePolicy");
         List<String> operations = Fields.strings(target, "operations");
-        match(draft, spec.path("match"), operations.isEmpty() ? List.of("CREATE", "UPDATE") : operations, kinds);
-        draft.conditions(Fields.list(source, "matchConditions"));
-        draft.conditions(Fields.list(source, "matchCondition"));
+        translateMatch(
+                draft, spec.path("match"), operations.isEmpty() ? List.of("CREATE", "UPDATE") : operations, kinds);
+        draft.addMatchConditions(Fields.list(source, "matchConditions"));
+        draft.addMatchConditions(Fields.list(source, "matchCondition"));
         ArrayNode variables = draft.spec().putArray("variables");
         variables.addObject().put("name", "anyObject").put("expression", "object != null ? object : oldObject");
         variables
@@ -56,8 +58,8 @@ final class GatekeeperConstraints {
                 .put("name", "params")
                 .put("expression", Term.constant(parameters(spec, template)).dynamic());
         variables.addAll(Fields.list(source, "variables"));
-        draft.validations(Fields.list(source, "validations"), "");
-        draft.bind(actions(spec));
+        draft.setValidations(Fields.list(source, "validations"), "");
+        draft.addBinding(actions(spec));
         return draft;
     }
 
@@ -84,7 +86,7 @@ final class GatekeeperConstraints {
         return copy.path("parameters");
     }
 
-    private static void match(PolicyDraft draft, JsonNode match, List<String> operations, KindResolver kinds) {
+    private static void translateMatch(PolicyDraft draft, JsonNode match, List<String> operations, KindResolver kinds) {
         Fields.allowOnly(
                 match,
                 "spec.match",
@@ -100,14 +102,14 @@ final class GatekeeperConstraints {
             throw new NotConvertibleException("spec.match.source selects the objects of ExpansionTemplates");
         }
         List<Target> targets = targets(match, kinds);
-        targets.forEach(each -> draft.match(each, operations));
+        targets.forEach(each -> draft.addResourceRule(each, operations));
         if (!targets.stream().allMatch(Target::isExact)) {
-            draft.condition(
+            draft.addMatchCondition(
                     "gatekeeper-kinds",
                     Cel.any(targets.stream().map(Target::condition).toList()));
         }
         if (targets.stream().anyMatch(each -> each.isExact() && each.resource().equals(KindResolver.ALL))) {
-            draft.note("matches all resources, but none of their subresources");
+            draft.addNote("matches all resources, but none of their subresources");
         }
         if (match.hasNonNull("scope")) {
             draft.constraints()
@@ -125,18 +127,18 @@ final class GatekeeperConstraints {
         List<String> included = Fields.strings(match, "namespaces");
         List<String> excluded = Fields.strings(match, "excludedNamespaces");
         if (!included.isEmpty()) {
-            draft.condition(
+            draft.addMatchCondition(
                     "gatekeeper-namespaces",
                     Cel.any(List.of(clusterScoped, Wildcards.matchesAny(Cel.NAMESPACE, included))));
         }
         if (!excluded.isEmpty()) {
-            draft.condition(
+            draft.addMatchCondition(
                     "gatekeeper-excluded-namespaces",
                     Cel.any(List.of(clusterScoped, Cel.not(Wildcards.matchesAny(Cel.NAMESPACE, excluded)))));
         }
         String name = match.path("name").asString("");
         if (!name.isEmpty()) {
-            draft.condition(
+            draft.addMatchCondition(
                     "gatekeeper-name",
                     Cel.any(List.of(
                             Wildcards.matchesAny(Cel.METADATA + ".?name.orValue('')", List.of(name)),
@@ -151,8 +153,8 @@ final class GatekeeperConstraints {
         List<Target> targets = new ArrayList<>();
         for (JsonNode entry : entries.isEmpty() ? List.<JsonNode>of(Json.object()) : entries) {
             Fields.allowOnly(entry, "spec.match.kinds", "apiGroups", "kinds");
-            for (String kind : orAll(Fields.strings(entry, "kinds"))) {
-                List<String> groups = orAll(Fields.strings(entry, "apiGroups"));
+            for (String kind : orWildcard(Fields.strings(entry, "kinds"))) {
+                List<String> groups = orWildcard(Fields.strings(entry, "apiGroups"));
                 List<Target> found = groups.stream()
                         .flatMap(group -> kinds.resolve(group, KindResolver.ALL, kind, "").stream())
                         .toList();
@@ -166,7 +168,7 @@ final class GatekeeperConstraints {
         return targets;
     }
 
-    private static List<String> orAll(List<String> values) {
+    private static List<String> orWildcard(List<String> values) {
         return values.isEmpty() ? List.of(KindResolver.ALL) : values;
     }
 
@@ -176,8 +178,8 @@ final class GatekeeperConstraints {
                 ? List.of(action)
                 : Fields.list(spec, "scopedEnforcementActions").stream()
                         .filter(each -> Fields.list(each, "enforcementPoints").stream()
-                                .anyMatch(point ->
-                                        ADMISSION.contains(point.path("name").asString(""))))
+                                .anyMatch(point -> ADMISSION_ENFORCEMENT_POINTS.contains(
+                                        point.path("name").asString(""))))
                         .map(each -> each.path("action").asString(""))
                         .distinct()
                         .toList();

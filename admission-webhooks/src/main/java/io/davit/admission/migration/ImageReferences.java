@@ -16,7 +16,7 @@ final class ImageReferences {
     private ImageReferences() {}
 
     /** Returns Kyverno's {@code images}, which maps each type of container and each container name to an image. */
-    static Term variable(Scope scope) {
+    static Term imagesVariable(Scope scope) {
         if (!scope.targets().stream().allMatch(Target::isPod)) {
             throw new NotConvertibleException("the variable images is supported only in rules for pods");
         }
@@ -36,11 +36,11 @@ final class ImageReferences {
         });
         return Term.of(
                 scope.draft().variables().declare("images", images),
-                Shape.of(Kind.MAP, _ -> Shape.of(Kind.MAP, _ -> reference)).requiring("containers"));
+                Shape.of(Kind.MAP, _ -> Shape.of(Kind.MAP, _ -> reference)).withRequiredField("containers"));
     }
 
     /** Translates a method of the images in Kyverno's CEL library, which spells out Docker Hub's defaults. */
-    static Optional<String> method(String image, String name) {
+    static Optional<String> translateMethod(String image, String name) {
         String onHub = "(!%s.matches(%s) || %s.matches('^(index[.])?docker[.]io/'))".formatted(image, HOST, image);
         return Optional.ofNullable(
                 switch (name) {
@@ -56,10 +56,11 @@ final class ImageReferences {
                 });
     }
 
-    /** Returns a map with the result of each {@link #method}. */
+    /** Returns a map with the result of each {@link #translateMethod}. */
     static String parts(String image) {
         return Stream.of(METHODS.split("\\|", -1))
-                .map(name -> Cel.string(name) + ": dyn(" + method(image, name).orElseThrow() + ")")
+                .map(name -> Cel.string(name) + ": dyn("
+                        + translateMethod(image, name).orElseThrow() + ")")
                 .collect(Collectors.joining(", ", "{", "}"));
     }
 

@@ -15,7 +15,7 @@ final class JmesFunction {
 
     private final String name;
     private final List<Term> arguments;
-    private final List<Term> used = new ArrayList<>();
+    private final List<Term> consumedArguments = new ArrayList<>();
 
     JmesFunction(String name, List<Term> arguments) {
         this.name = name;
@@ -26,84 +26,85 @@ final class JmesFunction {
         Term result = switch (name) {
             case "length" ->
                 Term.of(Cel.call(next(Kind.STRING, Kind.LIST, Kind.MAP).cel(), "size"), Kind.NUMBER);
-            case "contains" -> contains(next(Kind.STRING, Kind.LIST), nullable());
+            case "contains" -> contains(next(Kind.STRING, Kind.LIST), nextNullable());
             case "keys" -> keys(next(Kind.MAP));
             case "values" -> Loop.values(next(Kind.MAP));
-            case "items" -> items(next(Kind.MAP), constant(), constant());
+            case "items" -> items(next(Kind.MAP), nextConstant(), nextConstant());
             case "label_match" -> labelMatch(next(Kind.MAP), next(Kind.MAP));
             case "sort" -> sort(next(Kind.LIST));
-            case "max", "min" -> extreme(next(Kind.LIST));
+            case "max", "min" -> minOrMax(next(Kind.LIST));
             case "not_null" -> notNull();
-            case "to_array" -> toArray(nullable());
-            case "to_string" -> scalar(nullable()).text();
-            case "to_number" -> toNumber(scalar(nullable()));
+            case "to_array" -> toArray(nextNullable());
+            case "to_string" -> requireScalar(nextNullable()).text();
+            case "to_number" -> toNumber(requireScalar(nextNullable()));
             case "add" -> arithmetic("+");
             case "subtract" -> arithmetic("-");
             case "multiply" -> arithmetic("*");
-            case "starts_with" -> Term.of(Cel.call(string(), "startsWith", string()), Kind.BOOL);
-            case "ends_with" -> Term.of(Cel.call(string(), "endsWith", string()), Kind.BOOL);
+            case "starts_with" -> Term.of(Cel.call(nextString(), "startsWith", nextString()), Kind.BOOL);
+            case "ends_with" -> Term.of(Cel.call(nextString(), "endsWith", nextString()), Kind.BOOL);
             case "to_lower" -> changeCase(next(Kind.STRING), "lowerAscii");
             case "to_upper" -> changeCase(next(Kind.STRING), "upperAscii");
-            case "join" -> join(string(), next(Kind.LIST));
-            case "split" -> split(next(Kind.STRING), string());
-            case "replace_all" -> Term.of(Cel.call(string(), "replace", string(), string()), Kind.STRING);
+            case "join" -> join(nextString(), next(Kind.LIST));
+            case "split" -> split(next(Kind.STRING), nextString());
+            case "replace_all" -> Term.of(Cel.call(nextString(), "replace", nextString(), nextString()), Kind.STRING);
             case "replace" ->
                 Term.of(
                         Cel.call(
-                                string(),
+                                nextString(),
                                 "replace",
-                                string(),
-                                string(),
+                                nextString(),
+                                nextString(),
                                 next(Kind.NUMBER).cel()),
                         Kind.STRING);
-            case "trim_prefix" -> trimPrefix(next(Kind.STRING), string());
+            case "trim_prefix" -> trimPrefix(next(Kind.STRING), nextString());
             case "truncate" -> truncate(next(Kind.STRING), next(Kind.NUMBER).cel());
-            case "regex_match" -> regexMatch(string(), next(Kind.STRING, Kind.NUMBER));
+            case "regex_match" -> regexMatch(nextString(), next(Kind.STRING, Kind.NUMBER));
             case "pattern_match" -> patternMatch(next(Kind.STRING), next(Kind.STRING, Kind.NUMBER));
-            case "regex_replace_all", "regex_replace_all_literal" -> replacePrefix(constant(), string(), constant());
+            case "regex_replace_all", "regex_replace_all_literal" ->
+                replacePrefix(nextConstant(), nextString(), nextConstant());
             default -> throw unsupported("has no equivalent in CEL");
         };
-        if (used.size() != arguments.size()) {
+        if (consumedArguments.size() != arguments.size()) {
             throw unsupported("has too many arguments");
         }
-        return result.dependingOn(used);
+        return result.dependingOn(consumedArguments);
     }
 
-    private Term nullable() {
-        if (used.size() == arguments.size()) {
+    private Term nextNullable() {
+        if (consumedArguments.size() == arguments.size()) {
             throw unsupported("has too few arguments");
         }
-        used.add(arguments.get(used.size()));
-        return used.getLast();
+        consumedArguments.add(arguments.get(consumedArguments.size()));
+        return consumedArguments.getLast();
     }
 
     private Term next(Kind... kinds) {
-        Term argument = nullable().required();
+        Term argument = nextNullable().required();
         String accepted = argument.test(
                 value -> Cel.any(Stream.of(kinds)
                         .map(kind -> value.ifKind(kind, _ -> Cel.TRUE))
                         .toList()),
                 Cel.FALSE);
         if (accepted.equals(Cel.FALSE)) {
-            throw unsupported("is not supported for the type of argument " + used.size());
+            throw unsupported("is not supported for the type of argument " + consumedArguments.size());
         }
-        used.set(used.size() - 1, argument.validIf(accepted));
-        return argument.assumed();
+        consumedArguments.set(consumedArguments.size() - 1, argument.validIf(accepted));
+        return argument.assumePresent();
     }
 
-    private String string() {
+    private String nextString() {
         return next(Kind.STRING).cel();
     }
 
-    private String constant() {
+    private String nextConstant() {
         String text = next(Kind.STRING).constantText();
         if (text == null) {
-            throw unsupported("needs a constant as argument " + used.size());
+            throw unsupported("needs a constant as argument " + consumedArguments.size());
         }
         return text;
     }
 
-    private Term scalar(Term term) {
+    private Term requireScalar(Term term) {
         if (term.kind() == Kind.ANY || term.kind().isContainer()) {
             throw unsupported("is supported only for fields that are known to be scalars");
         }
@@ -117,7 +118,7 @@ final class JmesFunction {
     private static Term keys(Term map) {
         return Term.of(
                 Cel.call(map.cel(), "map", "key", "key"),
-                Shape.listOf(Shape.of(map.shape().keys())));
+                Shape.listOf(Shape.of(map.shape().keyKind())));
     }
 
     /** Tests whether a list has a value. For the keys of a map, the map itself is tested. */
@@ -145,10 +146,10 @@ final class JmesFunction {
         Loop loop = new Loop(sort(keys(map)));
         Term entry = Term.map(List.of(
                 Map.entry(Term.constant(key), loop.element()),
-                Map.entry(Term.constant(value), map.field(loop.element()).assumed())));
+                Map.entry(Term.constant(value), map.field(loop.element()).assumePresent())));
         return Term.of(
                 loop.map(Cel.TRUE, entry.cel()),
-                Shape.listOf(entry.shape().requiring(key).requiring(value)));
+                Shape.listOf(entry.shape().withRequiredField(key).withRequiredField(value)));
     }
 
     private static Term labelMatch(Term selector, Term labels) {
@@ -156,7 +157,7 @@ final class JmesFunction {
         return Term.of(
                 keys.all(JmesPath.equal(
                         labels.field(keys.element()),
-                        selector.field(keys.element()).assumed())),
+                        selector.field(keys.element()).assumePresent())),
                 Kind.BOOL);
     }
 
@@ -164,18 +165,20 @@ final class JmesFunction {
         return Term.of("dyn(" + list.cel() + ").sort()", list.shape());
     }
 
-    private Term extreme(Term list) {
+    private Term minOrMax(Term list) {
         return Term.of(Cel.call("dyn(" + list.cel() + ")", name), list.shape().element())
                 .presentIf(list.truthy());
     }
 
     private Term notNull() {
-        Term first = nullable();
-        return used.size() == arguments.size() ? first : Term.choice(first.present(), first.assumed(), notNull());
+        Term first = nextNullable();
+        return consumedArguments.size() == arguments.size()
+                ? first
+                : Term.choice(first.present(), first.assumePresent(), notNull());
     }
 
     private static Term toArray(Term value) {
-        Term list = Loop.asList(value.assumed());
+        Term list = Loop.asList(value.assumePresent());
         return value.present().equals(Cel.TRUE)
                 ? list
                 : Term.of(
@@ -205,15 +208,15 @@ final class JmesFunction {
     }
 
     /** Returns the kind of a string that is derived from another one. */
-    private static Kind partOf(Term text) {
+    private static Kind derivedStringKind(Term text) {
         return text.kind() == Kind.STRING || text.kind() == Kind.ANY ? Kind.STRING : Kind.LITERAL;
     }
 
     private Term changeCase(Term text, String function) {
-        if (partOf(text) == Kind.STRING) {
+        if (derivedStringKind(text) == Kind.STRING) {
             throw unsupported("is supported only for names and label values, because CEL changes only ASCII letters");
         }
-        return Term.of(Cel.call(text.cel(), function), partOf(text));
+        return Term.of(Cel.call(text.cel(), function), derivedStringKind(text));
     }
 
     private static Term join(String separator, Term list) {
@@ -221,7 +224,7 @@ final class JmesFunction {
     }
 
     private static Term split(Term text, String separator) {
-        return Term.of(Cel.call(text.cel(), "split", separator), Shape.listOf(Shape.of(partOf(text))));
+        return Term.of(Cel.call(text.cel(), "split", separator), Shape.listOf(Shape.of(derivedStringKind(text))));
     }
 
     private static Term trimPrefix(Term text, String prefix) {
@@ -230,7 +233,7 @@ final class JmesFunction {
                         Cel.call(text.cel(), "startsWith", prefix),
                         Cel.call(text.cel(), "substring", Cel.call(prefix, "size")),
                         text.cel()),
-                partOf(text));
+                derivedStringKind(text));
     }
 
     private static Term truncate(Term text, String length) {
@@ -239,7 +242,7 @@ final class JmesFunction {
                         Cel.compare(Cel.call(text.cel(), "size"), ">", length),
                         Cel.call(text.cel(), "substring", "0", length),
                         text.cel()),
-                partOf(text));
+                derivedStringKind(text));
     }
 
     private static Term regexMatch(String regex, Term value) {

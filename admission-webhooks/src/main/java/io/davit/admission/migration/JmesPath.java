@@ -95,18 +95,18 @@ final class JmesPath {
     }
 
     private Term string(String masked) {
-        return template.term(masked).text().resolved();
+        return template.term(masked).text().assumeValid();
     }
 
     private Term json(String masked) {
         if (masked.startsWith("_") && !template.term(masked).kind().isString()) {
-            return template.term(masked).resolved();
+            return template.term(masked).assumeValid();
         }
-        return Template.tree(Json.parse(masked), this::string);
+        return Template.translateTree(Json.parse(masked), this::string);
     }
 
     private Term term(JmespathExpression expression, @Nullable Term input) {
-        Term term = unchecked(expression, input);
+        Term term = translateUnchecked(expression, input);
         term.shape()
                 .requireKnown("the JMESPath expression"
                         + (expression instanceof FieldExpression field
@@ -115,19 +115,19 @@ final class JmesPath {
         return term;
     }
 
-    private Term unchecked(JmespathExpression expression, @Nullable Term input) {
+    private Term translateUnchecked(JmespathExpression expression, @Nullable Term input) {
         return switch (expression) {
             case FieldExpression field -> field(field.getName(), input);
             case CurrentExpression _ -> current(input);
-            case IndexExpression index -> current(input).narrowed(Kind.LIST).element(String.valueOf(index.getIndex()));
+            case IndexExpression index -> current(input).narrowTo(Kind.LIST).element(String.valueOf(index.getIndex()));
             case Subexpression path -> path(path, input);
             case FlattenExpression flatten ->
-                flatten(term(flatten.getExpression(), input).ignoringErrors().narrowed(Kind.LIST));
+                flatten(term(flatten.getExpression(), input).ignoringErrors().narrowTo(Kind.LIST));
             case ObjectProjectionExpression each
             when each.getRight() instanceof Subexpression ->
                 throw new NotConvertibleException("only one field can follow .* in a JMESPath expression");
             case ObjectProjectionExpression each -> {
-                Term map = term(each.getLeft(), input).ignoringErrors().narrowed(Kind.MAP);
+                Term map = term(each.getLeft(), input).ignoringErrors().narrowTo(Kind.MAP);
                 yield map.kind() == Kind.MAP ? project(Loop.values(map), null, each.getRight()) : Term.NULL;
             }
             case ProjectionExpression each -> project(operand(each.getLeft(), input), null, each.getRight());
@@ -190,7 +190,7 @@ final class JmesPath {
             return Term.MISSING;
         }
         if (input != null) {
-            return input.narrowed(Kind.MAP).field(key(name));
+            return input.narrowTo(Kind.MAP).field(key(name));
         }
         if (variable == null) {
             throw new NotConvertibleException("a variable that holds a JMESPath expression is not supported");
@@ -212,7 +212,7 @@ final class JmesPath {
         Term left = path.isPipe() ? operand(path.getLeft(), input) : term(path.getLeft(), input);
         Term result = right instanceof FieldExpression || right instanceof IndexExpression
                 ? term(right, left)
-                : term(right, left.resolved()).foundIf(left.found()).validIf(left.valid());
+                : term(right, left.assumeValid()).foundIf(left.found()).validIf(left.valid());
         return path.isPipe() ? result.lenient() : result;
     }
 
@@ -224,7 +224,7 @@ final class JmesPath {
             Shape element = Shape.union(parts.stream().map(each -> each.shape().element()));
             return Term.of(
                             Cel.concat(parts.stream()
-                                    .map(each -> each.orElse(Cel.EMPTY))
+                                    .map(each -> each.orElse(Cel.EMPTY_LIST))
                                     .toList()),
                             Shape.listOf(element))
                     .presentIf(list.present());
@@ -242,7 +242,7 @@ final class JmesPath {
     }
 
     private Term project(Term input, @Nullable JmespathExpression filter, JmespathExpression projection) {
-        Term list = input.narrowed(Kind.LIST);
+        Term list = input.narrowTo(Kind.LIST);
         if (list.kind() != Kind.LIST) {
             return Term.NULL.validIf(list.valid());
         }
@@ -265,10 +265,11 @@ final class JmesPath {
         boolean sameType = shape.kind() != Kind.ANY
                 && Cel.all(right.present(), right.valid()).equals(Cel.TRUE);
         if (sameType
-                && (right.truthy().equals(Cel.FALSE) || left.assumed().truthy().equals(Cel.TRUE))) {
+                && (right.truthy().equals(Cel.FALSE)
+                        || left.assumePresent().truthy().equals(Cel.TRUE))) {
             return Term.of(left.orElse(right.cel()), shape).validIf(left.valid());
         }
-        Term first = left.kind() == Kind.BOOL ? Term.constant(BooleanNode.TRUE) : left.assumed();
+        Term first = left.kind() == Kind.BOOL ? Term.constant(BooleanNode.TRUE) : left.assumePresent();
         return Term.choice(left.truthy(), first, right).validIf(left.valid());
     }
 
@@ -277,7 +278,7 @@ final class JmesPath {
             return Term.choice(left.truthy(), right, Term.constant(BooleanNode.FALSE))
                     .validIf(left.valid());
         }
-        return Term.choice(left.truthy(), right, left.resolved()).validIf(left.valid());
+        return Term.choice(left.truthy(), right, left.assumeValid()).validIf(left.valid());
     }
 
     private static Term compare(Term left, ComparatorType comparator, Term right) {
@@ -300,12 +301,12 @@ final class JmesPath {
         if (!left.present().equals(Cel.TRUE) && !right.present().equals(Cel.TRUE)) {
             return Cel.compare(left.dynamic(), "==", right.dynamic());
         }
-        return left.test(first -> right.test(second -> same(first, second), Cel.FALSE), Cel.FALSE);
+        return left.test(first -> right.test(second -> equalNonNull(first, second), Cel.FALSE), Cel.FALSE);
     }
 
-    private static String same(Term left, Term right) {
+    private static String equalNonNull(Term left, Term right) {
         if (left.kind() == Kind.NUMBER && right.kind() == Kind.NUMBER) {
-            return Amounts.numbers(left, "==", right);
+            return Amounts.compareNumbers(left, "==", right);
         }
         if (left.value() != null && right.value() != null) {
             return String.valueOf(Objects.equals(left.value(), right.value()));

@@ -26,9 +26,9 @@ final class JsonPatches {
     private final List<Patch> patches = new ArrayList<>();
 
     /** The paths that earlier operations have set or removed, and the lists whose elements they have shifted. */
-    private final Set<String> replaced = new HashSet<>();
+    private final Set<String> replacedPaths = new HashSet<>();
 
-    private final Set<String> shifted = new HashSet<>();
+    private final Set<String> shiftedLists = new HashSet<>();
 
     JsonPatches(Scope scope, MutateRule.@Nullable Iteration iteration) {
         this.scope = scope;
@@ -51,11 +51,11 @@ final class JsonPatches {
         if (!operations.isArray()) {
             throw new NotConvertibleException("patchesJson6902 must be a string that contains a list of operations");
         }
-        operations.forEach(this::operation);
+        operations.forEach(this::translateOperation);
         return patches;
     }
 
-    private void operation(JsonNode operation) {
+    private void translateOperation(JsonNode operation) {
         String op = operation.path("op").asString("");
         String path = operation.path("path").asString("");
         if (!op.matches("add|replace|remove") || !path.startsWith("/")) {
@@ -70,39 +70,41 @@ final class JsonPatches {
         boolean isElement = false;
         for (Term segment : segments) {
             if (stale) {
-                throw dependent();
+                throw dependentOperationError();
             }
             parent = target;
             isElement = parent.value().kind() != Kind.MAP && isIndex(segment);
-            Patch creation = parent.createIfAbsent(isElement ? Cel.EMPTY : "{}");
-            if (op.equals("add") && !replaced.contains(parent.path()) && !patches.contains(creation)) {
+            Patch creation = parent.createIfAbsent(isElement ? Cel.EMPTY_LIST : "{}");
+            if (op.equals("add") && !replacedPaths.contains(parent.path()) && !patches.contains(creation)) {
                 patches.add(creation);
             }
-            stale = replaced.contains(parent.path()) || shifted.contains(parent.path());
+            stale = replacedPaths.contains(parent.path()) || shiftedLists.contains(parent.path());
             target = isElement ? element(parent, segment) : parent.field(segment.text());
         }
-        if (!op.equals("add") && (stale || replaced.contains(target.path()) || shifted.contains(target.path()))) {
-            throw dependent();
+        if (!op.equals("add")
+                && (stale || replacedPaths.contains(target.path()) || shiftedLists.contains(target.path()))) {
+            throw dependentOperationError();
         }
         if (op.equals("remove")) {
             requireDistinctRemovals(target, segments.getLast(), isElement);
             patches.add(target.removeIfPresent());
         } else {
-            Term value = Template.tree(operation.path("value"), template::term).orFailure();
+            Term value = Template.translateTree(operation.path("value"), template::term)
+                    .orFailure();
             // Kubernetes would replace a missing field, but Kyverno reports an error.
             patches.add(target.write(
                     op,
-                    Cel.failingUnless(
+                    Cel.failUnless(
                             op.equals("add") ? Cel.TRUE : target.value().present(),
                             value.present().equals(Cel.TRUE) ? value.cel() : value.dynamic())));
-            replaced.add(target.path());
+            replacedPaths.add(target.path());
         }
         if (op.equals("remove") || (isElement && op.equals("add"))) {
-            shifted.add(isElement ? parent.path() : target.path());
+            shiftedLists.add(isElement ? parent.path() : target.path());
         }
     }
 
-    private static NotConvertibleException dependent() {
+    private static NotConvertibleException dependentOperationError() {
         return new NotConvertibleException(
                 "an operation of patchesJson6902 depends on an earlier one; use separate rules");
     }
@@ -133,7 +135,7 @@ final class JsonPatches {
     private Location element(Location list, Term index) {
         if (iteration != null
                 && index.cel().equals(iteration.loop().index().cel())
-                && iteration.loop().isOver(list.value())) {
+                && iteration.loop().iteratesOver(list.value())) {
             return list.element(index, iteration.loop().element());
         }
         String text = index.constantText();

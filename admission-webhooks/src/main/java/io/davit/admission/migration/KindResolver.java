@@ -24,11 +24,11 @@ final class KindResolver {
 
     private static final Shape SUBRESOURCE = Shape.of(Kind.MAP, _ -> Shape.UNKNOWN);
 
-    private final List<Known> known = new ArrayList<>();
+    private final List<KnownKind> knownKinds = new ArrayList<>();
     private final Set<String> builtInGroups;
 
     /** @param shapes returns the shape of a subresource, or of the resource for the empty string */
-    private record Known(
+    private record KnownKind(
             String group,
             String version,
             String kind,
@@ -37,7 +37,7 @@ final class KindResolver {
             Function<String, Shape> shapes) {}
 
     /** A resource that a policy reads. */
-    record Served(String apiVersion, String kind, String resource, boolean namespaced, Shape shape) {}
+    record LookupResource(String apiVersion, String kind, String resource, boolean namespaced, Shape shape) {}
 
     /**
      * What a policy matches.
@@ -76,14 +76,14 @@ final class KindResolver {
         /** Returns the CEL expression that is true for exactly this target's requests. */
         String condition() {
             return Cel.all(List.of(
-                    is("request.resource.group", group),
-                    is("request.resource.version", version),
-                    is("request.resource.resource", resource),
-                    is("request.kind.kind", kind),
+                    fieldMatches("request.resource.group", group),
+                    fieldMatches("request.resource.version", version),
+                    fieldMatches("request.resource.resource", resource),
+                    fieldMatches("request.kind.kind", kind),
                     subresource.equals(ALL) ? Cel.TRUE : Cel.in("request.?subResource.orValue('')", subresources())));
         }
 
-        private static String is(String field, String pattern) {
+        private static String fieldMatches(String field, String pattern) {
             return pattern.equals(ALL) ? Cel.TRUE : Wildcards.matchesAny(field, List.of(pattern));
         }
     }
@@ -92,14 +92,14 @@ final class KindResolver {
     KindResolver(List<Manifest> manifests) {
         BuiltInKinds.load().all().stream()
                 .map(each -> each.definition())
-                .forEach(each -> known.add(new Known(
+                .forEach(each -> knownKinds.add(new KnownKind(
                         each.kind().group(),
                         each.kind().version(),
                         each.kind().kind(),
                         each.resource().resource(),
                         each.namespaced(),
                         subresource -> builtInShape(each, subresource))));
-        builtInGroups = known.stream().map(Known::group).collect(Collectors.toSet());
+        builtInGroups = knownKinds.stream().map(KnownKind::group).collect(Collectors.toSet());
         for (Manifest each : manifests) {
             if (each.kind().kind().equals("CustomResourceDefinition")) {
                 JsonNode spec = each.object().path("spec");
@@ -108,7 +108,7 @@ final class KindResolver {
                         .map(version -> SchemaShapes.ofCustom(version.at("/schema/openAPIV3Schema")))
                         .reduce(Shape::or)
                         .orElseGet(SchemaShapes::ofAnyResource);
-                known.add(new Known(
+                knownKinds.add(new KnownKind(
                         spec.path("group").asString(""),
                         ALL,
                         spec.at("/names/kind").asString(""),
@@ -129,8 +129,8 @@ final class KindResolver {
         return isCustom(target) ? SchemaShapes.ofCustom(Json.object()) : SchemaShapes.ofAnyResource();
     }
 
-    private Stream<Known> find(String group, String version, String resource) {
-        return known.stream()
+    private Stream<KnownKind> find(String group, String version, String resource) {
+        return knownKinds.stream()
                 .filter(each -> each.group().equals(group)
                         && each.resource().equals(resource)
                         && (version.equals(ALL)
@@ -150,11 +150,11 @@ final class KindResolver {
         return target.group().equals(ALL) ? !Wildcards.occurIn(target.kind()) : !builtInGroups.contains(target.group());
     }
 
-    Served served(String apiVersion, String resource) {
+    LookupResource lookupResource(String apiVersion, String resource) {
         int slash = apiVersion.indexOf('/');
         return find(apiVersion.substring(0, Math.max(slash, 0)), apiVersion.substring(slash + 1), resource)
                 .findFirst()
-                .map(each -> new Served(
+                .map(each -> new LookupResource(
                         apiVersion,
                         each.kind(),
                         resource,
@@ -173,7 +173,7 @@ final class KindResolver {
                 .anyMatch(each -> Wildcards.occurIn(each) && !each.equals(ALL))) {
             throw new NotConvertibleException("the kind " + kind + " has a partial wildcard in its group or version");
         }
-        List<Target> targets = known.stream()
+        List<Target> targets = knownKinds.stream()
                 .filter(each -> each.kind().equals(kind)
                         && (group.equals(ALL) || each.group().equals(group)))
                 .map(each -> new Target(each.group(), version, each.resource(), subresource, ALL, each.namespaced()))

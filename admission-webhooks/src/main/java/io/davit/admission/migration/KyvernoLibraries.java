@@ -33,17 +33,19 @@ final class KyvernoLibraries {
     void rewrite(JsonNode node) {
         for (String field : List.of("expression", "messageExpression", "valueExpression")) {
             if (node instanceof ObjectNode object && object.path(field).isString()) {
-                object.put(field, rewritten(object.path(field).asString()));
+                object.put(field, rewriteExpression(object.path(field).asString()));
             }
         }
         node.forEach(this::rewrite);
     }
 
-    private String rewritten(String source) {
+    private String rewriteExpression(String source) {
         String text = source;
         // From the end, so that arguments are rewritten first and earlier positions stay valid.
-        for (MatchResult call :
-                CALL.matcher(CelSyntax.code(source)).results().toList().reversed()) {
+        for (MatchResult call : CALL.matcher(CelSyntax.maskStringsAndComments(source))
+                .results()
+                .toList()
+                .reversed()) {
             String tail = text.substring(call.end() - 1);
             int close = CelSyntax.outline(tail).indexOf(')');
             if (close > 0) {
@@ -55,8 +57,11 @@ final class KyvernoLibraries {
             }
         }
         // An image that is stored in a variable or a list has become a map.
-        for (MatchResult call :
-                IMAGE_METHOD.matcher(CelSyntax.code(text)).results().toList().reversed()) {
+        for (MatchResult call : IMAGE_METHOD
+                .matcher(CelSyntax.maskStringsAndComments(text))
+                .results()
+                .toList()
+                .reversed()) {
             text = text.substring(0, call.start(1)) + text.substring(call.end());
         }
         return text;
@@ -75,15 +80,15 @@ final class KyvernoLibraries {
                 Term items = lookup(arguments).list();
                 yield member.equals("items")
                         ? items.dynamic() + afterMember
-                        : Term.wrapping("items", items).dynamic() + rest;
+                        : Term.singleFieldObject("items", items).dynamic() + rest;
             }
             case "parseServiceAccount/1" ->
                 member.matches("Name|Namespace")
-                        ? Cel.grouped(serviceAccount(first, member.equals("Name"))) + afterMember
+                        ? Cel.parenthesize(serviceAccount(first, member.equals("Name"))) + afterMember
                         : "{'Name': " + serviceAccount(first, true) + ", 'Namespace': " + serviceAccount(first, false)
                                 + "}" + rest;
             case "image/1", "parseImageReference/1" ->
-                ImageReferences.method(first, member)
+                ImageReferences.translateMethod(first, member)
                         .map(each -> Cel.operand(each) + afterMember)
                         .orElseGet(() -> ImageReferences.parts(first) + rest);
             default ->
@@ -99,7 +104,7 @@ final class KyvernoLibraries {
             throw new NotConvertibleException(
                     "resource.Get and resource.List need a constant API version and resource");
         }
-        return new ObjectLookup(draft, kinds.served(apiVersion, resource), argument(arguments.get(2)));
+        return new ObjectLookup(draft, kinds.lookupResource(apiVersion, resource), argument(arguments.get(2)));
     }
 
     private static Term argument(String cel) {

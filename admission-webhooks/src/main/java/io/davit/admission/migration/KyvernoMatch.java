@@ -22,7 +22,7 @@ final class KyvernoMatch {
     private static final String OPERATIONS = "operations";
     private static final String NAMESPACE_SELECTOR = "namespaceSelector";
     private static final Pattern VERSION = Pattern.compile("v\\d+((alpha|beta)\\d+)?|\\*");
-    private static final List<String> CONNECTIONS = List.of("exec", "attach", "portforward", "proxy");
+    private static final List<String> CONNECT_SUBRESOURCES = List.of("exec", "attach", "portforward", "proxy");
 
     private final JsonNode rule;
     private final KindResolver kinds;
@@ -120,31 +120,31 @@ final class KyvernoMatch {
                         .filter(relevant)
                         .toList();
                 if (!operations.isEmpty()) {
-                    draft.match(target, operations);
+                    draft.addResourceRule(target, operations);
                     matched.addAll(operations);
                 }
             }
-            JsonNode rest = single ? withoutNative(filter, targets, draft) : filter;
+            JsonNode rest = single ? remainingFilter(filter, targets, draft) : filter;
             terms.add(condition(rest, draft));
         }
-        draft.condition("kyverno-match", any ? Cel.any(terms) : Cel.all(terms));
+        draft.addMatchCondition("kyverno-match", any ? Cel.any(terms) : Cel.all(terms));
         List<String> excluded = filters(rule.path("exclude")).stream()
                 .map(each -> each.valueStream().anyMatch(Fields::isSet) ? condition(each, draft) : Cel.FALSE)
                 .toList();
-        draft.condition(
+        draft.addMatchCondition(
                 "kyverno-exclude",
                 Cel.not(Fields.isSet(rule.at("/exclude/all")) ? Cel.all(excluded) : Cel.any(excluded)));
         if (matched.isEmpty()) {
             throw new NotConvertibleException("it has no effect on the operations that it matches");
         }
         if (matched.contains(Scope.DELETE) && !rule.toString().contains(Scope.DELETE)) {
-            draft.note("names no operations, so it also checks deletions, as in Kyverno");
+            draft.addNote("names no operations, so it also checks deletions, as in Kyverno");
         }
         return List.copyOf(matched);
     }
 
     /** Returns what remains of the only filter after the match constraints have taken their part. */
-    private static JsonNode withoutNative(JsonNode filter, List<Target> targets, PolicyDraft draft) {
+    private static JsonNode remainingFilter(JsonNode filter, List<Target> targets, PolicyDraft draft) {
         JsonNode rest = filter.deepCopy();
         if (rest.path(RESOURCES) instanceof ObjectNode resources) {
             resources.remove(OPERATIONS);
@@ -168,7 +168,7 @@ final class KyvernoMatch {
         if (!named.isEmpty()) {
             return named;
         }
-        if (CONNECTIONS.contains(target.subresource())) {
+        if (CONNECT_SUBRESOURCES.contains(target.subresource())) {
             return List.of("CONNECT");
         }
         List<String> operations = new ArrayList<>(List.of("CREATE", "UPDATE"));
@@ -178,7 +178,7 @@ final class KyvernoMatch {
         if (rule.toString().contains("DELETE") || !rule.path("validate").hasNonNull("cel")) {
             operations.add("DELETE");
         } else {
-            draft.note("names no operations, and matches " + String.join(", ", operations) + " but not DELETE");
+            draft.addNote("names no operations, and matches " + String.join(", ", operations) + " but not DELETE");
         }
         return operations;
     }

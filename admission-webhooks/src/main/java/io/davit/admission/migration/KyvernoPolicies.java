@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class KyvernoPolicies {
 
-    private static final String AUTOGEN = "pod-policies.kyverno.io/autogen-controllers";
+    private static final String AUTOGEN_ANNOTATION = "pod-policies.kyverno.io/autogen-controllers";
     private static final String WEBHOOK = "webhookConfiguration";
     private static final String MUTATE = "mutate";
     private static final String POD_SECURITY = "podSecurity";
@@ -29,37 +29,38 @@ final class KyvernoPolicies {
     private static final String CONDITIONS = "matchConditions";
 
     /** The default of a ValidatingPolicy, which omits ReplicationControllers. */
-    private static final String CONTROLLERS = "cronjobs,daemonsets,deployments,jobs,replicasets,statefulsets";
+    private static final String DEFAULT_CONTROLLERS = "cronjobs,daemonsets,deployments,jobs,replicasets,statefulsets";
 
     private KyvernoPolicies() {}
 
-    static PolicyDraft ofRule(Manifest source, JsonNode rule, KindResolver kinds) {
+    static PolicyDraft convertRule(Manifest source, JsonNode rule, KindResolver kinds) {
         JsonNode spec = source.object().path("spec");
-        String type = type(rule);
+        String type = ruleType(rule);
         JsonNode validate =
                 type.equals(VerifyImagesRule.FIELD) ? rule.path(type).path(0) : rule.path("validate");
         requireAdmissionPolicy(spec);
-        PolicyDraft draft = draft(source, type.equals(MUTATE), suffix(spec, rule));
+        PolicyDraft draft = newDraft(source, type.equals(MUTATE), nameSuffix(spec, rule));
         KyvernoMatch match = new KyvernoMatch(rule, kinds);
         List<String> operations = match.addTo(
                 draft,
-                operation -> Condition.allow(rule.path(PRECONDITIONS), operation)
+                operation -> Condition.canMatchOperation(rule.path(PRECONDITIONS), operation)
                         && (!operation.equals(Scope.DELETE)
                                 || type.equals(CEL)
                                 || ValidateRule.checksDeletions(validate)));
-        draft.conditions(Fields.list(spec.path(WEBHOOK), CONDITIONS));
+        draft.addMatchConditions(Fields.list(spec.path(WEBHOOK), CONDITIONS));
         if (match.targets().stream().anyMatch(Target::isPod) && allowsAutogen(spec)) {
-            podTemplates(
+            enablePodTemplates(
                     draft,
                     rule,
-                    controllers(Meta.of(source.object()).annotations().getOrDefault(AUTOGEN, "all")));
+                    controllers(Meta.of(source.object()).annotations().getOrDefault(AUTOGEN_ANNOTATION, "all")));
         }
         boolean ignoresErrors = spec.path(WEBHOOK)
                 .path("failurePolicy")
                 .asString(spec.path("failurePolicy").asString(""))
                 .equals("Ignore");
         if (ignoresErrors) {
-            draft.note("failurePolicy: Ignore also concerns the webhook; set it in the chart of the webhook service");
+            draft.addNote(
+                    "failurePolicy: Ignore also concerns the webhook; set it in the chart of the webhook service");
             if (!type.equals(CEL)) {
                 draft.spec().put("failurePolicy", "Ignore");
             }
@@ -68,10 +69,10 @@ final class KyvernoPolicies {
                 .forEach(each -> draft.variables().reserve(each.path("name").asString("")));
         Scope scope = ContextEntries.addTo(new Scope(draft, kinds, match.targets(), operations, Map.of(), 0), rule);
         List<ObjectNode> bindings =
-                draft.mutates() ? List.of(draft.bind(List.of())) : bind(draft, spec, validate, match);
+                draft.mutates() ? List.of(draft.addBinding(List.of())) : addBindings(draft, spec, validate, match);
         Condition preconditions = Condition.of(rule.path(PRECONDITIONS), scope);
         if (!ValidateRule.TYPES.contains(type) && !type.equals(MUTATE)) {
-            draft.condition(PRECONDITIONS, preconditions.orFailure());
+            draft.addMatchCondition(PRECONDITIONS, preconditions.orFailure());
         }
         switch (type) {
             case MUTATE -> MutateRule.translate(rule.path(type), preconditions, scope);
@@ -91,7 +92,7 @@ final class KyvernoPolicies {
         JsonNode validate = rule.path("validate");
         if (!validate.path("allowExistingViolations").asBoolean(true)
                 || !scope.operations().contains("CREATE")
-                || !Condition.allow(validate.at("/deny/conditions"), "CREATE")) {
+                || !Condition.canMatchOperation(validate.at("/deny/conditions"), "CREATE")) {
             return "false";
         }
         if (rule.toString().contains("oldObject")) {
@@ -105,7 +106,7 @@ final class KyvernoPolicies {
     }
 
     /** Returns the field that says what a rule does. */
-    private static String type(JsonNode rule) {
+    private static String ruleType(JsonNode rule) {
         if (Fields.isSet(rule.path("generate"))) {
             throw new NotConvertibleException("generate is not supported; write an operator instead");
         }
@@ -149,7 +150,7 @@ final class KyvernoPolicies {
     }
 
     /** Mutating policies run in the order of their names, so those of one original are numbered. */
-    private static String suffix(JsonNode spec, JsonNode rule) {
+    private static String nameSuffix(JsonNode spec, JsonNode rule) {
         List<JsonNode> rules = Fields.list(spec, "rules");
         if (rules.size() == 1) {
             return "";
@@ -172,16 +173,16 @@ final class KyvernoPolicies {
                 "paramKind",
                 "paramRef",
                 "generate");
-        draft.conditions(Fields.list(rule, "celPreconditions"));
-        draft.copy(cel, "paramKind", "variables", "auditAnnotations");
-        draft.validations(
+        draft.addMatchConditions(Fields.list(rule, "celPreconditions"));
+        draft.copyToSpec(cel, "paramKind", "variables", "auditAnnotations");
+        draft.setValidations(
                 Fields.list(cel, "expressions"), rule.at("/validate/message").asString(""));
         if (cel.path("paramRef").deepCopy() instanceof ObjectNode reference) {
             reference.put(
                     "parameterNotFoundAction",
                     reference.path("parameterNotFoundAction").asString("Deny"));
             bindings.forEach(binding -> binding.set("paramRef", reference));
-            draft.note("reads a " + cel.at("/paramKind/kind").asString("") + "; if that is missing,"
+            draft.addNote("reads a " + cel.at("/paramKind/kind").asString("") + "; if that is missing,"
                     + " parameterNotFoundAction applies to all matching resources, whatever the conditions");
         }
     }
@@ -236,7 +237,7 @@ final class KyvernoPolicies {
         };
     }
 
-    private static void podTemplates(PolicyDraft draft, JsonNode original, String controllers) {
+    private static void enablePodTemplates(PolicyDraft draft, JsonNode original, String controllers) {
         if (controllers.isEmpty()) {
             return;
         }
@@ -255,14 +256,15 @@ final class KyvernoPolicies {
     }
 
     /** Adds a binding for the action, and one for each override. The first override that names a namespace wins. */
-    private static List<ObjectNode> bind(PolicyDraft draft, JsonNode spec, JsonNode validate, KyvernoMatch match) {
+    private static List<ObjectNode> addBindings(
+            PolicyDraft draft, JsonNode spec, JsonNode validate, KyvernoMatch match) {
         boolean warn = spec.path("emitWarning").asBoolean(false);
         List<JsonNode> overrides = Fields.isSet(validate.path("failureActionOverrides"))
                 ? Fields.list(validate, "failureActionOverrides")
                 : Fields.list(spec, "validationFailureActionOverrides");
         String action = validate.path("failureAction")
                 .asString(spec.path("validationFailureAction").asString("Audit"));
-        List<ObjectNode> bindings = new ArrayList<>(List.of(draft.bind(actions(action, warn))));
+        List<ObjectNode> bindings = new ArrayList<>(List.of(draft.addBinding(actions(action, warn))));
         List<String> overridden = new ArrayList<>();
         for (JsonNode each : overrides) {
             Fields.allowOnly(each, "an override of the failure action", "action", "namespaces");
@@ -275,7 +277,7 @@ final class KyvernoPolicies {
                         "the failure action can be overridden only for namespaced kinds, and without wildcards");
             }
             if (!namespaces.isEmpty()) {
-                bindings.add(draft.bind(actions(each.path("action").asString(""), warn)));
+                bindings.add(draft.addBinding(actions(each.path("action").asString(""), warn)));
                 selectNamespaces(bindings.getLast(), "In", namespaces);
                 overridden.addAll(namespaces);
             }
@@ -304,7 +306,7 @@ final class KyvernoPolicies {
     }
 
     /** Starts a policy, which is confined to the namespace of a namespaced original. */
-    private static PolicyDraft draft(Manifest source, boolean mutates, String suffix) {
+    private static PolicyDraft newDraft(Manifest source, boolean mutates, String suffix) {
         String kind = mutates ? PolicyObjects.MUTATING : PolicyObjects.VALIDATING;
         Meta meta = Meta.of(source.object());
         if (!source.kind().kind().equals("Policy") && !source.kind().kind().startsWith("Namespaced")) {
@@ -314,14 +316,14 @@ final class KyvernoPolicies {
             throw new NotConvertibleException("it applies to its own namespace, so set metadata.namespace");
         }
         PolicyDraft draft = new PolicyDraft(kind, meta.namespace() + "-" + meta.name() + suffix, source);
-        draft.condition(
+        draft.addMatchCondition(
                 "kyverno-namespace",
                 Cel.in(Cel.NAMESPACE, List.of(meta.namespace())) + " && request.resource.resource != 'namespaces'");
         return draft;
     }
 
     /** Converts a ValidatingPolicy or MutatingPolicy, or the namespaced form of one. */
-    static PolicyDraft ofCelPolicy(Manifest source, KindResolver kinds) {
+    static PolicyDraft convertCelPolicy(Manifest source, KindResolver kinds) {
         boolean mutates = source.kind().kind().endsWith("MutatingPolicy");
         JsonNode spec = source.object().path("spec").deepCopy();
         Fields.allowOnly(
@@ -353,18 +355,18 @@ final class KyvernoPolicies {
                 || !spec.at("/evaluation/admission/enabled").asBoolean(true)) {
             throw new NotConvertibleException("with this spec.evaluation, it does not apply to admission requests");
         }
-        PolicyDraft draft = draft(source, mutates, "");
+        PolicyDraft draft = newDraft(source, mutates, "");
         Fields.list(spec, "variables")
                 .forEach(each -> draft.variables().reserve(each.path("name").asString("")));
         new KyvernoLibraries(draft, kinds).rewrite(spec);
-        draft.copy(spec, "failurePolicy", "matchConstraints", "variables", "auditAnnotations");
-        draft.conditions(Fields.list(spec, CONDITIONS));
+        draft.copyToSpec(spec, "failurePolicy", "matchConstraints", "variables", "auditAnnotations");
+        draft.addMatchConditions(Fields.list(spec, CONDITIONS));
         if (mutates) {
-            draft.copy(spec, "mutations");
+            draft.copyToSpec(spec, "mutations");
             draft.spec()
                     .put("reinvocationPolicy", spec.path("reinvocationPolicy").asString("Never"));
         } else {
-            draft.validations(Fields.list(spec, "validations"), "");
+            draft.setValidations(Fields.list(spec, "validations"), "");
         }
         if (spec.at("/evaluation/mutateExisting/enabled").asBoolean(false)) {
             throw new NotConvertibleException(
@@ -376,16 +378,16 @@ final class KyvernoPolicies {
         }
         if (matchesOnlyPods(spec.path("matchConstraints"))) {
             JsonNode named = spec.at("/autogen/podControllers");
-            podTemplates(
+            enablePodTemplates(
                     draft,
                     spec,
                     named.hasNonNull("controllers")
                             ? String.join(",", Fields.strings(named, "controllers"))
-                            : CONTROLLERS);
+                            : DEFAULT_CONTROLLERS);
         }
         List<String> actions = Fields.strings(spec, "validationActions");
         // Kubernetes does not allow Warn together with Deny.
-        draft.bind(
+        draft.addBinding(
                 actions.isEmpty()
                         ? List.of("Deny")
                         : actions.stream()

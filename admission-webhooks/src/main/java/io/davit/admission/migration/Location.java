@@ -31,15 +31,15 @@ record Location(Term value, List<Term> pointer, String region) {
         boolean fixed = child.kind() == Kind.MAP && child.present().equals(Cel.TRUE);
         return new Location(
                 child,
-                extended(segment),
+                childPointer(segment),
                 region.isEmpty() && !fixed ? Objects.requireNonNullElse(text, "object") : region);
     }
 
     Location element(Term index, Term element) {
-        return new Location(element, extended(index), region);
+        return new Location(element, childPointer(index), region);
     }
 
-    private List<Term> extended(Term segment) {
+    private List<Term> childPointer(Term segment) {
         return Stream.concat(pointer.stream(), Stream.of(Term.constant("/"), segment))
                 .toList();
     }

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 /** Builds CEL comprehensions over a list. Its variables get their names last, so that they never hide one another. */
 final class Loop {
 
-    private static final AtomicLong PLACEHOLDERS = new AtomicLong();
+    private static final AtomicLong PLACEHOLDER_COUNTER = new AtomicLong();
     private static final Pattern PLURAL = Pattern.compile(
             "(?:\\.|[a-z](?=[A-Z]))([A-Za-z][a-z]*[a-hj-rt-z])(?<!ie|se)s(?:\\.orValue\\(\\$+\\))?\\)?$");
     private static final Set<String> RESERVED = Set.of(
@@ -32,14 +32,14 @@ final class Loop {
             "request");
 
     private final String items;
-    private final String variable = "_element" + PLACEHOLDERS.incrementAndGet() + "_";
-    private final String index = "_index" + PLACEHOLDERS.incrementAndGet() + "_";
+    private final String variable = "_element" + PLACEHOLDER_COUNTER.incrementAndGet() + "_";
+    private final String index = "_index" + PLACEHOLDER_COUNTER.incrementAndGet() + "_";
     private final Term element;
     private final String preferredName;
 
     /** Iterates over a list, or not at all if it is null. */
     Loop(Term list) {
-        items = list.orElse(Cel.EMPTY);
+        items = list.orElse(Cel.EMPTY_LIST);
         Shape shape = list.shape().element();
         element = Term.of(variable, shape)
                 .presentIf(shape.presence() == Shape.Presence.NULLABLE ? variable + " != null" : Cel.TRUE);
@@ -50,7 +50,7 @@ final class Loop {
 
     static Loop overKeys(Term map) {
         return new Loop(
-                Term.of(map.orElse("{}"), Shape.listOf(Shape.of(map.shape().keys()))));
+                Term.of(map.orElse("{}"), Shape.listOf(Shape.of(map.shape().keyKind()))));
     }
 
     /** Returns the values of a map, sorted by key if the map is a lookup. */
@@ -66,21 +66,21 @@ final class Loop {
         return switch (value.kind()) {
             case LIST -> value;
             case ANY -> Term.projection("[" + value.orElse("dyn([])") + "].flatten(1)", Shape.UNKNOWN, value.present());
-            default -> Term.list(List.of(value.assumed())).presentIf(value.present());
+            default -> Term.list(List.of(value.assumePresent())).presentIf(value.present());
         };
     }
 
     static String allOf(Term list, Function<Term, String> test) {
         Loop loop = new Loop(list);
-        return only(list).map(test).orElseGet(() -> loop.all(test.apply(loop.element)));
+        return singleElement(list).map(test).orElseGet(() -> loop.all(test.apply(loop.element)));
     }
 
     static String anyOf(Term list, Function<Term, String> test) {
         Loop loop = new Loop(list);
-        return only(list).map(test).orElseGet(() -> loop.exists(test.apply(loop.element)));
+        return singleElement(list).map(test).orElseGet(() -> loop.exists(test.apply(loop.element)));
     }
 
-    private static Optional<Term> only(Term list) {
+    private static Optional<Term> singleElement(Term list) {
         return list.members()
                 .filter(each -> each.size() == 1 && list.present().equals(Cel.TRUE))
                 .map(List::getFirst);
@@ -98,8 +98,8 @@ final class Loop {
         return Term.of(index, Kind.NUMBER);
     }
 
-    boolean isOver(Term list) {
-        return items.equals(list.cel()) || items.equals(list.orElse(Cel.EMPTY));
+    boolean iteratesOver(Term list) {
+        return items.equals(list.cel()) || items.equals(list.orElse(Cel.EMPTY_LIST));
     }
 
     boolean isUsedBy(String expression) {
@@ -107,7 +107,7 @@ final class Loop {
     }
 
     private boolean isEmpty() {
-        return items.equals(Cel.EMPTY) || items.equals("{}");
+        return items.equals(Cel.EMPTY_LIST) || items.equals("{}");
     }
 
     String all(String test) {
@@ -127,7 +127,7 @@ final class Loop {
 
     String map(String filter, String value) {
         if (isEmpty() || filter.equals(Cel.FALSE)) {
-            return Cel.EMPTY;
+            return Cel.EMPTY_LIST;
         }
         if (value.equals(variable) && !filter.contains(index)) {
             return filter.equals(Cel.TRUE) ? items : comprehension("filter", "filter", filter);
@@ -136,17 +136,17 @@ final class Loop {
     }
 
     private String comprehension(String macro, String macroWithIndex, String body) {
-        String name = unused(preferredName, body);
-        String position = unused("i", body);
+        String name = unusedName(preferredName, body);
+        String position = unusedName("i", body);
         String named = body.replace(variable, name).replace(index, position);
         return body.contains(index)
                 ? Cel.call(items, macroWithIndex, position, name, named)
                 : Cel.call(items, macro, name, named);
     }
 
-    private static String unused(String preferred, String body) {
+    private static String unusedName(String preferred, String body) {
         String name = preferred;
-        for (int i = 2; CelSyntax.uses(body, name); i++) {
+        for (int i = 2; CelSyntax.usesIdentifier(body, name); i++) {
             name = preferred + i;
         }
         return name;

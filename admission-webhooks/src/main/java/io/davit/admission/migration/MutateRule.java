@@ -22,9 +22,9 @@ final class MutateRule {
     /**
      * A {@code foreach} declaration.
      *
-     * @param selected the preconditions for an element
+     * @param precondition the preconditions for an element
      */
-    record Iteration(Loop loop, String selected, boolean descending) {}
+    record Iteration(Loop loop, String precondition, boolean descending) {}
 
     private MutateRule() {}
 
@@ -36,17 +36,17 @@ final class MutateRule {
         Fields.allowOnly(mutate, "mutate", MERGE, JSON_PATCH, FOREACH, "mutateExistingOnPolicyUpdate");
         PolicyDraft draft = scope.draft();
         draft.spec().put("reinvocationPolicy", "Never");
-        Condition applies = preconditions.then(substitution(mutate, scope));
-        draft.condition(PRECONDITIONS, applies.orFailure());
+        Condition applies = preconditions.andThen(substitution(mutate, scope));
+        draft.addMatchCondition(PRECONDITIONS, applies.orFailure());
         switch (Fields.oneOf(mutate, TYPES)) {
             case MERGE -> {
                 StrategicMerge.Result result = new StrategicMerge(scope, null).translate(mutate.path(MERGE));
                 // A false condition would outweigh the error of the preconditions.
-                draft.condition("anchors", Cel.implies(applies.valid(), result.condition()));
+                draft.addMatchCondition("anchors", Cel.implies(applies.valid(), result.condition()));
                 add(result.patches(), draft);
             }
             case JSON_PATCH -> add(new JsonPatches(scope, null).translate(mutate.path(JSON_PATCH)), draft);
-            default -> steps(Fields.list(mutate, FOREACH), scope);
+            default -> translateDeclarations(Fields.list(mutate, FOREACH), scope);
         }
     }
 
@@ -54,7 +54,7 @@ final class MutateRule {
      * Each declaration sees the changes of the earlier ones, but the context does not. Variables are evaluated again
      * for each mutation, so independent declarations share one.
      */
-    private static void steps(List<JsonNode> declarations, Scope scope) {
+    private static void translateDeclarations(List<JsonNode> declarations, Scope scope) {
         PolicyDraft draft = scope.draft();
         List<Patch> applied = new ArrayList<>();
         List<Patch> pending = new ArrayList<>();
@@ -67,7 +67,7 @@ final class MutateRule {
                 pending.clear();
             }
             if (DraftVariables.referencesIn(expression).stream()
-                    .anyMatch(variable -> dependsOn(draft.variables().inlined(variable, draft.spec()), applied))) {
+                    .anyMatch(variable -> dependsOn(draft.variables().inline(variable, draft.spec()), applied))) {
                 throw new NotConvertibleException(
                         "a foreach declaration reads a variable whose source an earlier one changes");
             }
@@ -83,12 +83,12 @@ final class MutateRule {
     }
 
     private static boolean dependsOn(String expression, List<Patch> patches) {
-        return patches.stream().anyMatch(each -> CelSyntax.mentions(expression, each.region()));
+        return patches.stream().anyMatch(each -> CelSyntax.mentionsField(expression, each.region()));
     }
 
     private static void add(List<Patch> patches, PolicyDraft draft) {
         String expression = Patch.expression(patches);
-        if (expression.equals(Cel.EMPTY)) {
+        if (expression.equals(Cel.EMPTY_LIST)) {
             throw new NotConvertibleException("its patch never changes anything");
         }
         draft.spec()
@@ -104,7 +104,7 @@ final class MutateRule {
         String type = Fields.oneOf(declaration, TYPES);
         Term list = ValidateRule.list(declaration, outer).strict();
         Loop loop = new Loop(Loop.asList(list));
-        Scope scope = ContextEntries.addTo(outer.inside(loop), declaration);
+        Scope scope = ContextEntries.addTo(outer.enterLoop(loop), declaration);
         boolean descending = declaration
                 .path("order")
                 .asString(type.equals(MERGE) ? "Descending" : "")
@@ -112,7 +112,7 @@ final class MutateRule {
         String selected = Cel.all(
                 loop.element().present(),
                 Condition.of(declaration.path(PRECONDITIONS), scope)
-                        .then(substitution(declaration, scope))
+                        .andThen(substitution(declaration, scope))
                         .orFailure());
         Iteration iteration = new Iteration(loop, selected, descending);
         List<Patch> patches;
@@ -133,11 +133,11 @@ final class MutateRule {
         } else {
             throw new NotConvertibleException("a nested foreach is supported only with one declaration");
         }
-        return repeated(patches, iteration, type.equals(MERGE));
+        return repeatPerElement(patches, iteration, type.equals(MERGE));
     }
 
     /** All operations are computed from the unchanged object, so those that must not repeat are taken out of the loop. */
-    private static List<Patch> repeated(List<Patch> patches, Iteration iteration, boolean idempotent) {
+    private static List<Patch> repeatPerElement(List<Patch> patches, Iteration iteration, boolean idempotent) {
         Loop loop = iteration.loop;
         List<Patch> before = new ArrayList<>();
         List<Patch> body = new ArrayList<>();
@@ -149,14 +149,17 @@ final class MutateRule {
                 body.add(each);
             } else {
                 String condition = varies
-                        ? loop.exists(Cel.all(iteration.selected, each.condition()))
-                        : Cel.all(each.condition(), loop.exists(iteration.selected));
+                        ? loop.exists(Cel.all(iteration.precondition, each.condition()))
+                        : Cel.all(each.condition(), loop.exists(iteration.precondition));
                 (each.effect() == Patch.Effect.REORDER ? after : before)
                         .add(new Patch(condition, each.operations(), each.effect(), each.region()));
             }
         }
         boolean ordered = !idempotent || body.stream().anyMatch(each -> each.effect() == Patch.Effect.WRITE);
-        return Stream.of(before, Patch.repeated(body, loop, iteration.selected, iteration.descending && ordered), after)
+        return Stream.of(
+                        before,
+                        Patch.repeatPerElement(body, loop, iteration.precondition, iteration.descending && ordered),
+                        after)
                 .flatMap(List::stream)
                 .toList();
     }

@@ -17,30 +17,30 @@ final class ObjectLookup {
     private final Term objects;
 
     /** Whether the lookup has all namespaces, one of which is selected at run time. */
-    private final boolean computed;
+    private final boolean dynamicNamespace;
 
     /** @param namespace the empty string for all namespaces */
-    ObjectLookup(PolicyDraft draft, KindResolver.Served resource, Term namespace) {
+    ObjectLookup(PolicyDraft draft, KindResolver.LookupResource resource, Term namespace) {
         this.namespace = namespace;
         String constant = namespace.constantText();
         boolean implied = !resource.namespaced() || OWN_NAMESPACE.contains(namespace.cel());
-        computed = !implied && constant == null;
+        dynamicNamespace = !implied && constant == null;
         String watched = implied ? "" : constant == null || constant.isEmpty() ? KindResolver.ALL : constant;
         Shape shape = resource.shape()
-                .withField("metadata", resource.shape().field("metadata").requiring("name"));
+                .withField("metadata", resource.shape().field("metadata").withRequiredField("name"));
         objects = Term.of(draft.variables().lookup(resource, watched), Shape.of(Kind.MAP, _ -> shape));
     }
 
     /** Returns an object, whose absence is an error. */
     Term get(Term name) {
-        Term key = computed ? Template.join(List.of(namespace, Term.constant("/"), name)) : name;
+        Term key = dynamicNamespace ? Template.join(List.of(namespace, Term.constant("/"), name)) : name;
         return objects.field(key).required().dependingOn(List.of(namespace, name));
     }
 
     Term list() {
         Term all = Loop.values(objects);
         Loop loop = new Loop(all);
-        return computed
+        return dynamicNamespace
                 ? Term.of(
                         loop.filter(Cel.compare(
                                 namespace.cel(),

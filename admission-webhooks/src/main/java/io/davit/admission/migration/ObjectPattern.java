@@ -35,7 +35,7 @@ final class ObjectPattern {
         }
 
         /** The first part that does not pass decides. */
-        Match then(Match next) {
+        Match andThen(Match next) {
             String continues = admitted.equals(Cel.TRUE) ? Cel.TRUE : passed;
             return new Match(
                     Cel.all(passed, next.passed),
@@ -61,15 +61,15 @@ final class ObjectPattern {
     }
 
     /** A null fails a map or a list, and is zero to a scalar. */
-    private Match ofNull(JsonNode pattern) {
+    private Match matchNull(JsonNode pattern) {
         return pattern.isContainer() ? Match.FAIL : Match.of(ScalarPattern.test(Term.NULL, pattern, template));
     }
 
     /** An anchor tells a null value from a missing key. */
-    private Match ifExists(Term value, String exists, JsonNode pattern, String path, Match fallback) {
+    private Match matchIfExists(Term value, String exists, JsonNode pattern, String path, Match fallback) {
         return exists.equals(value.present())
                 ? match(value, pattern, path, fallback)
-                : match(value.assumed().presentIf(value.cel() + " != null"), pattern, path, ofNull(pattern))
+                : match(value.assumePresent().presentIf(value.cel() + " != null"), pattern, path, matchNull(pattern))
                         .onlyIf(exists, fallback);
     }
 
@@ -82,27 +82,28 @@ final class ObjectPattern {
         }
         Kind kind = pattern.isArray() ? Kind.LIST : Kind.MAP;
         if (value.kind() == Kind.ANY) {
-            Term typed = value.assumed().narrowed(kind);
+            Term typed = value.assumePresent().narrowTo(kind);
             // The test of the type also excludes null.
             String existing = ifAbsent.equals(Match.FAIL)
-                    ? Cel.without(value.present(), value.cel() + " != null")
+                    ? Cel.withoutOperands(value.present(), value.cel() + " != null")
                     : value.present();
-            return match(typed.assumed(), pattern, path, Match.FAIL)
+            return match(typed.assumePresent(), pattern, path, Match.FAIL)
                     .onlyIf(typed.present(), Match.FAIL)
                     .onlyIf(existing, ifAbsent);
         }
         if (value.kind() != kind) {
             return Match.FAIL.onlyIf(value.present(), ifAbsent);
         }
-        Function<Term, Match> content = each -> pattern.isArray() ? list(each, pattern) : map(each, pattern, path);
+        Function<Term, Match> content =
+                each -> pattern.isArray() ? matchList(each, pattern) : matchMap(each, pattern, path);
         // The test for presence is redundant if an empty value has the same result.
         return content.apply(Term.MISSING).equals(ifAbsent)
                 ? content.apply(value)
-                : content.apply(value.assumed()).onlyIf(value.present(), ifAbsent);
+                : content.apply(value.assumePresent()).onlyIf(value.present(), ifAbsent);
     }
 
     /** Only the first element of the pattern counts. The list is skipped if all of its elements are. */
-    private Match list(Term list, JsonNode pattern) {
+    private Match matchList(Term list, JsonNode pattern) {
         if (pattern.isEmpty() || pattern.path(0).isArray()) {
             throw new NotConvertibleException("a pattern has an empty or nested list");
         }
@@ -121,7 +122,7 @@ final class ObjectPattern {
         return new Match(Cel.all(admitted, Cel.not(skipped)), skipped, admitted);
     }
 
-    private Match map(Term map, JsonNode pattern, String path) {
+    private Match matchMap(Term map, JsonNode pattern, String path) {
         boolean hasWildcardKeys = path.endsWith("/metadata/labels") || path.endsWith("/metadata/annotations");
         return evaluationOrder(pattern).reversed().stream()
                 .map(key -> {
@@ -131,11 +132,11 @@ final class ObjectPattern {
                     String exists =
                             value.shape().presence() == Shape.Presence.NULLABLE ? map.has(name) : value.present();
                     if (hasWildcardKeys && Wildcards.canOccurIn(name)) {
-                        return wildcardField(map, name, anchor, pattern.path(key));
+                        return matchWildcardField(map, name, anchor, pattern.path(key));
                     }
-                    return field(value, exists, anchor, pattern.path(key), path + "/" + anchor.field());
+                    return matchField(value, exists, anchor, pattern.path(key), path + "/" + anchor.field());
                 })
-                .reduce(Match.PASS, (rest, first) -> first.then(rest));
+                .reduce(Match.PASS, (rest, first) -> first.andThen(rest));
     }
 
     /** Kyverno's order matters only if a part can be skipped. Otherwise the author's order is kept. */
@@ -156,21 +157,21 @@ final class ObjectPattern {
         return anchors;
     }
 
-    private Match field(Term value, String exists, Anchor anchor, JsonNode pattern, String path) {
+    private Match matchField(Term value, String exists, Anchor anchor, JsonNode pattern, String path) {
         return switch (anchor.type()) {
             case NONE ->
                 pattern.asString("").equals("*")
                         ? Match.of(value.present())
-                        : match(value, pattern, path, ofNull(pattern));
-            case EQUALITY -> ifExists(value, exists, pattern, path, Match.PASS);
+                        : match(value, pattern, path, matchNull(pattern));
+            case EQUALITY -> matchIfExists(value, exists, pattern, path, Match.PASS);
             case NEGATION -> Match.of(Cel.not(exists));
-            case CONDITIONAL -> Match.skippedUnless(ifExists(value, exists, pattern, path, Match.FAIL).passed);
-            case GLOBAL -> Match.skippedUnless(ifExists(value, exists, pattern, path, Match.PASS).passed);
+            case CONDITIONAL -> Match.skippedUnless(matchIfExists(value, exists, pattern, path, Match.FAIL).passed);
+            case GLOBAL -> Match.skippedUnless(matchIfExists(value, exists, pattern, path, Match.PASS).passed);
             case EXISTENCE -> {
                 if (!pattern.isArray() || !pattern.valueStream().allMatch(JsonNode::isObject)) {
                     throw new NotConvertibleException("^(" + anchor.field() + ") must be a list of objects");
                 }
-                Term elements = value.narrowed(Kind.LIST);
+                Term elements = value.narrowTo(Kind.LIST);
                 yield Match.of(elements.test(
                         list -> Cel.all(pattern.valueStream()
                                 .map(each -> Loop.anyOf(list, element -> match(element, each).passed))
@@ -183,14 +184,15 @@ final class ObjectPattern {
     }
 
     /** Kyverno tests one matching key at random. This tests all of them, and has the strictest of those results. */
-    private Match wildcardField(Term map, Term name, Anchor anchor, JsonNode pattern) {
+    private Match matchWildcardField(Term map, Term name, Anchor anchor, JsonNode pattern) {
         if (map.kind() == Kind.MAP) {
             map.shape().element().requireKnown("the key " + anchor.field());
         }
         Loop keys = Loop.overKeys(map);
         String selected = Wildcards.matches(keys.element(), name);
-        Match each = field(map.assumed().field(keys.element()).assumed(), Cel.TRUE, anchor, pattern, "");
-        Match none = field(Term.MISSING, Cel.FALSE, anchor, pattern, "");
+        Match each =
+                matchField(map.assumePresent().field(keys.element()).assumePresent(), Cel.TRUE, anchor, pattern, "");
+        Match none = matchField(Term.MISSING, Cel.FALSE, anchor, pattern, "");
         if (anchor.type() == Anchor.Type.CONDITIONAL || anchor.type() == Anchor.Type.GLOBAL) {
             return Match.skippedUnless(Cel.any(
                     keys.exists(Cel.all(selected, each.passed)), Cel.all(none.passed, Cel.not(keys.exists(selected)))));

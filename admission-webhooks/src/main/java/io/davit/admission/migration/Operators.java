@@ -19,10 +19,10 @@ final class Operators {
         BiFunction<Term, Term, String> test = switch (name) {
             case "equal", "equals" -> Operators::equal;
             case "notequal", "notequals" -> Operators::notEqual;
-            case "greaterthan" -> (left, right) -> order(left, ">", right);
-            case "greaterthanorequals" -> (left, right) -> order(left, ">=", right);
-            case "lessthan" -> (left, right) -> order(left, "<", right);
-            case "lessthanorequals" -> (left, right) -> order(left, "<=", right);
+            case "greaterthan" -> (left, right) -> compare(left, ">", right);
+            case "greaterthanorequals" -> (left, right) -> compare(left, ">=", right);
+            case "lessthan" -> (left, right) -> compare(left, "<", right);
+            case "lessthanorequals" -> (left, right) -> compare(left, "<=", right);
             case "anyin" -> SetOperator.ANY_IN::test;
             case "allin" -> SetOperator.ALL_IN::test;
             case "anynotin" -> SetOperator.ANY_NOT_IN::test;
@@ -51,12 +51,13 @@ final class Operators {
                                         Kind.NUMBER,
                                         right -> Cel.all(
                                                 Amounts.isDuration(left),
-                                                Amounts.durations(left, "==", Amounts.seconds(right)))))),
+                                                Amounts.compareDurations(
+                                                        left, "==", Amounts.secondsToDuration(right)))))),
                 key.ifKind(
                         Kind.NUMBER,
                         left -> value.ifKind(
                                 Kind.STRING,
-                                right -> Cel.all(Amounts.isNumber(right), Amounts.numbers(left, "==", right)))));
+                                right -> Cel.all(Amounts.isNumber(right), Amounts.compareNumbers(left, "==", right)))));
     }
 
     private static String equalStrings(Term key, Term value) {
@@ -65,10 +66,10 @@ final class Operators {
         }
         return Cel.choose(
                 areDurations(key, value),
-                Amounts.durations(key, "==", value),
+                Amounts.compareDurations(key, "==", value),
                 Cel.choose(
                         Amounts.isQuantity(key),
-                        Cel.all(Amounts.isQuantity(value), Amounts.quantities(key, "==", value)),
+                        Cel.all(Amounts.isQuantity(value), Amounts.compareQuantities(key, "==", value)),
                         Wildcards.matches(key, value)));
     }
 
@@ -94,20 +95,21 @@ final class Operators {
                 : Cel.all(Amounts.isDuration(key), Amounts.isDuration(value));
     }
 
-    private static String order(Term key, String operator, Term value) {
+    private static String compare(Term key, String operator, Term value) {
         return Cel.any(
                 key.ifKind(
                         Kind.NUMBER,
                         left -> Cel.any(
-                                value.ifKind(Kind.NUMBER, right -> Amounts.numbers(left, operator, right)),
+                                value.ifKind(Kind.NUMBER, right -> Amounts.compareNumbers(left, operator, right)),
                                 value.ifKind(
                                         Kind.STRING,
                                         right -> Cel.choose(
                                                 Amounts.isDuration(right),
-                                                Amounts.durations(Amounts.seconds(left), operator, right),
+                                                Amounts.compareDurations(
+                                                        Amounts.secondsToDuration(left), operator, right),
                                                 Cel.all(
                                                         Amounts.isNumber(right),
-                                                        Amounts.numbers(left, operator, right)))))),
+                                                        Amounts.compareNumbers(left, operator, right)))))),
                 key.ifKind(
                         Kind.STRING,
                         left -> Cel.any(
@@ -115,22 +117,29 @@ final class Operators {
                                         Kind.NUMBER,
                                         right -> Cel.choose(
                                                 Amounts.isDuration(left),
-                                                Amounts.durations(left, operator, Amounts.seconds(right)),
+                                                Amounts.compareDurations(
+                                                        left, operator, Amounts.secondsToDuration(right)),
                                                 Cel.all(
                                                         Amounts.isNumber(left),
-                                                        Amounts.numbers(left, operator, right)))),
-                                value.ifKind(Kind.STRING, right -> orderStrings(left, operator, right)))));
+                                                        Amounts.compareNumbers(left, operator, right)))),
+                                value.ifKind(Kind.STRING, right -> compareStrings(left, operator, right)))));
     }
 
-    private static String orderStrings(Term key, String operator, Term value) {
+    private static String compareStrings(Term key, String operator, Term value) {
         return Cel.any(
-                Cel.all(areDurations(key, value), Amounts.durations(key, operator, value)),
-                Cel.all(Amounts.isQuantity(key), Amounts.isQuantity(value), Amounts.quantities(key, operator, value)),
+                Cel.all(areDurations(key, value), Amounts.compareDurations(key, operator, value)),
+                Cel.all(
+                        Amounts.isQuantity(key),
+                        Amounts.isQuantity(value),
+                        Amounts.compareQuantities(key, operator, value)),
                 Cel.all(
                         Amounts.isNumber(key),
                         Amounts.isDuration(value),
                         Cel.not(Amounts.isQuantity(value)),
-                        Amounts.durations(Amounts.seconds(key), operator, value)),
-                Cel.all(Amounts.isVersion(key), Amounts.isVersion(value), Amounts.versions(key, operator, value)));
+                        Amounts.compareDurations(Amounts.secondsToDuration(key), operator, value)),
+                Cel.all(
+                        Amounts.isVersion(key),
+                        Amounts.isVersion(value),
+                        Amounts.compareVersions(key, operator, value)));
     }
 }

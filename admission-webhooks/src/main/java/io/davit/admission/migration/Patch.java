@@ -45,7 +45,7 @@ record Patch(String condition, String operations, Effect effect, String region) 
             }
         }
         return Cel.concat(merged.stream()
-                .map(each -> Cel.conditional(each.condition, each.operations, Cel.EMPTY))
+                .map(each -> Cel.conditional(each.condition, each.operations, Cel.EMPTY_LIST))
                 .toList());
     }
 
@@ -56,7 +56,7 @@ record Patch(String condition, String operations, Effect effect, String region) 
     }
 
     /** Repeats patches for the selected elements of a list. The result has one patch for each region. */
-    static List<Patch> repeated(List<Patch> patches, Loop loop, String selected, boolean descending) {
+    static List<Patch> repeatPerElement(List<Patch> patches, Loop loop, String selected, boolean descending) {
         Map<String, List<Patch>> byRegion = patches.stream()
                 .filter(each -> !each.condition.equals(Cel.FALSE))
                 .collect(Collectors.groupingBy(Patch::region, LinkedHashMap::new, Collectors.toList()));

@@ -37,7 +37,7 @@ final class PodSecurityRule {
             Map.entry("Running as Non-root user", new Control("runAsUser", true, true)));
 
     /** @param field occurs in the validations of this control only */
-    private record Control(String field, boolean ofPod, boolean ofContainers) {}
+    private record Control(String field, boolean appliesToPod, boolean appliesToContainers) {}
 
     private PodSecurityRule() {}
 
@@ -52,7 +52,7 @@ final class PodSecurityRule {
         List<Manifest> standard = BuiltInPolicies.manifestsFor(
                 Map.of("pod-security-" + level, Action.Deny),
                 version.equals("latest") ? Map.of() : Map.of(BuiltInPolicies.POD_SECURITY_VERSION, version));
-        draft.copy(standard.getFirst().object().path("spec"), "variables", "validations");
+        draft.copyToSpec(standard.getFirst().object().path("spec"), "variables", "validations");
         Fields.list(rule, "exclude").stream()
                 .collect(Collectors.groupingBy(each -> each.path("controlName").asString("")))
                 .forEach((name, exclusions) ->
@@ -67,11 +67,13 @@ final class PodSecurityRule {
                 .toList();
         boolean ofPod = exclusions.stream().anyMatch(each -> !Fields.isSet(each.path("images")));
         Control control = CONTROLS.get(name);
-        if (control == null || control.ofPod != ofPod || (ofPod && control.ofContainers && !images.contains("*"))) {
+        if (control == null
+                || control.appliesToPod != ofPod
+                || (ofPod && control.appliesToContainers && !images.contains("*"))) {
             throw new NotConvertibleException("this exclusion of the control '" + name + "' is not supported");
         }
         Predicate<JsonNode> belongs =
-                each -> CelSyntax.mentions(each.path("expression").asString(""), control.field);
+                each -> CelSyntax.mentionsField(each.path("expression").asString(""), control.field);
         if (ofPod || images.contains("*")) {
             validations.removeIf(belongs);
             return;

@@ -60,7 +60,7 @@ final class PolicyDraft {
     }
 
     /** Copies the fields that have a value into the spec. */
-    void copy(JsonNode from, String... fields) {
+    void copyToSpec(JsonNode from, String... fields) {
         for (String field : fields) {
             if (Fields.isSet(from.path(field))) {
                 spec().set(field, from.get(field).deepCopy());
@@ -68,37 +68,37 @@ final class PolicyDraft {
         }
     }
 
-    void match(Target target, List<String> operations) {
+    void addResourceRule(Target target, List<String> operations) {
         ObjectNode rule = target.rule(operations);
         ArrayNode rules = constraints().withArrayProperty("resourceRules");
         if (rules.valueStream().noneMatch(rule::equals)) {
             rules.add(rule);
         }
         if (target.resource().equals(KindResolver.ALL) && !Wildcards.occurIn(target.kind())) {
-            note("matches the kind " + target.kind() + " by name among all resources of the group " + target.group()
+            addNote("matches the kind " + target.kind() + " by name among all resources of the group " + target.group()
                     + "; add its CRD to the files for a narrower rule");
         }
     }
 
-    void condition(String conditionName, String expression) {
+    void addMatchCondition(String conditionName, String expression) {
         if (!expression.equals(Cel.TRUE)) {
             conditions.add(Json.object().put("name", conditionName).put("expression", expression));
         }
     }
 
     /** Adds match conditions. Names that Kubernetes would reject are adapted. */
-    void conditions(List<JsonNode> others) {
+    void addMatchConditions(List<JsonNode> others) {
         for (JsonNode each : others) {
             Fields.allowOnly(each, "a condition", "name", "expression");
             String own = each.path("name").asString("").replaceAll("[^A-Za-z0-9_.]+", "-");
-            condition(
+            addMatchCondition(
                     own.substring(0, Math.min(own.length(), 63)).replaceAll("^[-_.]+|[-_.]+$", ""),
                     each.path("expression").asString(""));
         }
     }
 
     /** Adds a binding, and returns its spec. */
-    ObjectNode bind(List<String> actions) {
+    ObjectNode addBinding(List<String> actions) {
         ObjectNode binding = PolicyObjects.binding(kind, name, Action.Deny);
         if (!bindings.isEmpty()) {
             Meta.of(binding).name(name + "-" + (bindings.size() + 1));
@@ -112,7 +112,7 @@ final class PolicyDraft {
     }
 
     /** Records a difference from the original that the user should know. */
-    void note(String note) {
+    void addNote(String note) {
         if (!notes.contains(note)) {
             notes.add(note);
         }
@@ -132,7 +132,7 @@ final class PolicyDraft {
             boolean cannotFail = condition.path("name").asString("").matches("(kyverno|gatekeeper)-.*");
             if (!guarded || (cannotFail && canBeMatchCondition(condition))) {
                 spec().withArrayProperty("matchConditions")
-                        .add(condition.put("expression", CelLayout.of(variables.inlined(expression, spec()))));
+                        .add(condition.put("expression", CelLayout.of(variables.inline(expression, spec()))));
             } else {
                 guards.add(expression);
             }
@@ -158,8 +158,9 @@ final class PolicyDraft {
     /** A match condition cannot read variables or the namespace. Only for a mutation is it worth repeating their definitions. */
     private boolean canBeMatchCondition(ObjectNode condition) {
         String written = condition.path("expression").asString("");
-        String expression = mutates() ? variables.inlined(written, spec()) : written;
-        return !CelSyntax.uses(expression, "variables") && !CelSyntax.uses(expression, "namespaceObject");
+        String expression = mutates() ? variables.inline(written, spec()) : written;
+        return !CelSyntax.usesIdentifier(expression, "variables")
+                && !CelSyntax.usesIdentifier(expression, "namespaceObject");
     }
 
     private ObjectNode resource(ObjectNode binding) {
@@ -185,8 +186,8 @@ final class PolicyDraft {
     private void guardMutations(String guard) {
         JsonNode mutations = spec().path("mutations");
         if (mutations.size() > 1
-                && CelSyntax.uses(
-                        variables.inlined(guard, spec()).replaceAll("object\\.(kind|metadata\\.name)", ""), "object")) {
+                && CelSyntax.usesIdentifier(
+                        variables.inline(guard, spec()).replaceAll("object\\.(kind|metadata\\.name)", ""), "object")) {
             throw new NotConvertibleException(
                     "it has several mutations, and a condition that reads both the object and other objects");
         }
@@ -196,7 +197,7 @@ final class PolicyDraft {
             if (each.path(isPatch ? "jsonPatch" : "applyConfiguration") instanceof ObjectNode mutation) {
                 mutation.put(
                         "expression",
-                        "!variables.isInScope ? " + (isPatch ? Cel.EMPTY : "Object{}") + " :\n"
+                        "!variables.isInScope ? " + (isPatch ? Cel.EMPTY_LIST : "Object{}") + " :\n"
                                 + mutation.path("expression").asString(""));
             }
         }
@@ -235,7 +236,7 @@ final class PolicyDraft {
      *
      * @param message the default message; empty for none
      */
-    void validations(List<JsonNode> validations, String message) {
+    void setValidations(List<JsonNode> validations, String message) {
         ArrayNode copies = spec().putArray("validations");
         for (JsonNode each : validations) {
             Fields.allowOnly(each, "a validation", "expression", "message", "messageExpression", "reason");

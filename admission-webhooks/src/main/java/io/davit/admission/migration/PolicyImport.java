@@ -22,11 +22,12 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class PolicyImport {
 
-    private static final String TEMPLATES = "templates.gatekeeper.sh";
-    private static final String CONSTRAINTS = "constraints.gatekeeper.sh";
+    private static final String TEMPLATES_GROUP = "templates.gatekeeper.sh";
+    private static final String CONSTRAINTS_GROUP = "constraints.gatekeeper.sh";
 
     /** The groups of the engines' test tools. */
-    private static final List<String> TESTS = List.of("cli.kyverno.io", "chainsaw.kyverno.io", "test.gatekeeper.sh");
+    private static final List<String> TEST_GROUPS =
+            List.of("cli.kyverno.io", "chainsaw.kyverno.io", "test.gatekeeper.sh");
 
     private final List<Manifest> manifests;
     private final Format format;
@@ -79,18 +80,18 @@ public final class PolicyImport {
             rules.forEach(rule -> convert(
                     manifest,
                     source(manifest) + ", rule " + rule.path("name").asString(""),
-                    () -> KyvernoPolicies.ofRule(manifest, rule, kinds)));
+                    () -> KyvernoPolicies.convertRule(manifest, rule, kinds)));
         } else if (group.equals("policies.kyverno.io") && kind.matches("(Namespaced)?(Validating|Mutating)Policy")) {
-            convert(manifest, source(manifest), () -> KyvernoPolicies.ofCelPolicy(manifest, kinds));
-        } else if (group.equals(CONSTRAINTS)) {
+            convert(manifest, source(manifest), () -> KyvernoPolicies.convertCelPolicy(manifest, kinds));
+        } else if (group.equals(CONSTRAINTS_GROUP)) {
             convert(manifest, source(manifest), () -> GatekeeperConstraints.of(manifest, template(kind), kinds));
-        } else if (group.equals(TEMPLATES)) {
+        } else if (group.equals(TEMPLATES_GROUP)) {
             if (manifests.stream()
-                    .noneMatch(each -> each.kind().group().equals(CONSTRAINTS)
+                    .noneMatch(each -> each.kind().group().equals(CONSTRAINTS_GROUP)
                             && defines(manifest, each.kind().kind()))) {
                 reject(source(manifest), "none of its constraints is among the files");
             }
-        } else if ((group.endsWith("kyverno.io") || group.endsWith("gatekeeper.sh")) && !TESTS.contains(group)) {
+        } else if ((group.endsWith("kyverno.io") || group.endsWith("gatekeeper.sh")) && !TEST_GROUPS.contains(group)) {
             reject(
                     source(manifest),
                     kind.equals("PolicyException")
@@ -104,7 +105,7 @@ public final class PolicyImport {
     }
 
     private static boolean defines(Manifest template, String kind) {
-        return template.kind().group().equals(TEMPLATES)
+        return template.kind().group().equals(TEMPLATES_GROUP)
                 && template.object()
                         .at("/spec/crd/spec/names/kind")
                         .asString("")

@@ -44,10 +44,10 @@ final class ScalarPattern {
                 template.variablesIn(masked).forEach(each -> requireLiteral(each, pattern));
                 test = each -> whole.kind().isString()
                         ? test(each, masked, part -> template.term(part).text())
-                        : typed(each, whole);
+                        : testTyped(each, whole);
             }
         } else {
-            test = each -> typed(each, Term.constant(pattern));
+            test = each -> testTyped(each, Term.constant(pattern));
         }
         if (value.kind() == Kind.NULL) {
             return test.apply(value);
@@ -88,7 +88,7 @@ final class ScalarPattern {
         }
     }
 
-    private static String typed(Term value, Term pattern) {
+    private static String testTyped(Term value, Term pattern) {
         if (pattern.kind() == Kind.NULL) {
             return value.kind() == Kind.NULL
                     ? Cel.TRUE
@@ -102,7 +102,7 @@ final class ScalarPattern {
                         Kind.NUMBER,
                         number -> value.ifKind(
                                 Kind.STRING,
-                                text -> Cel.all(Amounts.isNumber(text), Amounts.numbers(text, "==", number)))));
+                                text -> Cel.all(Amounts.isNumber(text), Amounts.compareNumbers(text, "==", number)))));
     }
 
     /**
@@ -133,12 +133,12 @@ final class ScalarPattern {
                 verbatim,
                 Cel.any(alternatives.stream()
                         .map(each -> Cel.all(Stream.of(each.split("&", -1))
-                                .map(part -> operation(value, part.strip(), operands))
+                                .map(part -> testOperator(value, part.strip(), operands))
                                 .toList()))
                         .toList()));
     }
 
-    private static String operation(Term value, String pattern, Function<String, Term> operands) {
+    private static String testOperator(Term value, String pattern, Function<String, Term> operands) {
         Matcher range = RANGE.matcher(pattern);
         if (range.matches()) {
             Term low = Term.constant(range.group(1));
@@ -184,7 +184,7 @@ final class ScalarPattern {
             return asText;
         }
         if (value.kind() == Kind.NUMBER && Amounts.isNumber(operand).equals(Cel.TRUE)) {
-            return Amounts.numbers(value, operator, operand);
+            return Amounts.compareNumbers(value, operator, operand);
         }
         Term text = value.kind() == Kind.NULL ? Term.constant("0") : value.text();
         String quantities = Cel.all(Amounts.isQuantity(text), Amounts.isQuantity(operand));
@@ -193,8 +193,8 @@ final class ScalarPattern {
                 : Cel.all(isDuration(text), isDuration(operand));
         return Cel.choose(
                 quantities,
-                Amounts.quantities(text, operator, operand),
-                Cel.choose(durations, Amounts.durations(text, operator, operand), asText));
+                Amounts.compareQuantities(text, operator, operand),
+                Cel.choose(durations, Amounts.compareDurations(text, operator, operand), asText));
     }
 
     private static String isDuration(Term text) {

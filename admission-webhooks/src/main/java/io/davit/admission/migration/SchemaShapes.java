@@ -25,7 +25,7 @@ final class SchemaShapes {
     private static final Set<String> MAPS_WITH_VALIDATED_KEYS = Set.of("annotations", "data", "limits", "requests");
 
     /** The names of these kinds need only be path segments. */
-    private static final Pattern FREELY_NAMED =
+    private static final Pattern PATH_SEGMENT_NAME_KINDS =
             Pattern.compile("(Cluster)?Role(Binding)?|CertificateSigningRequest|Event|PodDisruptionBudget");
 
     private SchemaShapes() {}
@@ -35,10 +35,11 @@ final class SchemaShapes {
         for (String name : List.of("metadata", "spec")) {
             Field field = type.field(name);
             if (field != null && field.isAlwaysWritten()) {
-                shape = shape.requiring(name);
+                shape = shape.withRequiredField(name);
             }
         }
-        return withTypeMeta(FREELY_NAMED.matcher(type.simpleName()).matches() ? freelyNamed(shape) : shape);
+        return withTypeMeta(
+                PATH_SEGMENT_NAME_KINDS.matcher(type.simpleName()).matches() ? withPathSegmentName(shape) : shape);
     }
 
     /** Returns the shape of a custom resource, whose OpenAPI schema may be missing. */
@@ -46,14 +47,14 @@ final class SchemaShapes {
         return withTypeMeta(Shape.of(Kind.MAP, ofSchema(schema).children())
                 .withField(
                         "metadata",
-                        ofType(TypeTable.get().meta("ObjectMeta"), "").with(Presence.REQUIRED)));
+                        ofType(TypeTable.get().metaStruct("ObjectMeta"), "").with(Presence.REQUIRED)));
     }
 
     static Shape ofAnyResource() {
-        return freelyNamed(ofCustom(Json.object()));
+        return withPathSegmentName(ofCustom(Json.object()));
     }
 
-    private static Shape freelyNamed(Shape object) {
+    private static Shape withPathSegmentName(Shape object) {
         return object.withField("metadata", object.field("metadata").withField("name", Shape.of(Kind.STRING)));
     }
 
@@ -109,7 +110,7 @@ final class SchemaShapes {
                             case INT32, INT64, FLOAT64 -> Kind.NUMBER;
                         });
             case GoType.Custom custom ->
-                switch (custom.form()) {
+                switch (custom.encoding()) {
                     case QUANTITY -> Shape.of(Kind.QUANTITY);
                     case INT_OR_STRING -> Shape.of(Kind.INT_OR_STRING);
                     case TIME, MICRO_TIME -> Shape.of(Kind.NAME).with(Presence.NULLABLE);
@@ -138,6 +139,6 @@ final class SchemaShapes {
                 .matches()) {
             kind = Kind.LITERAL;
         }
-        return new Shape(kind, presence, shape.keys(), shape.children(), field.attributes());
+        return new Shape(kind, presence, shape.keyKind(), shape.children(), field.attributes());
     }
 }

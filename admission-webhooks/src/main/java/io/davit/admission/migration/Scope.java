@@ -10,7 +10,7 @@ import java.util.Set;
 /**
  * The variables that a part of a Kyverno rule can read.
  *
- * @param bound the context entries and loop variables
+ * @param bindings the context entries and loop variables
  * @param depth the number of enclosing {@code foreach} declarations
  * @see <a href="https://kyverno.io/docs/policy-types/cluster-policy/variables/">Variables</a>
  */
@@ -19,7 +19,7 @@ record Scope(
         KindResolver kinds,
         List<Target> targets,
         List<String> operations,
-        Map<String, Term> bound,
+        Map<String, Term> bindings,
         int depth) {
 
     static final String OPERATION = "request.operation";
@@ -36,10 +36,11 @@ record Scope(
         }
         if (!draft.mutates()) {
             // The API server generates a name between mutation and validation.
-            metadata = metadata.requiring("name");
+            metadata = metadata.withRequiredField("name");
         }
         return Term.of(
-                "object", shape.withField("metadata", isNamespaced() ? metadata.requiring("namespace") : metadata));
+                "object",
+                shape.withField("metadata", isNamespaced() ? metadata.withRequiredField("namespace") : metadata));
     }
 
     boolean isNamespaced() {
@@ -47,7 +48,7 @@ record Scope(
     }
 
     Term variable(String name) {
-        Term term = bound.get(name);
+        Term term = bindings.get(name);
         if (term != null) {
             return term;
         }
@@ -55,7 +56,7 @@ record Scope(
         return switch (name) {
             case OBJECT -> object().presentIf(operations.contains(DELETE) ? "object != null" : Cel.TRUE);
             case "request.oldObject" ->
-                object().named("oldObject")
+                object().asVariable("oldObject")
                         .presentIf(Set.of("UPDATE", DELETE).containsAll(operations) ? Cel.TRUE : "oldObject != null");
             case OPERATION -> Term.of(name, Kind.NAME);
             case NAMESPACE -> isNamespaced() ? Term.of(name, Kind.LITERAL) : requestField("namespace", Kind.LITERAL);
@@ -66,13 +67,13 @@ record Scope(
             case "request.subResource", "request.requestSubResource" ->
                 request.field(name.substring(name.indexOf('.') + 1));
             case "request.kind", "request.resource", "request.requestKind", "request.requestResource" ->
-                request.named(name);
+                request.asVariable(name);
             case "request.dryRun" -> Term.of(name, Kind.BOOL);
             case "request.userInfo" ->
                 Term.of(
                         name,
                         Shape.of(Kind.MAP, _ -> Shape.of(Kind.STRING))
-                                .requiring("username")
+                                .withRequiredField("username")
                                 .withField("groups", Shape.listOf(Shape.of(Kind.STRING)))
                                 .withField("extra", Shape.of(Kind.MAP, _ -> Shape.listOf(Shape.of(Kind.STRING)))));
             case "serviceAccountName", "serviceAccountNamespace" ->
@@ -85,7 +86,7 @@ record Scope(
                         Kind.LITERAL);
             case "request.roles", "request.clusterRoles" ->
                 UserRoles.variable(name.substring(name.indexOf('.') + 1), draft, kinds);
-            case "images" -> ImageReferences.variable(this);
+            case "images" -> ImageReferences.imagesVariable(this);
             default -> throw new NotConvertibleException("the variable " + name + " is not defined or not supported");
         };
     }
@@ -99,20 +100,21 @@ record Scope(
         return operations.contains(DELETE)
                 ? with(
                         OBJECT,
-                        object().named(draft.variables().declare("resource", "object != null ? object : oldObject")))
+                        object().asVariable(
+                                        draft.variables().declare("resource", "object != null ? object : oldObject")))
                 : this;
     }
 
     Scope with(String name, Term value) {
-        Map<String, Term> all = new HashMap<>(bound);
+        Map<String, Term> all = new HashMap<>(bindings);
         all.put(name, value);
         return new Scope(draft, kinds, targets, operations, all, depth);
     }
 
-    Scope inside(Loop loop) {
-        return new Scope(draft, kinds, targets, operations, bound, depth + 1)
-                .with("element", loop.element().assumed())
-                .with("element" + depth, loop.element().assumed())
+    Scope enterLoop(Loop loop) {
+        return new Scope(draft, kinds, targets, operations, bindings, depth + 1)
+                .with("element", loop.element().assumePresent())
+                .with("element" + depth, loop.element().assumePresent())
                 .with("elementIndex", loop.index())
                 .with("elementIndex" + depth, loop.index());
     }

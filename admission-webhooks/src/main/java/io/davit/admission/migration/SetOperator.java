@@ -44,7 +44,7 @@ enum SetOperator {
             throw new NotConvertibleException("the value of a set operator must be a list or a string");
         }
         return Cel.any(
-                value.ifKind(Kind.LIST, list -> over(key, each -> inList(each, list))),
+                value.ifKind(Kind.LIST, list -> testKeys(key, each -> inList(each, list))),
                 value.ifKind(Kind.STRING, text -> inString(key, text)));
     }
 
@@ -56,18 +56,18 @@ enum SetOperator {
         }
         return Cel.choose(
                 key.ifKind(Kind.LIST, _ -> Cel.TRUE),
-                over(key, each -> JmesFunction.isElement(each.text().cel(), value)),
+                testKeys(key, each -> JmesFunction.isElement(each.text().cel(), value)),
                 test(key, value));
     }
 
-    private String over(Term key, Function<Term, String> isMember) {
+    private String testKeys(Term key, Function<Term, String> isMember) {
         Term keys = Loop.asList(key);
         String result = everyKey ? Loop.allOf(keys, isMember) : Loop.anyOf(keys, isMember);
         return negated ? Cel.not(result) : result;
     }
 
     private static String inList(Term element, Term list) {
-        if (list.cel().equals(Cel.EMPTY)) {
+        if (list.cel().equals(Cel.EMPTY_LIST)) {
             return Cel.FALSE;
         }
         Kind kind = list.shape().element().kind();
@@ -107,24 +107,26 @@ enum SetOperator {
     private String inString(Term key, Term value) {
         String text = value.constantText();
         if (text == null) {
-            return value.kind() == Kind.NAME ? inSingle(key, value) : inVariable(key, value);
+            return value.kind() == Kind.NAME ? inSingleValue(key, value) : inVariable(key, value);
         }
         if (ScalarPattern.isRange(text)) {
             return key.kind() == Kind.LIST && negated
-                    ? over(key, each -> Cel.not(ScalarPattern.test(each, text.replaceFirst("-", "!-"), Term::constant)))
-                    : over(key, each -> ScalarPattern.test(each, text, Term::constant));
+                    ? testKeys(
+                            key,
+                            each -> Cel.not(ScalarPattern.test(each, text.replaceFirst("-", "!-"), Term::constant)))
+                    : testKeys(key, each -> ScalarPattern.test(each, text, Term::constant));
         }
         JsonNode json;
         try {
             json = Json.parse(text);
         } catch (ApiException e) {
-            return inSingle(key, value);
+            return inSingleValue(key, value);
         }
         if (json.isArray() && json.valueStream().allMatch(JsonNode::isString)) {
             return inArray(key, Term.constant(json));
         }
         if (text.isBlank() || (!negated && key.kind().isString())) {
-            return inSingle(key, value);
+            return inSingleValue(key, value);
         }
         throw new NotConvertibleException(
                 "the value '" + text + "' of a set operator is JSON, but not an array of strings");
@@ -137,11 +139,11 @@ enum SetOperator {
                 ? Cel.FALSE
                 : Cel.all(
                         key.kind() == Kind.LIST ? Cel.call(key.cel(), "size") + " == 1" : Cel.TRUE,
-                        inSingle(key, value));
+                        inSingleValue(key, value));
         String single = Cel.unsupportedIf(
                 matches(value, OTHER_JSON + "|" + ScalarPattern.ANY_RANGE),
                 "a variable holds a range, or JSON other than an array of strings without escapes",
-                Cel.choose(matches(value, JSON_SCALAR), inScalar, inSingle(key, value)));
+                Cel.choose(matches(value, JSON_SCALAR), inScalar, inSingleValue(key, value)));
         Term parsed = Term.of(
                 Cel.call(value.cel(), "findAll", "'\"[^\"]*\"'") + ".map(quoted, quoted.replace('\"', ''))",
                 Shape.listOf(Shape.of(Kind.STRING)));
@@ -157,14 +159,14 @@ enum SetOperator {
     private String inArray(Term key, Term array) {
         return Cel.choose(
                 key.ifKind(Kind.LIST, _ -> Cel.TRUE),
-                over(key, each -> inList(each, array)),
-                over(key, each -> JmesFunction.isElement(each.text().cel(), array)));
+                testKeys(key, each -> inList(each, array)),
+                testKeys(key, each -> JmesFunction.isElement(each.text().cel(), array)));
     }
 
-    private String inSingle(Term key, Term value) {
+    private String inSingleValue(Term key, Term value) {
         return Cel.choose(
                 key.ifKind(Kind.LIST, _ -> Cel.TRUE),
-                over(key, each -> inList(each, Term.list(List.of(value)))),
-                over(key, each -> Wildcards.matches(each.text(), value)));
+                testKeys(key, each -> inList(each, Term.list(List.of(value)))),
+                testKeys(key, each -> Wildcards.matches(each.text(), value)));
     }
 }

@@ -9,11 +9,11 @@ import tools.jackson.databind.JsonNode;
  * What is known about a value before a policy runs. Kyverno's operators depend on the types of their operands, so the
  * more is known, the fewer cases the CEL needs.
  *
- * @param keys the kind of the keys of a map
+ * @param keyKind the kind of the keys of a map
  * @param children returns the shape of a field by its name, or of any element or map value for the empty string
  * @param metadata the OpenAPI attributes of a built-in field
  */
-record Shape(Kind kind, Presence presence, Kind keys, Function<String, Shape> children, JsonNode metadata) {
+record Shape(Kind kind, Presence presence, Kind keyKind, Function<String, Shape> children, JsonNode metadata) {
 
     /** A value without a schema, which can be null or of any type. */
     static final Shape UNKNOWN = of(Kind.ANY, _ -> Shape.UNKNOWN).with(Presence.NULLABLE);
@@ -101,7 +101,7 @@ record Shape(Kind kind, Presence presence, Kind keys, Function<String, Shape> ch
     }
 
     Shape with(Presence other) {
-        return new Shape(kind, other, keys, children, metadata);
+        return new Shape(kind, other, keyKind, children, metadata);
     }
 
     Shape withKeys(Kind other) {
@@ -109,10 +109,10 @@ record Shape(Kind kind, Presence presence, Kind keys, Function<String, Shape> ch
     }
 
     Shape withField(String name, Shape shape) {
-        return new Shape(kind, presence, keys, each -> each.equals(name) ? shape : field(each), metadata);
+        return new Shape(kind, presence, keyKind, each -> each.equals(name) ? shape : field(each), metadata);
     }
 
-    Shape requiring(String name) {
+    Shape withRequiredField(String name) {
         return withField(name, field(name).with(Presence.REQUIRED));
     }
 
@@ -127,7 +127,7 @@ record Shape(Kind kind, Presence presence, Kind keys, Function<String, Shape> ch
         return new Shape(
                 kind.or(other.kind),
                 presence.compareTo(other.presence) > 0 ? presence : other.presence,
-                keys.or(other.keys),
+                keyKind.or(other.keyKind),
                 name -> field(name).or(other.field(name)),
                 metadata.isEmpty() ? other.metadata : metadata);
     }

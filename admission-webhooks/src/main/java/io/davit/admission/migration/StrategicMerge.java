@@ -50,16 +50,16 @@ final class StrategicMerge {
         if (!patch.isObject()) {
             throw new NotConvertibleException("patchStrategicMerge must be an object");
         }
-        return fields(Location.root(scope.object()), patch);
+        return mergeFields(Location.root(scope.object()), patch);
     }
 
-    private Result fields(Location map, JsonNode patch) {
+    private Result mergeFields(Location map, JsonNode patch) {
         return patch.propertyStream()
-                .map(each -> field(map, each.getKey(), each.getValue()))
+                .map(each -> mergeField(map, each.getKey(), each.getValue()))
                 .reduce(Result.of(), Result::and);
     }
 
-    private Result field(Location map, String key, JsonNode patch) {
+    private Result mergeField(Location map, String key, JsonNode patch) {
         Anchor anchor = Anchor.of(template.mask(key));
         Location target = map.field(name(anchor));
         if (anchor.type() != Anchor.Type.NONE && target.value().shape().presence() == Shape.Presence.NULLABLE) {
@@ -69,7 +69,9 @@ final class StrategicMerge {
         }
         return switch (anchor.type()) {
             case NONE ->
-                patch.isObject() ? map(target, patch) : patch.isArray() ? list(target, patch) : scalar(target, patch);
+                patch.isObject()
+                        ? mergeMap(target, patch)
+                        : patch.isArray() ? mergeList(target, patch) : mergeScalar(target, patch);
             case ADD_IF_ABSENT -> {
                 Term value = literal(patch);
                 requireOwnPath(target, value.cel());
@@ -139,13 +141,13 @@ final class StrategicMerge {
                 : Template.of(patch, scope).orFailure();
     }
 
-    private Result map(Location target, JsonNode patch) {
-        Result content = fields(target, patch);
+    private Result mergeMap(Location target, JsonNode patch) {
+        Result content = mergeFields(target, patch);
         boolean writes = content.patches.stream().anyMatch(each -> each.effect() == Patch.Effect.WRITE);
         return writes ? Result.of(target.createIfAbsent("{}")).and(content) : content;
     }
 
-    private Result scalar(Location target, JsonNode patch) {
+    private Result mergeScalar(Location target, JsonNode patch) {
         Term value = literal(patch);
         Kind kind = value.kind() == Kind.ANY ? target.value().kind() : value.kind();
         if (kind.isContainer() || kind == Kind.ANY) {
@@ -167,9 +169,9 @@ final class StrategicMerge {
         }
     }
 
-    private Result list(Location list, JsonNode patch) {
+    private Result mergeList(Location list, JsonNode patch) {
         if (Anchor.occursIn(patch, Anchor.Type.GLOBAL)) {
-            return global(list, patch);
+            return globalAnchorCondition(list, patch);
         }
         JsonNode metadata = list.value().shape().metadata();
         // Kyverno has the schemas of the built-in kinds only, and replaces the lists of all others.
@@ -191,12 +193,12 @@ final class StrategicMerge {
                     "the list " + list.path() + " has several merge keys; use patchesJson6902");
         }
         if (Anchor.occursIn(patch)
-                || (patch.size() == 1 && isCurrent(list, patch.path(0).path(NAME)))) {
+                || (patch.size() == 1 && isCurrentElement(list, patch.path(0).path(NAME)))) {
             if (patch.size() != 1 || !key.equals(NAME) || !(patch.path(0) instanceof ObjectNode entry)) {
                 throw new NotConvertibleException(
                         "anchors in " + list.path() + " need a single entry, and elements that are merged by name");
             }
-            return update(list, entry);
+            return updateElements(list, entry);
         }
         Result result = key.isEmpty() ? mergeScalars(list, literal(patch)) : mergeEntries(list, patch, key);
         requireOwnPath(list, result.patches.getFirst().operations());
@@ -204,13 +206,14 @@ final class StrategicMerge {
     }
 
     /** An entry with a global anchor is only a condition, which one element must satisfy. */
-    private Result global(Location list, JsonNode patch) {
+    private Result globalAnchorCondition(Location list, JsonNode patch) {
         if (patch.size() != 1 || Anchor.occursIn(patch, Anchor.Type.CONDITIONAL)) {
             throw new NotConvertibleException(
                     "a global anchor in " + list.path() + " is combined with other entries or conditions");
         }
         Loop loop = new Loop(list.value());
-        String satisfied = loop.exists(fields(list.element(loop.index(), loop.element()), patch.path(0)).condition);
+        String satisfied =
+                loop.exists(mergeFields(list.element(loop.index(), loop.element()), patch.path(0)).condition);
         // Kyverno also accepts an empty list, which built-in kinds omit.
         String empty = list.value().shape().metadata().isEmpty()
                 ? list.value().test(each -> Cel.call(each.cel(), "size") + " == 0", Cel.FALSE)
@@ -243,8 +246,8 @@ final class StrategicMerge {
                                 existing.filter(Cel.compare(ownKey, "==", id.cel())),
                                 list.value().shape())
                         .element("0");
-                content =
-                        content.and(fields(list.element(Term.constant(String.valueOf(first.size())), element), others));
+                content = content.and(
+                        mergeFields(list.element(Term.constant(String.valueOf(first.size())), element), others));
                 first.add(element.orElse("{" + Cel.string(key) + ": " + id.cel() + "}"));
             }
         }
@@ -256,8 +259,8 @@ final class StrategicMerge {
     }
 
     /** Returns whether a name is that of the element of a foreach over this list. */
-    private boolean isCurrent(Location list, JsonNode name) {
-        return iteration != null && iteration.loop().isOver(list.value()) && isElementName(name);
+    private boolean isCurrentElement(Location list, JsonNode name) {
+        return iteration != null && iteration.loop().iteratesOver(list.value()) && isElementName(name);
     }
 
     private boolean isElementName(JsonNode name) {
@@ -268,28 +271,28 @@ final class StrategicMerge {
     }
 
     /** Changes the existing elements that satisfy an entry's anchors. */
-    private Result update(Location list, ObjectNode entry) {
+    private Result updateElements(Location list, ObjectNode entry) {
         requireOneDecision(entry);
         JsonNode name = entry.path(Anchor.occursIn(entry) ? NAME_ANCHOR : NAME);
         ObjectNode patch = entry.deepCopy().without(NAME);
-        boolean current = isCurrent(list, name);
+        boolean current = isCurrentElement(list, name);
         if (current || name.asString("").matches("\\*|\\?\\*|\\*\\?")) {
             patch.remove(NAME_ANCHOR);
         }
         Loop loop = current && iteration != null ? iteration.loop() : new Loop(list.value());
-        Result each = fields(list.element(loop.index(), loop.element()), patch);
+        Result each = mergeFields(list.element(loop.index(), loop.element()), patch);
         // Kyverno drops an entry of which nothing is left, so its element keeps its position.
-        String changed = Cel.all(each.condition, remains(loop.element(), patch));
+        String changed = Cel.all(each.condition, hasRemainingFields(loop.element(), patch));
         List<Patch> patches = new ArrayList<>();
         if (current) {
             patches.add(new Patch(each.condition, Patch.expression(each.patches), Patch.Effect.UPDATE, list.region()));
         } else {
-            patches.addAll(Patch.repeated(each.patches, loop, each.condition, false));
+            patches.addAll(Patch.repeatPerElement(each.patches, loop, each.condition, false));
         }
         if (iteration != null && (current || isElementName(name))) {
             changed = current
-                    ? Cel.all(iteration.selected(), changed)
-                    : iteration.loop().exists(Cel.all(iteration.selected(), changed));
+                    ? Cel.all(iteration.precondition(), changed)
+                    : iteration.loop().exists(Cel.all(iteration.precondition(), changed));
         } else {
             requireOwnPath(list, Patch.expression(patches));
         }
@@ -305,21 +308,21 @@ final class StrategicMerge {
     }
 
     /** Returns the condition that a patch for a value still has fields after its anchors are resolved. */
-    private String remains(Term value, JsonNode patch) {
+    private String hasRemainingFields(Term value, JsonNode patch) {
         if (!Anchor.occursIn(patch)) {
             return String.valueOf(hasValues(patch));
         }
         if (patch.isArray()) {
             Loop loop = new Loop(value);
             Location element = Location.root(value).element(loop.index(), loop.element());
-            return loop.exists(
-                    Cel.all(fields(element, patch.path(0)).condition, remains(loop.element(), patch.path(0))));
+            return loop.exists(Cel.all(
+                    mergeFields(element, patch.path(0)).condition, hasRemainingFields(loop.element(), patch.path(0))));
         }
         return Cel.any(patch.propertyStream()
                 .map(each -> {
                     Anchor anchor = Anchor.of(template.mask(each.getKey()));
                     return switch (anchor.type()) {
-                        case NONE -> remains(value.field(name(anchor)), each.getValue());
+                        case NONE -> hasRemainingFields(value.field(name(anchor)), each.getValue());
                         case ADD_IF_ABSENT -> Cel.not(value.field(name(anchor)).present());
                         default -> Cel.FALSE;
                     };

@@ -19,7 +19,7 @@ import tools.jackson.databind.node.StringNode;
  */
 final class Template {
 
-    private static final Pattern INNERMOST = Pattern.compile("(?<!\\\\)\\{\\{((?:\\{[^{}]*+}|[^{}]++)*+)}}");
+    private static final Pattern INNERMOST_VARIABLE = Pattern.compile("(?<!\\\\)\\{\\{((?:\\{[^{}]*+}|[^{}]++)*+)}}");
     private static final Pattern PLACEHOLDER = Pattern.compile("__variable(\\d+)__");
     private static final Pattern REFERENCE = Pattern.compile("(?<!\\\\)\\$\\(.[^ ]*\\)");
 
@@ -33,7 +33,7 @@ final class Template {
     /** Translates a value with variables at any depth. */
     static Term of(JsonNode value, Scope scope) {
         Template template = new Template(scope);
-        return tree(value, text -> template.term(template.mask(text)));
+        return translateTree(value, text -> template.term(template.mask(text)));
     }
 
     static Term of(String text, Scope scope) {
@@ -41,14 +41,16 @@ final class Template {
     }
 
     /** Translates a value with a function for its strings. */
-    static Term tree(JsonNode value, Function<String, Term> strings) {
+    static Term translateTree(JsonNode value, Function<String, Term> strings) {
         if (value.isArray()) {
-            return Term.list(
-                    value.valueStream().map(each -> tree(each, strings)).toList());
+            return Term.list(value.valueStream()
+                    .map(each -> translateTree(each, strings))
+                    .toList());
         }
         if (value.isObject()) {
             Term map = Term.map(value.propertyStream()
-                    .map(each -> Map.entry(strings.apply(each.getKey()).text(), tree(each.getValue(), strings)))
+                    .map(each ->
+                            Map.entry(strings.apply(each.getKey()).text(), translateTree(each.getValue(), strings)))
                     .toList());
             Term constant = Term.constant(value);
             return map.cel().equals(constant.cel()) ? constant : map;
@@ -59,7 +61,7 @@ final class Template {
     /** Returns the condition that all variables in the keys and values of a document can be substituted. */
     static String canSubstitute(JsonNode document, Scope scope) {
         Template template = new Template(scope);
-        tree(document, text -> Term.constant(template.mask(text)));
+        translateTree(document, text -> Term.constant(template.mask(text)));
         return template.valid();
     }
 
@@ -95,7 +97,9 @@ final class Template {
                     "the reference in '" + PolicyDraft.oneLine(text) + "' is not supported; use a variable");
         }
         String masked = text;
-        for (Matcher next = INNERMOST.matcher(masked); next.find(); next = INNERMOST.matcher(masked)) {
+        for (Matcher next = INNERMOST_VARIABLE.matcher(masked);
+                next.find();
+                next = INNERMOST_VARIABLE.matcher(masked)) {
             Term term = new JmesPath(scope.inVariable(), this)
                     .translate(next.group(1), null)
                     .strict();

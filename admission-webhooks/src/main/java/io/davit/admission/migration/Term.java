@@ -133,7 +133,7 @@ final class Term {
     }
 
     /** Returns an object with one field. */
-    static Term wrapping(String field, Term content) {
+    static Term singleFieldObject(String field, Term content) {
         return map(List.of(Map.entry(constant(field), content))).with(new Wrapper(field, content));
     }
 
@@ -224,16 +224,16 @@ final class Term {
     }
 
     /** Returns the same value as read from a variable that holds {@link #cel}. */
-    Term named(String variable) {
+    Term asVariable(String variable) {
         return copy(variable, shape, form instanceof EmptyIfNull ? form : new Plain());
     }
 
     /** Moves the value and its test for errors into variables of the policy. */
-    Term declared(String name, DraftVariables variables) {
+    Term extractVariables(String name, DraftVariables variables) {
         if (value() != null || members().isPresent()) {
             return this;
         }
-        Term term = named(variables.declare(name, cel));
+        Term term = asVariable(variables.declare(name, cel));
         if (!valid.equals(Cel.TRUE)) {
             term.valid = variables.declare(name + "IsDefined", valid);
         }
@@ -244,7 +244,7 @@ final class Term {
     Term orFailure() {
         return valid.equals(Cel.TRUE) || !cel.contains("?")
                 ? this
-                : copy(Cel.failingUnless(valid, cel), shape, new Plain());
+                : copy(Cel.failUnless(valid, cel), shape, new Plain());
     }
 
     Term presentIf(String condition) {
@@ -271,7 +271,7 @@ final class Term {
     }
 
     /** Returns the term for use where it is known to have a value. */
-    Term assumed() {
+    Term assumePresent() {
         return of(cel, shape).with(form instanceof Path ? new Plain() : form);
     }
 
@@ -290,24 +290,24 @@ final class Term {
     }
 
     /** Returns the term for use where it is known to have no error. It may still be null. */
-    Term resolved() {
-        Term copy = found.equals(present) ? assumed() : lenient();
+    Term assumeValid() {
+        Term copy = found.equals(present) ? assumePresent() : lenient();
         copy.valid = Cel.TRUE;
         return copy;
     }
 
     /** Treats a missing field as an error. */
     Term strict() {
-        return resolved().validIf(Cel.all(valid, found));
+        return assumeValid().validIf(Cel.all(valid, found));
     }
 
     /** Treats null and a missing field as errors. */
     Term required() {
-        return assumed().validIf(Cel.all(valid, present));
+        return assumePresent().validIf(Cel.all(valid, present));
     }
 
     /** Treats a value whose type is known only at run time as null, unless it is a map or a list, as given. */
-    Term narrowed(Kind desired) {
+    Term narrowTo(Kind desired) {
         return kind() == Kind.ANY
                 ? copy(cel, Shape.of(desired, shape.children()), new Plain()).presentIf(ifKind(desired, _ -> Cel.TRUE))
                 : this;
@@ -387,7 +387,7 @@ final class Term {
         if (form instanceof Path(String optional)) {
             return optional + ".orValue(" + fallback + ")";
         }
-        return form instanceof EmptyIfNull && fallback.equals(Cel.EMPTY)
+        return form instanceof EmptyIfNull && fallback.equals(Cel.EMPTY_LIST)
                 ? cel
                 : Cel.conditional(present, cel, fallback);
     }
@@ -415,7 +415,7 @@ final class Term {
                 }
             }
         }
-        return Cel.choose(present, test.apply(assumed()), defaultValue);
+        return Cel.choose(present, test.apply(assumePresent()), defaultValue);
     }
 
     private List<String> defaults() {
@@ -424,7 +424,7 @@ final class Term {
             case NAME, QUANTITY -> List.of("\"\"");
             case BOOL -> List.of(Cel.FALSE, Cel.TRUE);
             case NUMBER -> List.of("0");
-            case LIST -> List.of(Cel.EMPTY);
+            case LIST -> List.of(Cel.EMPTY_LIST);
             default -> List.of();
         };
     }
@@ -451,7 +451,7 @@ final class Term {
                 term -> {
                     if (term.value() != null || term.members().isPresent()) {
                         return String.valueOf(
-                                !Set.of("''", Cel.FALSE, Cel.EMPTY, "{}").contains(term.cel));
+                                !Set.of("''", Cel.FALSE, Cel.EMPTY_LIST, "{}").contains(term.cel));
                     }
                     return switch (term.kind()) {
                         case NUMBER, QUANTITY -> Cel.TRUE;

@@ -17,13 +17,14 @@ final class UserRoles {
     /** Returns {@code roles}, whose elements have the form {@code NAMESPACE:NAME}, or {@code clusterRoles}. */
     static Term variable(String name, PolicyDraft draft, KindResolver kinds) {
         boolean namespaced = name.equals("roles");
-        String bindings =
-                Cel.concat((namespaced ? Stream.of("rolebindings") : Stream.of("rolebindings", "clusterrolebindings"))
-                        .map(each -> new ObjectLookup(
-                                        draft, kinds.served("rbac.authorization.k8s.io/v1", each), Term.constant(""))
-                                .list()
-                                .cel())
-                        .toList());
+        String bindings = Cel.concat((namespaced
+                        ? Stream.of("rolebindings")
+                        : Stream.of("rolebindings", "clusterrolebindings"))
+                .map(each -> new ObjectLookup(
+                                draft, kinds.lookupResource("rbac.authorization.k8s.io/v1", each), Term.constant(""))
+                        .list()
+                        .cel())
+                .toList());
         String roles = Cel.call(
                 bindings,
                 "map",

@@ -21,7 +21,7 @@ final class ValidateRule {
     /** Returns whether a rule can reject a deletion, which has no object to match or iterate over. */
     static boolean checksDeletions(JsonNode validate) {
         return validate.hasNonNull("deny")
-                ? Condition.allow(validate.at("/deny/conditions"), Scope.DELETE)
+                ? Condition.canMatchOperation(validate.at("/deny/conditions"), Scope.DELETE)
                 : Fields.list(validate, "foreach").stream()
                         .anyMatch(
                                 each -> !each.path("list").asString("").strip().startsWith(Scope.OBJECT));
@@ -32,9 +32,9 @@ final class ValidateRule {
         JsonNode validate = rule.path("validate");
 
         scope.draft()
-                .condition(
+                .addMatchCondition(
                         PRECONDITIONS,
-                        Cel.choose(preconditions.valid(), preconditions.holds(), String.valueOf(!ignoresErrors)));
+                        Cel.choose(preconditions.valid(), preconditions.expression(), String.valueOf(!ignoresErrors)));
         String expression = Cel.all(
                 ignoresErrors ? Cel.TRUE : preconditions.valid(),
                 admits(validate, scope.object(), scope, String.valueOf(ignoresErrors)));
@@ -53,7 +53,7 @@ final class ValidateRule {
                         CelLayout.of(
                                 "string(" + Template.of(message, scope).text().cel() + ")"));
             } catch (NotConvertibleException e) {
-                scope.draft().note("the variables in its message are not substituted: " + e.getMessage());
+                scope.draft().addNote("the variables in its message are not substituted: " + e.getMessage());
             }
         }
     }
@@ -64,7 +64,7 @@ final class ValidateRule {
         if (type.equals("deny")) {
             Fields.allowOnly(check.path(type), type, "conditions");
             Condition denied = Condition.of(check.at("/deny/conditions"), scope);
-            return Cel.choose(denied.valid(), Cel.not(denied.holds()), onError);
+            return Cel.choose(denied.valid(), Cel.not(denied.expression()), onError);
         }
         if (type.equals("foreach")) {
             return Cel.all(Fields.list(check, type).stream()
@@ -104,17 +104,17 @@ final class ValidateRule {
                 "deny",
                 "foreach");
         Loop loop = new Loop(Loop.asList(list(declaration, outer).ignoringErrors()));
-        Scope scope = ContextEntries.addTo(outer.inside(loop), declaration);
+        Scope scope = ContextEntries.addTo(outer.enterLoop(loop), declaration);
         Term element = loop.element();
         boolean isSubject =
                 declaration.path("elementScope").asBoolean(element.kind() == Kind.MAP || element.kind() == Kind.ANY);
         // Kyverno reports an error only for the last element.
         String tolerated = Cel.any(onError, loop.index().cel() + " < " + Cel.call(loop.items(), "size") + " - 1");
         Condition preconditions = Condition.of(declaration.path(PRECONDITIONS), scope);
-        String admitted = admits(declaration, isSubject ? element.assumed() : subject, scope, tolerated);
+        String admitted = admits(declaration, isSubject ? element.assumePresent() : subject, scope, tolerated);
         return loop.all(Cel.implies(
                 element.present(),
-                Cel.choose(preconditions.valid(), Cel.implies(preconditions.holds(), admitted), tolerated)));
+                Cel.choose(preconditions.valid(), Cel.implies(preconditions.expression(), admitted), tolerated)));
     }
 
     /** Returns the list of a {@code foreach} declaration, in which Kyverno substitutes no variables. */
@@ -126,7 +126,7 @@ final class ValidateRule {
         Term list = JmesPath.of(expression, null, scope);
         // A mutation must recognize the list that it iterates over.
         return scope.depth() == 0 && !scope.draft().mutates() && list.cel().contains(" ")
-                ? list.named(scope.draft()
+                ? list.asVariable(scope.draft()
                         .variables()
                         .declare(expression.matches(".*[cC]ontainers\\W*") ? "containers" : "elements", list.cel()))
                 : list;

@@ -58,7 +58,7 @@ final class VerifyImagesRule {
         result.put("pinDigest", pins);
         scope.draft().constraints().remove("resourceRules");
         scope.draft()
-                .note(
+                .addNote(
                         "also covers image volumes; add its registries to imageVerification.registries in the chart of the webhook service");
     }
 

@@ -64,7 +64,7 @@ public final class MutatingPolicyChain {
     private record Call(Mutator mutator, Invocation<MutatingPolicy> invocation, boolean onTemplate) {}
 
     /** The outcome of an invocation. A mutation that fails does not undo the others. */
-    private record Mutated(ObjectNode object, List<String> failures) {}
+    private record MutationResult(ObjectNode object, List<String> failures) {}
 
     private MutatingPolicyChain(PolicySet policies, ReviewedRequest request, KnownObjects knownObjects, Types types) {
         this.policies = policies;
@@ -98,14 +98,14 @@ public final class MutatingPolicyChain {
 
     /** Returns the invocations to repeat. A mutation must not keep an object from being deleted. */
     private List<Call> invokeAll(Predicate<Mutator> selected) {
-        if (request.object(request.sentVersion()) == null || Cleanup.is(request)) {
+        if (request.object(request.sentVersion()) == null || Cleanup.isCleanupUpdate(request)) {
             return List.of();
         }
         // As in the API server, policies are matched before any mutation.
         List<Call> calls = new ArrayList<>();
         for (Mutator each :
                 policies.mutators(request.requestVersion().resource().groupResource())) {
-            if (selected.test(each) && request.isFor(each.constraints())) {
+            if (selected.test(each) && request.hasExpectedVersion(each.constraints())) {
                 match(each, calls);
             }
         }
@@ -121,8 +121,8 @@ public final class MutatingPolicyChain {
     private void match(Mutator mutator, List<Call> into) {
         PodTemplate template = mutator.template(request);
         PolicyRequest subject = template == null ? request : template.createRequest(template.pod());
-        List<Invocation<MutatingPolicy>> invocations = Invocation.all(List.of(mutator.bound()), subject, params);
-        String exception = invocations.isEmpty() ? "" : policies.exception(mutator.name(), request, subject);
+        List<Invocation<MutatingPolicy>> invocations = Invocation.all(List.of(mutator.boundPolicy()), subject, params);
+        String exception = invocations.isEmpty() ? "" : policies.findException(mutator.name(), request, subject);
         if (exception.isEmpty()) {
             invocations.forEach(each -> into.add(new Call(mutator, each, template != null)));
         } else if (!mutator.pinsDigests()) {
@@ -142,34 +142,34 @@ public final class MutatingPolicyChain {
     }
 
     private @Nullable List<Result.Violation> mutateObject(Call call) {
-        Mutated mutated = mutate(call, Objects.requireNonNull(request.object(request.sentVersion())), object -> {
-            request.replace(object);
+        MutationResult mutated = mutate(call, Objects.requireNonNull(request.object(request.sentVersion())), object -> {
+            request.replaceObject(object);
             return request;
         });
         if (mutated == null) {
             return null;
         }
-        request.replace(mutated.object());
+        request.replaceObject(mutated.object());
         return violations(call, mutated);
     }
 
     /** The policy will also be invoked for the template's pods, so it must accept its own result unchanged. */
     private @Nullable List<Result.Violation> mutateTemplate(Call call) {
         PodTemplate template = call.mutator().template(request);
-        Mutated first = template == null ? null : mutate(call, template.pod(), template::createRequest);
+        MutationResult first = template == null ? null : mutate(call, template.pod(), template::createRequest);
         if (template == null || first == null) {
             return null;
         }
         List<Result.Violation> violations = violations(call, first);
         if (violations.isEmpty() && !Json.same(first.object(), template.pod())) {
             boolean stillMatches = !Invocation.all(
-                            List.of(call.mutator().bound()), template.createRequest(first.object()), params)
+                            List.of(call.mutator().boundPolicy()), template.createRequest(first.object()), params)
                     .isEmpty();
-            Mutated second = stillMatches ? mutate(call, first.object(), template::createRequest) : null;
+            MutationResult second = stillMatches ? mutate(call, first.object(), template::createRequest) : null;
             if (second != null && !(violations(call, second).isEmpty() && Json.same(second.object(), first.object()))) {
                 return List.of(NOT_IDEMPOTENT);
             }
-            request.replace(template.workloadWith(first.object()));
+            request.replaceObject(template.workloadWith(first.object()));
         }
         return violations;
     }
@@ -179,13 +179,15 @@ public final class MutatingPolicyChain {
      *
      * @param requests returns the request that writes an object
      */
-    private @Nullable Mutated mutate(Call call, ObjectNode object, Function<ObjectNode, PolicyRequest> requests) {
+    private @Nullable MutationResult mutate(
+            Call call, ObjectNode object, Function<ObjectNode, PolicyRequest> requests) {
         return switch (call.invocation()) {
-            case Invocation.Impossible<MutatingPolicy> impossible -> new Mutated(object, List.of(impossible.reason()));
+            case Invocation.Misconfigured<MutatingPolicy> impossible ->
+                new MutationResult(object, List.of(impossible.reason()));
             case Invocation.Ready<MutatingPolicy> ready ->
-                switch (ready.conditions(requests.apply(object))) {
+                switch (ready.evaluateMatchConditions(requests.apply(object))) {
                     case MatchConditionResult.NotMatched _ -> null;
-                    case MatchConditionResult.Fail(String reason) -> new Mutated(object, List.of(reason));
+                    case MatchConditionResult.Failed(String reason) -> new MutationResult(object, List.of(reason));
                     case MatchConditionResult.Matched _ ->
                         applyMutations(
                                 ready,
@@ -195,7 +197,7 @@ public final class MutatingPolicyChain {
         };
     }
 
-    private Mutated applyMutations(
+    private MutationResult applyMutations(
             Invocation.Ready<MutatingPolicy> invocation,
             ObjectNode object,
             Function<ObjectNode, PolicyRequest> requests) {
@@ -210,7 +212,7 @@ public final class MutatingPolicyChain {
                 failures.add(e.reason());
             }
         }
-        return new Mutated(current, failures);
+        return new MutationResult(current, failures);
     }
 
     private ObjectNode applyMutation(
@@ -219,14 +221,14 @@ public final class MutatingPolicyChain {
         ObjectNode object = Objects.requireNonNull(subject.object(invocation.matchedVersion()));
         return switch (mutation) {
             case Mutation.Apply apply -> {
-                ObjectNode configuration = MutationEvaluator.configuration(apply, invocation, subject);
+                ObjectNode configuration = MutationEvaluator.evaluateApplyConfiguration(apply, invocation, subject);
                 GroupVersionKind kind = invocation.matchedVersion().kind();
                 Type type = types.of(invocation.matchedVersion())
                         .orElseThrow(() -> ApplyConfigurationMerger.unknownType(kind));
                 yield ApplyConfigurationMerger.merge(type, kind, object, configuration);
             }
             case Mutation.Patch patch ->
-                switch (JsonPatch.of(MutationEvaluator.operations(patch, invocation, subject))
+                switch (JsonPatch.of(MutationEvaluator.evaluateJsonPatch(patch, invocation, subject))
                         .tryOn(object)) {
                     case JsonPatch.Result.Patched(ObjectNode patched) -> patched;
                     // a failed test operation means that the patch does not apply
@@ -247,7 +249,7 @@ public final class MutatingPolicyChain {
         }
     }
 
-    private static List<Result.Violation> violations(Call call, Mutated mutated) {
+    private static List<Result.Violation> violations(Call call, MutationResult mutated) {
         return call.invocation().policy().ignoresFailures()
                 ? List.of()
                 : mutated.failures().stream()

@@ -41,26 +41,26 @@ public record AllowedRegistries(List<String> entries) {
     }
 
     /** Returns the message for a host that is not allowed. */
-    public static String rejection(String host) {
+    public static String rejectionMessage(String host) {
         return host + " is not in the chart value imageVerification.registries";
     }
 
     String url(String registry) {
-        return (isPlain(registry) ? HTTP : "https://")
+        return (usesPlainHttp(registry) ? HTTP : "https://")
                 + (registry.equals(ImageReference.DOCKER_HUB) ? "registry-1.docker.io" : registry);
     }
 
-    void require(URI url) throws RegistryException {
+    void requireAllowed(URI url) throws RegistryException {
         String host = ImageReference.normalizedRegistry(url.getHost() + (url.getPort() < 0 ? "" : ":" + url.getPort()));
         if (entryFor(host).isEmpty()) {
-            throw new RegistryException(rejection(host));
+            throw new RegistryException(rejectionMessage(host));
         }
-        if (!"https".equals(url.getScheme()) && !isPlain(host)) {
-            throw new RegistryException(rejection(HTTP + host));
+        if (!"https".equals(url.getScheme()) && !usesPlainHttp(host)) {
+            throw new RegistryException(rejectionMessage(HTTP + host));
         }
     }
 
-    private boolean isPlain(String host) {
+    private boolean usesPlainHttp(String host) {
         return entryFor(host).orElse("").startsWith(HTTP);
     }
 }

@@ -54,7 +54,7 @@ public final class ImageRepository {
             return image.version();
         }
         String path = "manifests/" + image.version();
-        Optional<String> reported = successful(send("HEAD", path))
+        Optional<String> reported = requireSuccess(send("HEAD", path))
                 .headers()
                 .firstValue("Docker-Content-Digest")
                 .filter(DIGEST.asMatchPredicate());
@@ -62,13 +62,13 @@ public final class ImageRepository {
                 ? reported.get()
                 : "sha256:"
                         + Hashing.sha256()
-                                .hashBytes(successful(send("GET", path)).body());
+                                .hashBytes(requireSuccess(send("GET", path)).body());
     }
 
     /** Returns the manifest with a tag, or an empty object if there is none. */
     public JsonNode manifest(String tag) throws RegistryException {
         HttpResponse<byte[]> response = send("GET", "manifests/" + tag);
-        return response.statusCode() == HttpURLConnection.HTTP_NOT_FOUND ? Json.object() : json(response);
+        return response.statusCode() == HttpURLConnection.HTTP_NOT_FOUND ? Json.object() : parseJson(response);
     }
 
     public JsonNode manifest(JsonNode descriptor) throws RegistryException {
@@ -76,14 +76,14 @@ public final class ImageRepository {
     }
 
     public byte[] blob(JsonNode descriptor) throws RegistryException {
-        return successful(send("GET", "blobs/" + digestOf(descriptor))).body();
+        return requireSuccess(send("GET", "blobs/" + digestOf(descriptor))).body();
     }
 
     /** Returns the descriptors of the manifests that refer to a digest. Registries without that API keep them in a tag. */
     public JsonNode referrers(String digest) throws RegistryException {
         HttpResponse<byte[]> response = send("GET", "referrers/" + digest);
         boolean unsupported = Set.of(400, 404, 405, 406).contains(response.statusCode());
-        return (unsupported ? manifest(digest.replace(':', '-')) : json(response)).path("manifests");
+        return (unsupported ? manifest(digest.replace(':', '-')) : parseJson(response)).path("manifests");
     }
 
     private static String digestOf(JsonNode descriptor) throws RegistryException {
@@ -95,7 +95,7 @@ public final class ImageRepository {
     }
 
     private HttpResponse<byte[]> send(String method, String path) throws RegistryException {
-        String url = transport.allowed().url(image.registry()) + "/v2/" + image.repository() + "/" + path;
+        String url = transport.allowedRegistries().url(image.registry()) + "/v2/" + image.repository() + "/" + path;
         HttpResponse<byte[]> response = transport.send(method, url, authorization, deadline);
         // The target of a redirect may not ask for the registry's credentials.
         if (!isDenied(response)
@@ -107,7 +107,9 @@ public final class ImageRepository {
         List<String> logins = new ArrayList<>(credentials.get());
         logins.add("");
         for (String login : logins) {
-            authorization = challenge.toLowerCase(Locale.ROOT).startsWith("bearer ") ? bearer(challenge, login) : login;
+            authorization = challenge.toLowerCase(Locale.ROOT).startsWith("bearer ")
+                    ? fetchBearerToken(challenge, login)
+                    : login;
             response = authorization.isEmpty() ? response : transport.send(method, url, authorization, deadline);
             if (!isDenied(response)) {
                 break;
@@ -117,7 +119,7 @@ public final class ImageRepository {
     }
 
     /** Exchanges a login, which is empty for anonymous access, for a token. Returns an empty string if it is denied. */
-    private String bearer(String challenge, String login) throws RegistryException {
+    private String fetchBearerToken(String challenge, String login) throws RegistryException {
         Map<String, String> parameters = new HashMap<>();
         PARAMETER.matcher(challenge).results().forEach(each -> parameters.put(each.group(1), each.group(2)));
         String realm = parameters.getOrDefault("realm", "");
@@ -131,7 +133,7 @@ public final class ImageRepository {
         if (isDenied(response)) {
             return "";
         }
-        JsonNode body = json(response);
+        JsonNode body = parseJson(response);
         return "Bearer "
                 + body.path(body.hasNonNull("token") ? "token" : "access_token").asString("");
     }
@@ -141,7 +143,7 @@ public final class ImageRepository {
                 || response.statusCode() == HttpURLConnection.HTTP_FORBIDDEN;
     }
 
-    private static HttpResponse<byte[]> successful(HttpResponse<byte[]> response) throws RegistryException {
+    private static HttpResponse<byte[]> requireSuccess(HttpResponse<byte[]> response) throws RegistryException {
         if (isDenied(response)) {
             throw new RegistryException(
                     "the registry denied access; check the chart values imageVerification.pullSecrets and podPullSecrets");
@@ -153,9 +155,9 @@ public final class ImageRepository {
         };
     }
 
-    private static JsonNode json(HttpResponse<byte[]> response) throws RegistryException {
+    private static JsonNode parseJson(HttpResponse<byte[]> response) throws RegistryException {
         try {
-            return Json.mapper().readTree(successful(response).body());
+            return Json.mapper().readTree(requireSuccess(response).body());
         } catch (JacksonException e) {
             throw new RegistryException("the registry returned invalid JSON");
         }

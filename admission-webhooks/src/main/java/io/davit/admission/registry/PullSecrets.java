@@ -14,9 +14,9 @@ import tools.jackson.databind.JsonNode;
  *
  * @param namespace the service's namespace
  * @param names the Secrets in that namespace, which are used for all pods
- * @param ofPods whether a pod's own {@code imagePullSecrets} are used too
+ * @param usePodSecrets whether a pod's own {@code imagePullSecrets} are used too
  */
-public record PullSecrets(Source cluster, String namespace, List<String> names, boolean ofPods) {
+public record PullSecrets(Source cluster, String namespace, List<String> names, boolean usePodSecrets) {
 
     private static final int MAX_PER_POD = 16;
 
@@ -34,26 +34,28 @@ public record PullSecrets(Source cluster, String namespace, List<String> names, 
 
     public Scope scope(String podNamespace, JsonNode podSpec) {
         String account = podSpec.path("serviceAccountName").asString("");
-        return ofPods ? new Scope(podNamespace, isName(account) ? account : "default", namesIn(podSpec)) : Scope.SHARED;
+        return usePodSecrets
+                ? new Scope(podNamespace, isValidName(account) ? account : "default", namesIn(podSpec))
+                : Scope.SHARED;
     }
 
     private static List<String> namesIn(JsonNode owner) {
         return owner.path("imagePullSecrets")
                 .valueStream()
                 .map(each -> each.path("name").asString(""))
-                .filter(PullSecrets::isName)
+                .filter(PullSecrets::isValidName)
                 .limit(MAX_PER_POD)
                 .toList();
     }
 
-    private static boolean isName(String name) {
+    private static boolean isValidName(String name) {
         return Names.dns1123Subdomain(name).isEmpty();
     }
 
     /** Returns the {@code Authorization} headers to try. As the kubelet does, skips missing and malformed Secrets. */
     public List<String> authorizations(ImageReference image, Scope scope) throws RegistryException {
         List<JsonNode> secrets = new ArrayList<>();
-        if (ofPods) {
+        if (usePodSecrets) {
             // Unlike a pod, a template has not inherited the pull secrets of its ServiceAccount.
             List<String> secretNames = scope.secrets().isEmpty()
                     ? namesIn(cluster.get(scope.namespace(), "serviceaccounts", scope.serviceAccount()))
@@ -68,10 +70,12 @@ public record PullSecrets(Source cluster, String namespace, List<String> names, 
         DockerKeyring keyring = new DockerKeyring();
         secrets.forEach(
                 secret -> keyring.add(key -> secret.path("data").path(key).asString("")));
-        return keyring.lookup(image).stream().map(PullSecrets::basic).toList();
+        return keyring.lookup(image).stream()
+                .map(PullSecrets::basicAuthorization)
+                .toList();
     }
 
-    private static String basic(DockerKeyring.Credential credential) {
+    private static String basicAuthorization(DockerKeyring.Credential credential) {
         String login = credential.username() + ":" + credential.password();
         return "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8));
     }

@@ -35,21 +35,21 @@ public final class RegistryTransport implements AutoCloseable {
             "application/vnd.docker.distribution.manifest.v2+json",
             "*/*");
 
-    private final AllowedRegistries allowed;
+    private final AllowedRegistries allowedRegistries;
     private final HttpClient client;
 
     /** @param caBundle PEM certificates to trust in addition to the JDK's; may be empty */
-    public RegistryTransport(AllowedRegistries allowed, String caBundle) throws GeneralSecurityException {
-        this.allowed = allowed;
+    public RegistryTransport(AllowedRegistries allowedRegistries, String caBundle) throws GeneralSecurityException {
+        this.allowedRegistries = allowedRegistries;
         this.client = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
                 .proxy(EnvironmentProxy.SYSTEM)
                 .connectTimeout(Duration.ofSeconds(5))
-                .sslContext(ClientTls.trusting(caBundle.isBlank() ? List.of() : withDefaults(caBundle), null))
+                .sslContext(ClientTls.trusting(caBundle.isBlank() ? List.of() : withSystemCas(caBundle), null))
                 .build();
     }
 
-    private static List<X509Certificate> withDefaults(String caBundle) throws GeneralSecurityException {
+    private static List<X509Certificate> withSystemCas(String caBundle) throws GeneralSecurityException {
         TrustManagerFactory defaults = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         defaults.init((KeyStore) null);
         return Stream.concat(
@@ -58,8 +58,8 @@ public final class RegistryTransport implements AutoCloseable {
                 .toList();
     }
 
-    public AllowedRegistries allowed() {
-        return allowed;
+    public AllowedRegistries allowedRegistries() {
+        return allowedRegistries;
     }
 
     /**
@@ -94,7 +94,7 @@ public final class RegistryTransport implements AutoCloseable {
     }
 
     private HttpResponse<byte[]> exchange(HttpRequest request, long deadline) throws RegistryException {
-        allowed.require(request.uri());
+        allowedRegistries.requireAllowed(request.uri());
         String host = request.uri().getHost();
         if (deadline - System.nanoTime() < 0) {
             throw new RegistryException("the registry is too slow");

@@ -50,7 +50,7 @@ public final class AuditLogReplay {
             Map.of("create", "CREATE", "update", "UPDATE", "patch", "UPDATE", "delete", "DELETE");
 
     private final PolicySet policies;
-    private final PoliciesByResource<MatchConstraints> matching;
+    private final PoliciesByResource<MatchConstraints> constraintsByResource;
     private final Set<GroupVersionKind> lookedUpKinds;
     private final Instant since;
     private final KnownObjects knownObjects = new KnownObjects();
@@ -62,7 +62,7 @@ public final class AuditLogReplay {
      */
     public AuditLogReplay(PolicySet policies, Instant since) {
         this.policies = policies;
-        this.matching = new PoliciesByResource<>(
+        this.constraintsByResource = new PoliciesByResource<>(
                 List.copyOf(policies.validatingConstraints().values()), each -> each);
         this.lookedUpKinds =
                 policies.requiredObjects().stream().map(RequiredObjects::kind).collect(Collectors.toSet());
@@ -70,7 +70,7 @@ public final class AuditLogReplay {
         this.denialSummary = new DenialSummary(policies.validatingConstraints().keySet());
     }
 
-    public DenialSummary rejections() {
+    public DenialSummary summary() {
         return denialSummary;
     }
 
@@ -92,7 +92,7 @@ public final class AuditLogReplay {
                                 ? reference.path("name").asString("")
                                 : Meta.of(written).name());
         boolean deleted = operation.equals("DELETE");
-        if (!matching.of(resource.groupResource()).isEmpty()) {
+        if (!constraintsByResource.of(resource.groupResource()).isEmpty()) {
             ObjectNode old = operation.equals("CREATE") ? null : states.get(key);
             ObjectNode subject = deleted && old != null ? old : written;
             if (isRecent(event)) {
@@ -104,7 +104,7 @@ public final class AuditLogReplay {
                             subject,
                             old);
                 } else if (!deleted && subresource.isEmpty()) {
-                    denialSummary.withoutObject();
+                    denialSummary.countWriteWithoutObject();
                 }
             }
             recordState(key, written, deleted, subresource);

@@ -21,48 +21,48 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class DenialSummary {
 
-    private static final int MAX_CASES = 10_000;
+    private static final int MAX_DISTINCT_DENIALS = 10_000;
     private static final int MAX_LISTED = 20;
 
-    private final SortedMap<String, OfPolicy> policies = new TreeMap<>();
-    private long withoutObject;
-    private long withoutOldObject;
+    private final SortedMap<String, PolicyDenials> policies = new TreeMap<>();
+    private long writesWithoutObject;
+    private long writesWithoutOldObject;
 
-    private record Case(String object, String user, String message) {}
+    private record Denial(String object, String user, String message) {}
 
-    private static final class OfPolicy {
+    private static final class PolicyDenials {
 
-        private final Map<Case, Long> cases = new LinkedHashMap<>();
+        private final Map<Denial, Long> denialCounts = new LinkedHashMap<>();
         private long evaluated;
         private long rejected;
 
-        Stream<Map.Entry<Case, Long>> maxFrequentFirst() {
-            return cases.entrySet().stream()
-                    .sorted(Map.Entry.<Case, Long>comparingByValue().reversed());
+        Stream<Map.Entry<Denial, Long>> mostFrequentFirst() {
+            return denialCounts.entrySet().stream()
+                    .sorted(Map.Entry.<Denial, Long>comparingByValue().reversed());
         }
     }
 
     DenialSummary(Set<String> names) {
-        names.forEach(name -> policies.put(name, new OfPolicy()));
+        names.forEach(name -> policies.put(name, new PolicyDenials()));
     }
 
-    void withoutObject() {
-        withoutObject++;
+    void countWriteWithoutObject() {
+        writesWithoutObject++;
     }
 
     /**
      * @param guessed whether an update was evaluated as a create
      */
     void add(ObjectNode object, String user, List<Result> results, boolean guessed) {
-        withoutOldObject += guessed && !results.isEmpty() ? 1 : 0;
+        writesWithoutOldObject += guessed && !results.isEmpty() ? 1 : 0;
         for (Result result : results) {
-            OfPolicy policy = policies.computeIfAbsent(result.policy(), any -> new OfPolicy());
+            PolicyDenials policy = policies.computeIfAbsent(result.policy(), any -> new PolicyDenials());
             policy.evaluated++;
             if (!result.nonExemptViolations().isEmpty()) {
                 policy.rejected++;
-                Case found = new Case(title(object), user, String.join("; ", result.messages()));
-                if (policy.cases.size() < MAX_CASES || policy.cases.containsKey(found)) {
-                    policy.cases.merge(found, 1L, Long::sum);
+                Denial found = new Denial(title(object), user, String.join("; ", result.messages()));
+                if (policy.denialCounts.size() < MAX_DISTINCT_DENIALS || policy.denialCounts.containsKey(found)) {
+                    policy.denialCounts.merge(found, 1L, Long::sum);
                 }
             }
         }
@@ -76,20 +76,20 @@ public final class DenialSummary {
                         + meta.generateName() + "*";
     }
 
-    public boolean any() {
+    public boolean hasDenials() {
         return policies.values().stream().anyMatch(each -> each.rejected > 0);
     }
 
     /** Returns whether the log has matching writes, but none of them includes the object. */
     public boolean hasNoObjects() {
-        return withoutObject > 0 && policies.values().stream().allMatch(each -> each.evaluated == 0);
+        return writesWithoutObject > 0 && policies.values().stream().allMatch(each -> each.evaluated == 0);
     }
 
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
         policies.forEach((name, policy) -> {
             lines.add("%s would have denied %d of %d writes".formatted(name, policy.rejected, policy.evaluated));
-            policy.maxFrequentFirst()
+            policy.mostFrequentFirst()
                     .limit(MAX_LISTED)
                     .forEach(each -> lines.add("  %d x %s by %s: %s"
                             .formatted(
@@ -97,22 +97,25 @@ public final class DenialSummary {
                                     each.getKey().object(),
                                     each.getKey().user(),
                                     each.getKey().message())));
-            if (policy.cases.size() > MAX_LISTED) {
-                lines.add("  %d more cases omitted; -o json shows them".formatted(policy.cases.size() - MAX_LISTED));
+            if (policy.denialCounts.size() > MAX_LISTED) {
+                lines.add("  %d more cases omitted; -o json shows them"
+                        .formatted(policy.denialCounts.size() - MAX_LISTED));
             }
         });
-        if (withoutOldObject > 0) {
-            lines.add("Updates evaluated as creates, because the log has no previous state: " + withoutOldObject);
+        if (writesWithoutOldObject > 0) {
+            lines.add("Updates evaluated as creates, because the log has no previous state: " + writesWithoutOldObject);
         }
-        if (withoutObject > 0) {
-            lines.add("Writes not evaluated, because they are not logged at level RequestResponse: " + withoutObject);
+        if (writesWithoutObject > 0) {
+            lines.add("Writes not evaluated, because they are not logged at level RequestResponse: "
+                    + writesWithoutObject);
         }
         return lines;
     }
 
     public ObjectNode toJson() {
-        ObjectNode json =
-                Json.object().put("withoutObject", withoutObject).put("withoutEarlierState", withoutOldObject);
+        ObjectNode json = Json.object()
+                .put("withoutObject", writesWithoutObject)
+                .put("withoutEarlierState", writesWithoutOldObject);
         ArrayNode list = json.putArray("policies");
         policies.forEach((name, policy) -> {
             ArrayNode cases = list.addObject()
@@ -120,7 +123,7 @@ public final class DenialSummary {
                     .put("judged", policy.evaluated)
                     .put("refused", policy.rejected)
                     .putArray("cases");
-            policy.maxFrequentFirst()
+            policy.mostFrequentFirst()
                     .forEach(each -> cases.addObject()
                             .put("object", each.getKey().object())
                             .put("user", each.getKey().user())

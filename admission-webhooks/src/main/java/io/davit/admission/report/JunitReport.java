@@ -26,7 +26,7 @@ final class JunitReport {
             xml.writeStartDocument("UTF-8", "1.0");
             xml.writeStartElement("testsuites");
             for (Map.Entry<String, List<CheckedManifest>> file : files.entrySet()) {
-                suite(xml, file.getKey(), file.getValue());
+                writeSuite(xml, file.getKey(), file.getValue());
             }
             xml.writeEndElement();
             xml.writeEndDocument();
@@ -37,28 +37,29 @@ final class JunitReport {
         return text + "\n";
     }
 
-    private static void suite(XMLStreamWriter xml, String file, List<CheckedManifest> objects)
+    private static void writeSuite(XMLStreamWriter xml, String file, List<CheckedManifest> objects)
             throws XMLStreamException {
         xml.writeStartElement("testsuite");
-        attribute(xml, "name", file);
-        attribute(xml, "tests", Integer.toString(objects.size()));
-        attribute(
+        writeAttribute(xml, "name", file);
+        writeAttribute(xml, "tests", Integer.toString(objects.size()));
+        writeAttribute(
                 xml,
                 "failures",
                 Long.toString(
                         objects.stream().filter(CheckedManifest::isRejected).count()));
-        attribute(
+        writeAttribute(
                 xml,
                 "skipped",
                 Long.toString(objects.stream().filter(JunitReport::isSkipped).count()));
         for (CheckedManifest each : objects) {
             xml.writeStartElement("testcase");
-            attribute(xml, "classname", file);
+            writeAttribute(xml, "classname", file);
             String title = each.manifest().title();
-            attribute(xml, "name", title.isEmpty() ? "line " + each.manifest().line() : title);
+            writeAttribute(
+                    xml, "name", title.isEmpty() ? "line " + each.manifest().line() : title);
             if (isSkipped(each)) {
                 xml.writeEmptyElement("skipped");
-                attribute(
+                writeAttribute(
                         xml,
                         "message",
                         each.findings().stream()
@@ -69,10 +70,10 @@ final class JunitReport {
             for (Finding finding : each.findings()) {
                 xml.writeStartElement(finding.rejected() ? "failure" : "system-out");
                 if (finding.rejected()) {
-                    attribute(xml, "type", type(finding));
-                    attribute(xml, "message", finding.message());
+                    writeAttribute(xml, "type", type(finding));
+                    writeAttribute(xml, "message", finding.message());
                 }
-                xml.writeCharacters(allowed(file + ":" + each.manifest().line() + ": " + finding.message()));
+                xml.writeCharacters(sanitize(file + ":" + each.manifest().line() + ": " + finding.message()));
                 xml.writeEndElement();
             }
             xml.writeEndElement();
@@ -91,12 +92,12 @@ final class JunitReport {
         return finding.policy().isEmpty() ? "invalid" : finding.policy();
     }
 
-    private static void attribute(XMLStreamWriter xml, String name, String value) throws XMLStreamException {
-        xml.writeAttribute(name, allowed(value));
+    private static void writeAttribute(XMLStreamWriter xml, String name, String value) throws XMLStreamException {
+        xml.writeAttribute(name, sanitize(value));
     }
 
     /** Sanitizes a string, because XML cannot represent most control characters. */
-    private static String allowed(String text) {
+    private static String sanitize(String text) {
         return text.codePoints()
                 .map(each ->
                         each >= ' ' && each != 0xFFFE && each != 0xFFFF || each == '\n' || each == '\t' ? each : 0xFFFD)

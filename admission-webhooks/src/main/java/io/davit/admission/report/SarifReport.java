@@ -18,10 +18,10 @@ import tools.jackson.databind.node.ObjectNode;
 public final class SarifReport {
 
     /** The rule ID for a manifest that the API server rejects as invalid. */
-    private static final String INVALID = "invalid-manifest";
+    private static final String INVALID_RULE_ID = "invalid-manifest";
 
     /** The rule ID for a document that was not checked, or only in part. */
-    private static final String UNCHECKED = "unchecked-document";
+    private static final String UNCHECKED_RULE_ID = "unchecked-document";
 
     private final ObjectNode log = Json.object()
             .put("$schema", "https://json.schemastore.org/sarif-2.1.0.json")
@@ -38,7 +38,7 @@ public final class SarifReport {
         SarifReport report = new SarifReport();
         checked.stream()
                 .flatMap(each -> each.findings().stream())
-                .map(SarifReport::rule)
+                .map(SarifReport::ruleId)
                 .distinct()
                 .sorted()
                 .forEach(report::addRule);
@@ -47,7 +47,7 @@ public final class SarifReport {
                 String message = (each.manifest().title() + " " + finding.message()).strip();
                 Stream<String> path =
                         Stream.of(each.manifest().file().replace('\\', '/').split("/", -1));
-                report.addResult(rule(finding), finding.rejected() ? "error" : "warning", message, path)
+                report.addResult(ruleId(finding), finding.rejected() ? "error" : "warning", message, path)
                         .withObject("/locations/0/physicalLocation/region")
                         .put("startLine", each.manifest().line());
             }
@@ -55,11 +55,11 @@ public final class SarifReport {
         return report.toJson().toPrettyString() + "\n";
     }
 
-    private static String rule(Finding finding) {
+    private static String ruleId(Finding finding) {
         if (finding.unchecked()) {
-            return UNCHECKED;
+            return UNCHECKED_RULE_ID;
         }
-        return finding.policy().isEmpty() ? INVALID : finding.policy();
+        return finding.policy().isEmpty() ? INVALID_RULE_ID : finding.policy();
     }
 
     public ObjectNode addRule(String id) {

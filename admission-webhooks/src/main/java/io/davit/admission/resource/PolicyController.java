@@ -38,42 +38,42 @@ public final class PolicyController implements AutoCloseable {
     private static final List<GroupVersionKind> KINDS =
             List.of(PolicyResources.VALIDATING, PolicyResources.MUTATING, PolicyException.KIND);
 
-    private final PolicySet configured;
-    private final ActivePolicies active;
+    private final PolicySet configuredPolicies;
+    private final ActivePolicies activePolicies;
     private final Function<Manifest, PolicySet> compiler;
-    private final WatchedObjects read;
+    private final WatchedObjects referencedObjects;
     private final WatchedObjects resources;
-    private final StatusWriter statuses;
-    private final Map<String, TrackedResource> tracked = new HashMap<>();
+    private final StatusWriter statusWriter;
+    private final Map<String, TrackedResource> trackedResources = new HashMap<>();
     private final PolicyDiagnostics diagnostics;
     private final FailurePolicy failurePolicy;
     private List<PolicySet> activated = List.of();
     private volatile Runnable listener = () -> {};
-    private volatile WebhookState webhooks = new WebhookState.Unknown();
+    private volatile WebhookState webhookState = new WebhookState.Unknown();
     private volatile Set<RequiredObjects> evicted = Set.of();
-    private volatile int notReady;
+    private volatile int notReadyCount;
 
     /**
-     * @param active initially the configured policies
+     * @param activePolicies initially the configured policies
      * @param compiler validates and compiles one resource
-     * @param read the cache of the objects that policies read
+     * @param referencedObjects the cache of the objects that policies read
      */
     public PolicyController(
             ClusterClient api,
-            ActivePolicies active,
+            ActivePolicies activePolicies,
             Function<Manifest, PolicySet> compiler,
-            WatchedObjects read,
+            WatchedObjects referencedObjects,
             PolicyDiagnostics diagnostics,
             FailurePolicy failurePolicy,
             Clock clock) {
         this.diagnostics = diagnostics;
         this.failurePolicy = failurePolicy;
-        this.configured = active.get();
-        this.active = active;
+        this.configuredPolicies = activePolicies.get();
+        this.activePolicies = activePolicies;
         this.compiler = compiler;
-        this.read = read;
+        this.referencedObjects = referencedObjects;
         this.resources = new WatchedObjects(api, Long.MAX_VALUE, clock);
-        this.statuses = new StatusWriter(api, PLURALS, clock);
+        this.statusWriter = new StatusWriter(api, PLURALS, clock);
     }
 
     /** Registers a listener for changes that require a call to {@link #reconcile}. */
@@ -84,17 +84,18 @@ public final class PolicyController implements AutoCloseable {
 
     /** Calls the listener if the state of the webhooks or the evicted objects have changed since the last call. */
     public void observe(WebhookState state) {
-        Set<RequiredObjects> current = Set.copyOf(read.knownObjects().evicted());
-        if (!state.equals(webhooks) || !current.equals(evicted)) {
-            webhooks = state;
+        Set<RequiredObjects> current =
+                Set.copyOf(referencedObjects.knownObjects().evicted());
+        if (!state.equals(webhookState) || !current.equals(evicted)) {
+            webhookState = state;
             evicted = current;
             listener.run();
         }
     }
 
     /** Returns the number of resources that are not ready. */
-    public int notReady() {
-        return notReady;
+    public int notReadyCount() {
+        return notReadyCount;
     }
 
     /**
@@ -105,10 +106,10 @@ public final class PolicyController implements AutoCloseable {
     public synchronized void reconcile() {
         List<ObjectNode> all = resources();
         Set<String> uids = all.stream().map(each -> Meta.of(each).uid()).collect(Collectors.toSet());
-        tracked.keySet().retainAll(uids);
-        statuses.retain(uids);
+        trackedResources.keySet().retainAll(uids);
+        statusWriter.retain(uids);
         all.stream()
-                .filter(each -> !conflicts(each))
+                .filter(each -> !hasNameConflict(each))
                 .forEach(each -> track(each).update(each));
         List<PolicySet> loaded = all.stream()
                 .map(each -> track(each).policies())
@@ -116,18 +117,19 @@ public final class PolicyController implements AutoCloseable {
                 .toList();
         if (!loaded.equals(activated)) {
             activated = loaded;
-            active.set(configured.with(loaded));
-            read.retain(active.get().requiredObjects());
+            activePolicies.set(configuredPolicies.with(loaded));
+            referencedObjects.retain(activePolicies.get().requiredObjects());
         }
-        Set<String> policies = active.get().names();
-        WebhookState state = webhooks;
+        Set<String> policies = activePolicies.get().names();
+        WebhookState state = webhookState;
         int unready = 0;
         for (ObjectNode each : all) {
             Optional<Readiness> readiness = readiness(each, policies, state);
-            readiness.ifPresent(known -> statuses.write(each, known, track(each).lastValid(each)));
+            readiness.ifPresent(
+                    known -> statusWriter.write(each, known, track(each).lastValid(each)));
             unready += readiness.map(Readiness::isReady).orElse(true) ? 0 : 1;
         }
-        notReady = unready;
+        notReadyCount = unready;
     }
 
     private List<ObjectNode> resources() {
@@ -139,27 +141,29 @@ public final class PolicyController implements AutoCloseable {
     }
 
     private TrackedResource track(ObjectNode resource) {
-        return tracked.computeIfAbsent(
+        return trackedResources.computeIfAbsent(
                 Meta.of(resource).uid(),
                 uid -> new TrackedResource(
                         compiler,
-                        compiled -> read.watch(requiredObjects(compiled)),
+                        compiled -> referencedObjects.watch(requiredObjects(compiled)),
                         failurePolicy == FailurePolicy.Fail));
     }
 
     private Set<RequiredObjects> requiredObjects(PolicySet compiled) {
-        return configured.with(List.of(compiled)).requiredObjects();
+        return configuredPolicies.with(List.of(compiled)).requiredObjects();
     }
 
-    private boolean conflicts(ObjectNode resource) {
+    private boolean hasNameConflict(ObjectNode resource) {
         GroupVersionKind kind = Manifest.kindOf(resource);
         String name = Meta.of(resource).name();
         if (kind.equals(PolicyException.KIND)) {
-            return configured.exceptions().stream().anyMatch(each -> each.name().equals(name));
+            return configuredPolicies.exceptions().stream()
+                    .anyMatch(each -> each.name().equals(name));
         }
         return kind.equals(PolicyResources.VALIDATING)
-                ? configured.validatingConstraints().containsKey(name)
-                : configured.mutating().stream().anyMatch(each -> each.name().equals(name));
+                ? configuredPolicies.validatingConstraints().containsKey(name)
+                : configuredPolicies.mutatingPolicies().stream()
+                        .anyMatch(each -> each.name().equals(name));
     }
 
     /** Returns empty until it is known whether a loaded policy is enforced. */
@@ -177,18 +181,18 @@ public final class PolicyController implements AutoCloseable {
                 Optional.of(new Readiness(Reason.WebhookUnavailable, "Not evaluated on admission: " + reason));
             case WebhookState.Available _ ->
                 Optional.of(diagnostics
-                        .problem(resource, resourcePolicies, configured)
+                        .findProblem(resource, resourcePolicies, configuredPolicies)
                         .orElse(loaded));
             case WebhookState.Disabled _ ->
                 Optional.of(diagnostics
-                        .problem(resource, resourcePolicies, configured)
+                        .findProblem(resource, resourcePolicies, configuredPolicies)
                         .orElse(new Readiness(
                                 Reason.Active, "the webhooks are disabled, so only scans evaluate policies")));
         };
     }
 
     private Readiness loadResult(ObjectNode resource, Set<String> policies) {
-        if (conflicts(resource)) {
+        if (hasNameConflict(resource)) {
             return new Readiness(
                     Reason.NameConflict, "Not in effect: the service's configuration has one of the same name");
         }

@@ -30,20 +30,21 @@ import tools.jackson.databind.node.ObjectNode;
 /** Finds the reasons why a valid policy cannot match or cannot be evaluated in this cluster. Not thread-safe. */
 public final class PolicyDiagnostics {
 
-    private static final Duration DISCOVERY_AGE = Duration.ofSeconds(2);
+    private static final Duration DISCOVERY_TTL = Duration.ofSeconds(2);
 
     private final ClusterReader cluster;
-    private final WatchedObjects read;
+    private final WatchedObjects referencedObjects;
     private final Requirement checkedNamespaces;
     private final Clock clock;
     private final Map<PolicySet, Optional<String>> undefinedFields = new WeakHashMap<>();
     private List<ServedResource> servedResources = List.of();
     private Instant lastDiscovery = Instant.MIN;
 
-    /** @param read the cache of the objects that policies read */
-    public PolicyDiagnostics(ClusterReader cluster, WatchedObjects read, Set<String> excludedNamespaces, Clock clock) {
+    /** @param referencedObjects the cache of the objects that policies read */
+    public PolicyDiagnostics(
+            ClusterReader cluster, WatchedObjects referencedObjects, Set<String> excludedNamespaces, Clock clock) {
         this.cluster = cluster;
-        this.read = read;
+        this.referencedObjects = referencedObjects;
         this.checkedNamespaces = new Requirement(
                 Selectors.NAMESPACE_NAME,
                 Requirement.Operator.NOT_IN,
@@ -56,7 +57,7 @@ public final class PolicyDiagnostics {
      * @param configured provides parameters in addition to the cluster
      * @throws ClusterReader.RequestFailedException if discovery fails
      */
-    Optional<Readiness> problem(ObjectNode resource, PolicySet compiled, PolicySet configured) {
+    Optional<Readiness> findProblem(ObjectNode resource, PolicySet compiled, PolicySet configured) {
         List<PolicyScope> scopes = compiled.validatingConstraints().isEmpty()
                 ? compiled.mutatingScopes(any -> true)
                 : compiled.validatingScopes();
@@ -65,13 +66,13 @@ public final class PolicyDiagnostics {
                     .filter(each -> scope.policy().rules().stream()
                             .anyMatch(rule -> rule.coversAny(each.resource(), each.namespaced())))
                     .toList();
-            Optional<Readiness> problem = neverMatches(scope.policy(), matched)
+            Optional<Readiness> problem = neverMatchesReason(scope.policy(), matched)
                     .map(reason -> new Readiness(Reason.NeverMatches, "Matches nothing: " + reason))
-                    .or(() -> unreadable(compiled.reads()))
-                    .or(() -> missingParameter(resource.path("spec"), configured))
+                    .or(() -> checkReadable(compiled.referencedObjects()))
+                    .or(() -> checkParameter(resource.path("spec"), configured))
                     .or(() -> undefinedFields
-                            .computeIfAbsent(compiled, any -> UndefinedFields.in(resource, scope.policy(), matched))
-                            .map(reason -> inEffect(Reason.UndefinedField, reason)));
+                            .computeIfAbsent(compiled, any -> UndefinedFields.find(resource, scope.policy(), matched))
+                            .map(reason -> activeWithProblem(Reason.UndefinedField, reason)));
             if (problem.isPresent()) {
                 return problem;
             }
@@ -80,27 +81,28 @@ public final class PolicyDiagnostics {
     }
 
     private List<ServedResource> servedResources() {
-        if (clock.instant().isAfter(lastDiscovery.plus(DISCOVERY_AGE))) {
+        if (clock.instant().isAfter(lastDiscovery.plus(DISCOVERY_TTL))) {
             servedResources = ServedResource.discover(cluster, any -> true);
             lastDiscovery = clock.instant();
         }
         return servedResources;
     }
 
-    private Optional<String> neverMatches(MatchConstraints policy, List<ServedResource> matched) {
+    private Optional<String> neverMatchesReason(MatchConstraints policy, List<ServedResource> matched) {
         if (matched.isEmpty()) {
             return Optional.of(
                     "the cluster serves no resource with the group, version, plural name and scope of any of spec.matchConstraints.resourceRules");
         }
         if (matched.stream()
-                .allMatch(
-                        each -> WebhookRules.UNCHECKED.contains(each.resource().groupResource()))) {
+                .allMatch(each ->
+                        WebhookRules.EXEMPT_RESOURCES.contains(each.resource().groupResource()))) {
             return Optional.of(matched.getFirst().resource().groupResource() + " are never checked");
         }
-        if (!Selectors.isSatisfiable(policy.objects().requirements())) {
+        if (!Selectors.isSatisfiable(policy.objectSelector().requirements())) {
             return Optional.of("no labels satisfy the objectSelector");
         }
-        List<Requirement> namespaces = new ArrayList<>(policy.namespaces().requirements());
+        List<Requirement> namespaces =
+                new ArrayList<>(policy.namespaceSelector().requirements());
         namespaces.add(checkedNamespaces);
         if (matched.stream().allMatch(ServedResource::namespaced) && !Selectors.isSatisfiable(namespaces)) {
             return Optional.of("the namespaceSelector selects no namespace other than %s, which are never checked"
@@ -109,21 +111,21 @@ public final class PolicyDiagnostics {
         return Optional.empty();
     }
 
-    private Optional<Readiness> unreadable(Set<RequiredObjects> required) {
+    private Optional<Readiness> checkReadable(Set<RequiredObjects> required) {
         for (RequiredObjects each : required) {
-            if (read.isUnserved(each.kind())) {
-                return Optional.of(inEffect(
+            if (referencedObjects.isUnserved(each.kind())) {
+                return Optional.of(activeWithProblem(
                         Reason.UnknownKind,
                         "the cluster does not serve %s in %s, so the policy finds no such objects"
                                 .formatted(each.kind().kind(), each.kind().apiVersion())));
             }
-            List<String> evicted = read.knownObjects().evicted().stream()
+            List<String> evicted = referencedObjects.knownObjects().evicted().stream()
                     .filter(each::overlaps)
                     .map(Object::toString)
                     .sorted()
                     .toList();
             if (!evicted.isEmpty()) {
-                return Optional.of(inEffect(
+                return Optional.of(activeWithProblem(
                         Reason.OverBudget,
                         "it fails where it reads the " + String.join(" or the ", evicted) + ", which"
                                 + KnownObjects.OVER_BUDGET + "; read from one namespace, or raise the memory limit"));
@@ -132,7 +134,7 @@ public final class PolicyDiagnostics {
         return Optional.empty();
     }
 
-    private Optional<Readiness> missingParameter(JsonNode spec, PolicySet configured) {
+    private Optional<Readiness> checkParameter(JsonNode spec, PolicySet configured) {
         GroupVersionKind kind = Manifest.kindOf(spec.path("paramKind"));
         String name = spec.at("/paramRef/name").asString("");
         String namespace = spec.at("/paramRef/namespace").asString("");
@@ -140,19 +142,19 @@ public final class PolicyDiagnostics {
                 && ServedResource.of(kind, servedResources)
                         .map(ServedResource::namespaced)
                         .orElse(true);
-        ParamResolver params = configured.params(read.knownObjects());
+        ParamResolver params = configured.params(referencedObjects.knownObjects());
         return kind.kind().isEmpty()
                         || name.isEmpty()
                         || dependsOnRequest
-                        || params.supplied().get(kind, namespace, name) != null
+                        || params.suppliedParams().get(kind, namespace, name) != null
                         || params.clusterObjects().get(kind, namespace, name) != null
                 ? Optional.empty()
-                : Optional.of(inEffect(
+                : Optional.of(activeWithProblem(
                         Reason.ParameterNotFound,
                         "its parameter, the %s %s, does not exist".formatted(kind.kind(), name)));
     }
 
-    private static Readiness inEffect(Reason reason, String explanation) {
+    private static Readiness activeWithProblem(Reason reason, String explanation) {
         return new Readiness(reason, "In effect, but " + explanation);
     }
 }

@@ -32,10 +32,10 @@ final class StatusWriter {
     private final ClusterClient api;
     private final Map<GroupVersionKind, String> plurals;
     private final Clock clock;
-    private final Map<String, Written> lastWritten = new HashMap<>();
+    private final Map<String, WrittenStatus> lastWritten = new HashMap<>();
 
-    private record Written(
-            long generation, Readiness readiness, @Nullable Revision lastValid, Instant at) {}
+    private record WrittenStatus(
+            long generation, Readiness readiness, @Nullable Revision lastValid, Instant writtenAt) {}
 
     StatusWriter(ClusterClient api, Map<GroupVersionKind, String> plurals, Clock clock) {
         this.api = api;
@@ -47,11 +47,11 @@ final class StatusWriter {
         Meta meta = Meta.of(resource);
         Instant now = clock.instant();
         ObjectNode status = readiness.status(resource, lastValid, now);
-        Written before = lastWritten.get(meta.uid());
+        WrittenStatus before = lastWritten.get(meta.uid());
         if (status.equals(resource.get("status"))
                 || (before != null
-                        && before.equals(new Written(meta.generation(), readiness, lastValid, before.at()))
-                        && now.isBefore(before.at().plus(MIN_REWRITE_INTERVAL)))) {
+                        && before.equals(new WrittenStatus(meta.generation(), readiness, lastValid, before.writtenAt()))
+                        && now.isBefore(before.writtenAt().plus(MIN_REWRITE_INTERVAL)))) {
             return;
         }
         GroupVersionKind kind = Manifest.kindOf(resource);
@@ -73,7 +73,7 @@ final class StatusWriter {
             }
             LOG.warn("Failed to update the status of {}: {}", Manifest.titleOf(resource), e.getMessage());
         }
-        lastWritten.put(meta.uid(), new Written(meta.generation(), readiness, lastValid, now));
+        lastWritten.put(meta.uid(), new WrittenStatus(meta.generation(), readiness, lastValid, now));
     }
 
     /** Forgets the resources that have other UIDs. */

@@ -19,9 +19,9 @@ final class TrackedResource {
     private final Function<Manifest, PolicySet> compiler;
     private final Consumer<PolicySet> preparer;
     private final boolean failsClosed;
-    private @Nullable Revision loaded;
+    private @Nullable Revision loadedRevision;
     private @Nullable PolicySet policies;
-    private @Nullable Revision invalid;
+    private @Nullable Revision invalidRevision;
     private Readiness readiness = Readiness.ACTIVE;
 
     /**
@@ -37,16 +37,16 @@ final class TrackedResource {
     /** Loads the current revision. If that fails, keeps the newest valid one. */
     void update(ObjectNode resource) {
         Revision current = Revision.of(resource);
-        if (current.equals(loaded)) {
-            invalid = null;
+        if (current.equals(loadedRevision)) {
+            invalidRevision = null;
             readiness = Readiness.ACTIVE;
-        } else if (!current.equals(invalid)) {
+        } else if (!current.equals(invalidRevision)) {
             readiness = load(current, resource);
-            invalid = readiness.reason() == Reason.Invalid ? current : null;
+            invalidRevision = readiness.reason() == Reason.Invalid ? current : null;
         }
         if (!readiness.isReady()) {
             Revision.lastValid(resource)
-                    .filter(stored -> loaded == null || stored.generation() > loaded.generation())
+                    .filter(stored -> loadedRevision == null || stored.generation() > loadedRevision.generation())
                     .ifPresent(stored -> restore(stored, resource));
         }
     }
@@ -63,7 +63,7 @@ final class TrackedResource {
         try {
             PolicySet compiled = compiler.apply(revision.restore(resource));
             preparer.accept(compiled);
-            loaded = revision;
+            loadedRevision = revision;
             policies = compiled;
             return Readiness.ACTIVE;
         } catch (UnreadableManifestException e) {
@@ -88,7 +88,7 @@ final class TrackedResource {
     /** Returns the revision to store, which is never older than the stored one. */
     @Nullable
     Revision lastValid(ObjectNode resource) {
-        Revision current = loaded;
+        Revision current = loadedRevision;
         return Revision.lastValid(resource)
                 .filter(stored ->
                         current == null || (!readiness.isReady() && stored.generation() >= current.generation()))
@@ -99,8 +99,8 @@ final class TrackedResource {
         if (readiness.isReady()) {
             return readiness;
         }
-        String effect = loaded != null
-                ? "Generation " + loaded.generation() + " remains in effect: "
+        String effect = loadedRevision != null
+                ? "Generation " + loadedRevision.generation() + " remains in effect: "
                 : policies != null ? "Fails every request that it matches: " : "Not in effect: ";
         return new Readiness(readiness.reason(), effect + readiness.message());
     }

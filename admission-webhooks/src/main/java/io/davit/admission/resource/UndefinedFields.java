@@ -36,7 +36,7 @@ final class UndefinedFields {
 
     private UndefinedFields() {}
 
-    static Optional<String> in(ObjectNode resource, MatchConstraints constraints, List<ServedResource> matched) {
+    static Optional<String> find(ObjectNode resource, MatchConstraints constraints, List<ServedResource> matched) {
         boolean hasOtherKinds = constraints.rules().stream()
                 .flatMap(rule -> rule.resources().stream())
                 .anyMatch(each -> each.contains("/") || each.contains("*"));
@@ -78,7 +78,8 @@ final class UndefinedFields {
                 String field = error.substring(error.indexOf('\'') + 1, error.length() - 1);
                 if (Collections.frequency(errors, error) >= kinds.size()
                         && matched.stream()
-                                .noneMatch(each -> hides(BuiltInSchemas.of(each.kind()), field, new HashSet<>()))) {
+                                .noneMatch(each ->
+                                        hasHiddenField(BuiltInSchemas.of(each.kind()), field, new HashSet<>()))) {
                     return Optional.of(paths.get(warning.fieldRef()) + " has an error at " + error);
                 }
             }
@@ -87,15 +88,15 @@ final class UndefinedFields {
     }
 
     /** Returns whether a schema has a field of this name that CEL types omit, as they do quantities. */
-    private static boolean hides(@Nullable Schema schema, String field, Set<String> visited) {
+    private static boolean hasHiddenField(@Nullable Schema schema, String field, Set<String> visited) {
         if (schema == null || (!schema.reference().isEmpty() && !visited.add(schema.reference()))) {
             return false;
         }
         Schema property = schema.property(field);
         return (property != null && Type.of(property, false) == null)
-                || hides(schema.items(), field, visited)
-                || hides(schema.additionalProperties(), field, visited)
-                || schema.properties().values().stream().anyMatch(each -> hides(each, field, visited));
+                || hasHiddenField(schema.items(), field, visited)
+                || hasHiddenField(schema.additionalProperties(), field, visited)
+                || schema.properties().values().stream().anyMatch(each -> hasHiddenField(each, field, visited));
     }
 
     private static PolicyTypeCheck.TypedKind typedKind(GroupVersionKind kind) {

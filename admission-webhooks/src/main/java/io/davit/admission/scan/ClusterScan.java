@@ -58,7 +58,7 @@ public final class ClusterScan {
             Function<String, ObjectNode> namespaces,
             ScanReports reports,
             BiConsumer<ObjectNode, List<Result>> listener) {
-        Owners owners = Owners.forScan(cachingLast(new StoredWorkloads(cluster)));
+        Owners owners = Owners.forScan(withLastLookupCache(new StoredWorkloads(cluster)));
         plan(policies, ServedResource.discover(cluster)).forEach((resource, selected) -> {
             try {
                 cluster.list(resource, "", object -> {
@@ -77,14 +77,14 @@ public final class ClusterScan {
     }
 
     /** Lists are sorted by name, so the pods of a workload follow each other. */
-    private static Owners.Source cachingLast(Owners.Source source) {
-        record Read(String key, Optional<ObjectNode> object) {}
-        Map<GroupVersionResource, Read> last = new HashMap<>();
+    private static Owners.Source withLastLookupCache(Owners.Source source) {
+        record CachedLookup(String key, Optional<ObjectNode> object) {}
+        Map<GroupVersionResource, CachedLookup> last = new HashMap<>();
         return (resource, namespace, name) -> {
             String key = namespace + "/" + name;
-            Read read = last.get(resource);
+            CachedLookup read = last.get(resource);
             if (read == null || !read.key().equals(key)) {
-                read = new Read(key, source.get(resource, namespace, name));
+                read = new CachedLookup(key, source.get(resource, namespace, name));
                 last.put(resource, read);
             }
             return read.object();
@@ -98,9 +98,9 @@ public final class ClusterScan {
             Set<GroupResource> seen = new HashSet<>();
             for (ServedResource each : served) {
                 GroupResource resource = each.resource().groupResource();
-                if (!ExemptResources.contain(resource)
+                if (!ExemptResources.contains(resource)
                         && policy.rules().stream()
-                                .anyMatch(rule -> rule.coversCreating(each.resource(), each.namespaced()))
+                                .anyMatch(rule -> rule.coversCreate(each.resource(), each.namespaced()))
                         && seen.add(resource)) {
                     plan.computeIfAbsent(each, any -> Collections.newSetFromMap(new IdentityHashMap<>()))
                             .add(policy);

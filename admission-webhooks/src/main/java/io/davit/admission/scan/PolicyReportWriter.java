@@ -26,17 +26,17 @@ import tools.jackson.databind.node.ObjectNode;
 public final class PolicyReportWriter {
 
     private static final Logger LOG = LoggerFactory.getLogger(PolicyReportWriter.class);
-    private static final String MANAGER = "davit-admission-webhooks";
+    private static final String FIELD_MANAGER = "davit-admission-webhooks";
     private static final String MANAGED_BY = "app.kubernetes.io/managed-by";
-    private static final String MISSED = "davit.io/resources-missed";
+    private static final String MISSED_RESOURCES_ANNOTATION = "davit.io/resources-missed";
 
     /** A third of etcd's default request limit. */
     private static final int MAX_RESULTS_BYTES = 512 * 1024;
 
     private static final GroupVersion VERSION = new GroupVersion("wgpolicyk8s.io", "v1alpha2");
-    private static final ServedResource NAMESPACED =
+    private static final ServedResource POLICY_REPORTS =
             new ServedResource(VERSION.resource("policyreports"), VERSION.kind("PolicyReport"), true);
-    private static final ServedResource CLUSTER =
+    private static final ServedResource CLUSTER_POLICY_REPORTS =
             new ServedResource(VERSION.resource("clusterpolicyreports"), VERSION.kind("ClusterPolicyReport"), false);
 
     private final ClusterClient api;
@@ -57,25 +57,27 @@ public final class PolicyReportWriter {
      */
     public void write(ScanReports reports) {
         Map<String, ObjectNode> stored = new HashMap<>();
-        for (ServedResource resource : List.of(NAMESPACED, CLUSTER)) {
+        for (ServedResource resource : List.of(POLICY_REPORTS, CLUSTER_POLICY_REPORTS)) {
             cluster.list(resource, "", "metadata.name=" + name, report -> {
-                if (MANAGER.equals(Meta.of(report).labels().get(MANAGED_BY))) {
-                    stored.put(Meta.of(report).namespace(), content(report));
+                if (FIELD_MANAGER.equals(Meta.of(report).labels().get(MANAGED_BY))) {
+                    stored.put(Meta.of(report).namespace(), comparableContent(report));
                 }
             });
         }
-        ArrayNode owners = owners();
+        ArrayNode owners = ownerReferences();
         for (JsonNode each : reports.toJson().path("items")) {
             ObjectNode report = truncate((ObjectNode) each);
             Meta meta = Meta.of(report);
             meta.name(name);
-            meta.label(MANAGED_BY, MANAGER);
+            meta.label(MANAGED_BY, FIELD_MANAGER);
             meta.node().set("ownerReferences", owners);
             if (!reports.recordSkipped().isEmpty()) {
-                meta.annotation(MISSED, String.join(",", reports.recordSkipped().keySet()));
+                meta.annotation(
+                        MISSED_RESOURCES_ANNOTATION,
+                        String.join(",", reports.recordSkipped().keySet()));
             }
-            if (!content(report).equals(stored.remove(meta.namespace()))) {
-                send("PATCH", meta.namespace(), "?force=true&fieldManager=" + MANAGER, report);
+            if (!comparableContent(report).equals(stored.remove(meta.namespace()))) {
+                send("PATCH", meta.namespace(), "?force=true&fieldManager=" + FIELD_MANAGER, report);
             }
         }
         if (reports.recordSkipped().isEmpty()) {
@@ -87,7 +89,7 @@ public final class PolicyReportWriter {
      * Returns a reference to the ClusterRole that permits writing reports, so that they are garbage-collected when they
      * are disabled or the service is uninstalled. An installation without the chart has none.
      */
-    private ArrayNode owners() {
+    private ArrayNode ownerReferences() {
         ArrayNode owners = Json.array();
         String role = name + "-reports";
         try {
@@ -115,8 +117,11 @@ public final class PolicyReportWriter {
             fitting += bytes <= MAX_RESULTS_BYTES ? 1 : 0;
         }
         if (fitting < results.size()) {
-            long omitted = Long.parseLong(Meta.of(report).annotations().getOrDefault(ScanReports.OMITTED, "0"));
-            Meta.of(report).annotation(ScanReports.OMITTED, Long.toString(omitted + results.size() - fitting));
+            long omitted = Long.parseLong(
+                    Meta.of(report).annotations().getOrDefault(ScanReports.OMITTED_RESULTS_ANNOTATION, "0"));
+            Meta.of(report)
+                    .annotation(
+                            ScanReports.OMITTED_RESULTS_ANNOTATION, Long.toString(omitted + results.size() - fitting));
             while (results.size() > fitting) {
                 results.remove(results.size() - 1);
             }
@@ -125,7 +130,7 @@ public final class PolicyReportWriter {
     }
 
     /** Returns what a write would change, apart from the time of the scan. */
-    private static ObjectNode content(ObjectNode report) {
+    private static ObjectNode comparableContent(ObjectNode report) {
         ObjectNode content = Json.parseObject(Json.bytes(report)).retain("summary", "results");
         content.path("results").forEach(result -> {
             if (result instanceof ObjectNode fields) {
@@ -133,13 +138,14 @@ public final class PolicyReportWriter {
             }
         });
         Map<String, String> annotations = Meta.of(report).annotations();
-        return content.put(ScanReports.OMITTED, annotations.get(ScanReports.OMITTED))
-                .put(MISSED, annotations.get(MISSED))
+        return content.put(
+                        ScanReports.OMITTED_RESULTS_ANNOTATION, annotations.get(ScanReports.OMITTED_RESULTS_ANNOTATION))
+                .put(MISSED_RESOURCES_ANNOTATION, annotations.get(MISSED_RESOURCES_ANNOTATION))
                 .put("owner", report.at("/metadata/ownerReferences/0/uid").asString(""));
     }
 
     private void send(String method, String namespace, String query, @Nullable ObjectNode report) {
-        String path = (namespace.isEmpty() ? CLUSTER : NAMESPACED).path(namespace) + "/" + name;
+        String path = (namespace.isEmpty() ? CLUSTER_POLICY_REPORTS : POLICY_REPORTS).path(namespace) + "/" + name;
         try {
             api.send(
                     method,

@@ -23,17 +23,17 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class ScanReports {
 
-    static final String OMITTED = "davit.io/results-omitted";
+    static final String OMITTED_RESULTS_ANNOTATION = "davit.io/results-omitted";
 
     private static final int MAX_MESSAGE_LENGTH = 1_000;
 
     private final Limits limits;
     private final Instant time;
     private final SortedMap<String, Report> byNamespace = new TreeMap<>();
-    private final Map<Tally, Long> tallies = new HashMap<>();
-    private final SortedMap<String, String> skipped = new TreeMap<>();
-    private long objects;
-    private int listed;
+    private final Map<CountKey, Long> resultCounts = new HashMap<>();
+    private final SortedMap<String, String> skippedResources = new TreeMap<>();
+    private long objectCount;
+    private int listedCount;
 
     /** The maximum numbers of listed results. */
     public record Limits(int perNamespace, int total) {
@@ -59,16 +59,16 @@ public final class ScanReports {
     }
 
     /** The key by which results are counted across namespaces. */
-    public record Tally(String policy, Status status) {}
+    public record CountKey(String policy, Status status) {}
 
     /**
      * A non-passing result.
      *
      * @param object only the object's kind, namespace, name and UID
      */
-    public record Listed(ObjectNode object, String policy, Status status, String message) {}
+    public record ListedResult(ObjectNode object, String policy, Status status, String message) {}
 
-    private record Report(Map<Status, Long> summary, List<Listed> results) {}
+    private record Report(Map<Status, Long> summary, List<ListedResult> results) {}
 
     public ScanReports(Limits limits, Instant time) {
         this.limits = limits;
@@ -78,32 +78,34 @@ public final class ScanReports {
     /** Returns empty reports of the same scan. */
     ScanReports withoutResults() {
         ScanReports empty = new ScanReports(limits, time);
-        empty.skipped.putAll(skipped);
+        empty.skippedResources.putAll(skippedResources);
         return empty;
     }
 
     void add(ObjectNode object, List<Result> results) {
-        objects++;
+        objectCount++;
         for (Result result : results) {
             Status status = Status.of(result.outcome());
-            Report report = count(Meta.of(object).namespace(), new Tally(result.policy(), status), 1);
-            if (status != Status.pass && report.results().size() < limits.perNamespace() && listed < limits.total()) {
-                listed++;
-                report.results().add(new Listed(identity(object), result.policy(), status, message(result)));
+            Report report = count(Meta.of(object).namespace(), new CountKey(result.policy(), status), 1);
+            if (status != Status.pass
+                    && report.results().size() < limits.perNamespace()
+                    && listedCount < limits.total()) {
+                listedCount++;
+                report.results().add(new ListedResult(identity(object), result.policy(), status, message(result)));
             }
         }
     }
 
     /** Counts results without listing them. */
-    void addUnlisted(String namespace, Tally tally, long results) {
+    void addUnlisted(String namespace, CountKey tally, long results) {
         var _ = count(namespace, tally, results);
     }
 
-    private Report count(String namespace, Tally tally, long results) {
+    private Report count(String namespace, CountKey tally, long results) {
         Report report = byNamespace.computeIfAbsent(
                 namespace, any -> new Report(new EnumMap<>(Status.class), new ArrayList<>()));
         report.summary().merge(tally.status(), results, Long::sum);
-        tallies.merge(tally, results, Long::sum);
+        resultCounts.merge(tally, results, Long::sum);
         return report;
     }
 
@@ -125,28 +127,28 @@ public final class ScanReports {
     }
 
     void recordSkipped(GroupResource resource, String reason) {
-        skipped.put(resource.toString(), reason);
+        skippedResources.put(resource.toString(), reason);
     }
 
     /** Returns the resources that could not be listed completely, with the reasons. */
     public SortedMap<String, String> recordSkipped() {
-        return Collections.unmodifiableSortedMap(skipped);
+        return Collections.unmodifiableSortedMap(skippedResources);
     }
 
     public Instant time() {
         return time;
     }
 
-    public long objects() {
-        return objects;
+    public long objectCount() {
+        return objectCount;
     }
 
-    public Map<Tally, Long> tallies() {
-        return Collections.unmodifiableMap(tallies);
+    public Map<CountKey, Long> resultCounts() {
+        return Collections.unmodifiableMap(resultCounts);
     }
 
     /** Returns the listed results, sorted by namespace. */
-    public List<Listed> listed() {
+    public List<ListedResult> listedResults() {
         return byNamespace.values().stream()
                 .flatMap(report -> report.results().stream())
                 .toList();
@@ -177,13 +179,13 @@ public final class ScanReports {
             omitted += status == Status.pass ? 0 : count;
         }
         if (omitted > 0) {
-            metadata.putObject("annotations").put(OMITTED, Long.toString(omitted));
+            metadata.putObject("annotations").put(OMITTED_RESULTS_ANNOTATION, Long.toString(omitted));
         }
         ArrayNode results = into.putArray("results");
         report.results().forEach(each -> write(each, results.addObject()));
     }
 
-    private void write(Listed result, ObjectNode into) {
+    private void write(ListedResult result, ObjectNode into) {
         into.put("source", "davit")
                 .put("policy", result.policy())
                 .put("result", result.status().name())

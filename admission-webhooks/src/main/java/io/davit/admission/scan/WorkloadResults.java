@@ -32,7 +32,7 @@ public final class WorkloadResults {
     private final Map<Reference, Map<String, Result>> results = new HashMap<>();
     private final Map<Reference, Reference> cronJobs = new HashMap<>();
     private final Map<Reference, String> uids = new HashMap<>();
-    private final Map<String, Map<ScanReports.Tally, Long>> unlistedByNamespace = new HashMap<>();
+    private final Map<String, Map<ScanReports.CountKey, Long>> unlistedByNamespace = new HashMap<>();
     private long freeBytes;
 
     /** Uses at most an eighth of the heap. */
@@ -51,7 +51,7 @@ public final class WorkloadResults {
                 .thenComparing(Reference::name)
                 .thenComparing(Reference::apiVersion);
 
-        boolean is(String otherVersion, String otherKind) {
+        boolean isKind(String otherVersion, String otherKind) {
             return apiVersion.equals(otherVersion) && kind.equals(otherKind);
         }
     }
@@ -60,7 +60,7 @@ public final class WorkloadResults {
         Reference self = reference(Meta.of(object).namespace(), object, object.path("metadata"));
         Optional<Reference> controller = controller(object, self);
         if (controller.isPresent()
-                && self.is("apps/v1", "ReplicaSet")
+                && self.isKind("apps/v1", "ReplicaSet")
                 && object.at("/spec/replicas").asInt(1) == 0) {
             // A Deployment keeps its earlier revisions, which run no pods.
             return;
@@ -69,26 +69,26 @@ public final class WorkloadResults {
             found.forEach(result -> unlistedByNamespace
                     .computeIfAbsent(self.namespace(), any -> new HashMap<>())
                     .merge(
-                            new ScanReports.Tally(result.policy(), ScanReports.Status.of(result.outcome())),
+                            new ScanReports.CountKey(result.policy(), ScanReports.Status.of(result.outcome())),
                             1L,
                             Long::sum));
             return;
         }
         Reference workload = controller.orElse(self);
-        freeBytes += bytes(workload);
+        freeBytes += estimateBytes(workload);
         if (controller.isEmpty()) {
             uids.put(self, Meta.of(object).uid());
-        } else if (self.is("batch/v1", "Job")) {
+        } else if (self.isKind("batch/v1", "Job")) {
             cronJobs.put(self, workload);
             freeBytes -= WORKLOAD_BYTES;
         }
         found.forEach(result -> merge(
                 results, workload, new Result(result.policy(), result.violations(), result.exception(), Map.of(), 0)));
-        freeBytes -= bytes(workload);
+        freeBytes -= estimateBytes(workload);
     }
 
     /** Estimates the heap that a workload's results take. */
-    private long bytes(Reference workload) {
+    private long estimateBytes(Reference workload) {
         long bytes = uids.containsKey(workload) || results.containsKey(workload)
                 ? WORKLOAD_BYTES + workload.toString().length()
                 : 0;
@@ -102,20 +102,22 @@ public final class WorkloadResults {
     }
 
     private Optional<Reference> controller(ObjectNode object, Reference self) {
-        if (!self.is("v1", "Pod") && !self.is("apps/v1", "ReplicaSet") && !self.is("batch/v1", "Job")) {
+        if (!self.isKind("v1", "Pod") && !self.isKind("apps/v1", "ReplicaSet") && !self.isKind("batch/v1", "Job")) {
             return Optional.empty();
         }
         return object.at("/metadata/ownerReferences")
                 .valueStream()
                 .filter(owner -> owner.path("controller").asBoolean(false))
                 .findFirst()
-                .map(owner -> withoutReplicaSet(reference(self.namespace(), owner, owner), object));
+                .map(owner -> resolveDeployment(reference(self.namespace(), owner, owner), object));
     }
 
     /** Derives a pod's Deployment from the name of its ReplicaSet, which a policy for pods does not scan. */
-    private static Reference withoutReplicaSet(Reference owner, ObjectNode pod) {
+    private static Reference resolveDeployment(Reference owner, ObjectNode pod) {
         String hash = Meta.of(pod).labels().get("pod-template-hash");
-        if (hash == null || !owner.is("apps/v1", "ReplicaSet") || !owner.name().endsWith("-" + hash)) {
+        if (hash == null
+                || !owner.isKind("apps/v1", "ReplicaSet")
+                || !owner.name().endsWith("-" + hash)) {
             return owner;
         }
         String name = owner.name().substring(0, owner.name().length() - hash.length() - 1);

@@ -15,9 +15,9 @@ import tools.jackson.databind.JsonNode;
  */
 public final class CosignSignatures {
 
-    private static final String SIMPLE_SIGNING = "application/vnd.dev.cosign.simplesigning.v1+json";
-    private static final String BUNDLE = "application/vnd.dev.sigstore.bundle";
-    private static final String PREDICATE = "https://sigstore.dev/cosign/sign/v1";
+    private static final String SIMPLE_SIGNING_MEDIA_TYPE = "application/vnd.dev.cosign.simplesigning.v1+json";
+    private static final String BUNDLE_MEDIA_TYPE = "application/vnd.dev.sigstore.bundle";
+    private static final String PREDICATE_TYPE = "https://sigstore.dev/cosign/sign/v1";
     private static final int MAX_CANDIDATES = 100;
 
     private final ImageRepository repository;
@@ -39,14 +39,14 @@ public final class CosignSignatures {
     public static Optional<String> failure(ImageRepository repository, String digest, List<Signer> signers)
             throws RegistryException {
         CosignSignatures search = new CosignSignatures(repository, digest, signers);
-        boolean trusted = search.any(
+        boolean trusted = search.anyMatch(
                         repository.manifest(digest.replace(':', '-') + ".sig").path("layers"), search::isTrustedLayer)
-                || search.any(repository.referrers(digest), search::isTrustedReferrer);
+                || search.anyMatch(repository.referrers(digest), search::isTrustedReferrer);
         return trusted ? Optional.empty() : Optional.of(search.failure);
     }
 
     /** Tries the newest first. One that is damaged does not hide the others. */
-    private boolean any(JsonNode descriptors, Check check) {
+    private boolean anyMatch(JsonNode descriptors, Check check) {
         for (int i = descriptors.size() - 1; i >= Math.max(0, descriptors.size() - MAX_CANDIDATES); i--) {
             try {
                 if (check.test(descriptors.path(i))) {
@@ -62,7 +62,7 @@ public final class CosignSignatures {
     }
 
     private boolean isTrustedLayer(JsonNode layer) throws RegistryException {
-        if (!layer.path("mediaType").asString("").equals(SIMPLE_SIGNING)) {
+        if (!layer.path("mediaType").asString("").equals(SIMPLE_SIGNING_MEDIA_TYPE)) {
             return false;
         }
         byte[] payload = download(layer);
@@ -80,7 +80,7 @@ public final class CosignSignatures {
     private boolean isTrustedReferrer(JsonNode descriptor) throws RegistryException {
         JsonNode manifest = isAttestation(descriptor) ? descriptor : repository.manifest(descriptor);
         JsonNode layer = manifest.at("/layers/0");
-        if (isAttestation(manifest) || !layer.path("mediaType").asString("").startsWith(BUNDLE)) {
+        if (isAttestation(manifest) || !layer.path("mediaType").asString("").startsWith(BUNDLE_MEDIA_TYPE)) {
             return false;
         }
         byte[] bundle = download(layer);
@@ -91,13 +91,13 @@ public final class CosignSignatures {
     private static boolean isAttestation(JsonNode annotated) {
         return !annotated
                 .at("/annotations/dev.sigstore.bundle.predicateType")
-                .asString(PREDICATE)
-                .equals(PREDICATE);
+                .asString(PREDICATE_TYPE)
+                .equals(PREDICATE_TYPE);
     }
 
     private boolean signsDigest(byte[] json) {
         JsonNode statement = Json.mapper().readTree(json);
-        return statement.path("predicateType").asString("").equals(PREDICATE)
+        return statement.path("predicateType").asString("").equals(PREDICATE_TYPE)
                 && statement
                         .path("subject")
                         .valueStream()

@@ -59,17 +59,17 @@ public final class KeylessSigner implements Signer {
 
     private final SigstoreTrustedRoot root;
     private final List<CertificateMatcher> identities;
-    private final RekorVerifier logs;
-    private final TimestampVerifier timestamps;
-    private final FulcioVerifier certificates;
+    private final RekorVerifier rekorVerifier;
+    private final TimestampVerifier timestampVerifier;
+    private final FulcioVerifier fulcioVerifier;
 
     private KeylessSigner(SigstoreTrustedRoot root, List<CertificateMatcher> identities)
             throws GeneralSecurityException {
         this.root = root;
         this.identities = identities;
-        this.logs = RekorVerifier.newRekorVerifier(root);
-        this.timestamps = TimestampVerifier.newTimestampVerifier(root);
-        this.certificates = FulcioVerifier.newFulcioVerifier(root);
+        this.rekorVerifier = RekorVerifier.newRekorVerifier(root);
+        this.timestampVerifier = TimestampVerifier.newTimestampVerifier(root);
+        this.fulcioVerifier = FulcioVerifier.newFulcioVerifier(root);
     }
 
     /** Reads {@code trustedRoot} and {@code identities}, and records their errors in the section. */
@@ -128,11 +128,11 @@ public final class KeylessSigner implements Signer {
             Bundle.DsseEnvelope envelope = bundle.getDsseEnvelope().orElseThrow();
             X509Certificate certificate = Certificates.getLeaf(bundle.getCertPath());
             RekorEntry entry = bundle.getEntries().getFirst();
-            logs.verifyEntry(entry);
+            rekorVerifier.verifyEntry(entry);
             boolean trusted = envelope.getPayloadType().equals(KeySigner.IN_TOTO)
-                    && isByTrustedIdentity(bundle.getCertPath(), envelope.getPAE(), envelope.getSignature())
-                    && records(entry, certificate, envelope.getSignature())
-                    && isInTime(bundle, certificate, envelope.getSignature());
+                    && isSignedByTrustedIdentity(bundle.getCertPath(), envelope.getPAE(), envelope.getSignature())
+                    && entryMatchesSignature(entry, certificate, envelope.getSignature())
+                    && wasSignedWhileValid(bundle, certificate, envelope.getSignature());
             return trusted ? Optional.of(envelope.getPayload()) : Optional.empty();
         } catch (BundleParseException
                 | FulcioVerificationException
@@ -149,16 +149,16 @@ public final class KeylessSigner implements Signer {
         }
     }
 
-    private boolean isByTrustedIdentity(CertPath path, byte[] message, byte[] signature)
+    private boolean isSignedByTrustedIdentity(CertPath path, byte[] message, byte[] signature)
             throws FulcioVerificationException, IOException {
-        certificates.verifySigningCertificate(path);
+        fulcioVerifier.verifySigningCertificate(path);
         X509Certificate certificate = Certificates.getLeaf(path);
         return identities.stream().anyMatch(each -> each.test(certificate))
                 && new KeySigner(certificate.getPublicKey()).verifies(message, signature);
     }
 
     /** Returns whether an entry of Rekor v1 or v2 is about this signature. */
-    private static boolean records(RekorEntry entry, X509Certificate certificate, byte[] signature)
+    private static boolean entryMatchesSignature(RekorEntry entry, X509Certificate certificate, byte[] signature)
             throws RekorTypeException, JsonParseException, GeneralSecurityException {
         if (entry.getBodyDecoded().getApiVersion().equals("0.0.1")) {
             var logged = RekorTypes.getDsseV001(entry).getSignatures().getFirst();
@@ -174,18 +174,18 @@ public final class KeylessSigner implements Signer {
     }
 
     /** Rekor v1 signs the time of an entry. Rekor v2 leaves that to a timestamp authority. */
-    private boolean isInTime(Bundle bundle, X509Certificate certificate, byte[] signature)
+    private boolean wasSignedWhileValid(Bundle bundle, X509Certificate certificate, byte[] signature)
             throws GeneralSecurityException, TimestampException, TimestampVerificationException {
         RekorEntry entry = bundle.getEntries().getFirst();
         String signedEntryTimestamp = entry.getVerification().getSignedEntryTimestamp();
         if (signedEntryTimestamp != null) {
-            return isLoggedInTime(
+            return wasLoggedWhileValid(
                     certificate, entry.getSignableContent(), Base64.getDecoder().decode(signedEntryTimestamp));
         }
         TimestampResponse timestamp = ImmutableTimestampResponse.builder()
                 .encoded(bundle.getTimestamps().getFirst().getRfc3161Timestamp())
                 .build();
-        timestamps.verify(timestamp, signature);
+        timestampVerifier.verify(timestamp, signature);
         Instant time = timestamp.getGenTime().toInstant();
         return log(entry.getLogID(), time).isPresent() && isValid(certificate, time);
     }
@@ -209,8 +209,8 @@ public final class KeylessSigner implements Signer {
                     .put("body", Base64.getEncoder().encodeToString(body.getBytes(StandardCharsets.UTF_8)));
             Stream.of("integratedTime", "logID", "logIndex")
                     .forEach(field -> entry.set(field, logged.path("Payload").get(field)));
-            return isByTrustedIdentity(path, payload, signature)
-                    && isLoggedInTime(
+            return isSignedByTrustedIdentity(path, payload, signature)
+                    && wasLoggedWhileValid(
                             certificate,
                             Json.bytes(entry),
                             CosignSignatures.decode(logged.path("SignedEntryTimestamp")));
@@ -221,7 +221,7 @@ public final class KeylessSigner implements Signer {
     }
 
     /** Returns whether a trusted log signed an entry while both its own key and the certificate were valid. */
-    private boolean isLoggedInTime(X509Certificate certificate, byte[] entry, byte[] signature)
+    private boolean wasLoggedWhileValid(X509Certificate certificate, byte[] entry, byte[] signature)
             throws GeneralSecurityException {
         JsonNode fields = Json.mapper().readTree(entry);
         Instant time = Instant.ofEpochSecond(fields.path("integratedTime").asLong());

@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class Cleanup {
 
-    private static final Set<String> NOT_DESIRED_STATE = Set.of("metadata", "status");
+    private static final Set<String> METADATA_AND_STATUS = Set.of("metadata", "status");
 
     private Cleanup() {}
 
@@ -21,17 +21,18 @@ public final class Cleanup {
      * Returns whether a request changes only the metadata or status of a terminating object, or only removes finalizers
      * or owner references of any object.
      */
-    public static boolean is(PolicyRequest request) {
+    public static boolean isCleanupUpdate(PolicyRequest request) {
         ObjectNode object = request.object(request.requestVersion());
         ObjectNode old = request.oldObject(request.requestVersion());
         return object != null
                 && old != null
-                && (Meta.of(old).isTerminating() || onlyReleases(object.path("metadata"), old.path("metadata")))
+                && (Meta.of(old).isTerminating()
+                        || onlyRemovesFinalizersOrOwners(object.path("metadata"), old.path("metadata")))
                 && hasDesiredStateOf(object, old)
                 && hasDesiredStateOf(old, object);
     }
 
-    private static boolean onlyReleases(JsonNode metadata, JsonNode old) {
+    private static boolean onlyRemovesFinalizersOrOwners(JsonNode metadata, JsonNode old) {
         return (metadata.path("finalizers").size() < old.path("finalizers").size()
                         || metadata.path("ownerReferences").size()
                                 < old.path("ownerReferences").size())
@@ -47,7 +48,7 @@ public final class Cleanup {
 
     private static boolean hasDesiredStateOf(ObjectNode object, ObjectNode other) {
         return other.propertyStream()
-                .allMatch(field -> NOT_DESIRED_STATE.contains(field.getKey())
+                .allMatch(field -> METADATA_AND_STATUS.contains(field.getKey())
                         || field.getValue().equals(object.get(field.getKey())));
     }
 }

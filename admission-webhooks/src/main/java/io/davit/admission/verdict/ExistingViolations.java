@@ -27,7 +27,8 @@ record ExistingViolations(Validator validator, PolicyRequest request, ParamResol
         return violations.stream()
                 .map(each -> each.action() == Action.Deny
                                 && (anyMessage || existing.contains(each))
-                                && (!each.message().endsWith(KnownObjects.OVER_BUDGET) || Cleanup.is(request))
+                                && (!each.message().endsWith(KnownObjects.OVER_BUDGET)
+                                        || Cleanup.isCleanupUpdate(request))
                         ? new Violation(Action.Warn, each.message(), each.reason())
                         : each)
                 .toList();
@@ -37,29 +38,29 @@ record ExistingViolations(Validator validator, PolicyRequest request, ParamResol
         boolean allowed = validator.options().allowsExistingViolations();
         ObjectNode old = request.oldObject(request.requestVersion());
         if (old != null && request.operation().equals("UPDATE")) {
-            if (Cleanup.is(request)) {
+            if (Cleanup.isCleanupUpdate(request)) {
                 return evaluate(RequestView.asNoOpUpdate(request, old));
             }
             return allowed ? evaluate(RequestView.asCreate(request, old)) : List.of();
         }
         return allowed
                 ? ReviewedRequest.owners(request).stream()
-                        .flatMap(owner -> ofChecked(owner).stream())
+                        .flatMap(owner -> violationsOfOwner(owner).stream())
                         .toList()
                 : List.of();
     }
 
     /** A workload whose updates the policy does not check could acquire any violation, so it passes on none. */
-    private List<Violation> ofChecked(Owner owner) {
+    private List<Violation> violationsOfOwner(Owner owner) {
         if (validator.constraints().rules().stream().noneMatch(rule -> checksWrites(rule, owner))
-                || evaluate(owner.creation(request)).isEmpty()) {
+                || evaluate(owner.createRequest(request)).isEmpty()) {
             return List.of();
         }
         return of(owner);
     }
 
     private static boolean checksWrites(ResourceRule rule, Owner owner) {
-        return rule.coversCreating(owner.workload().resource(), true)
+        return rule.coversCreate(owner.workload().resource(), true)
                 && (rule.operations().contains("UPDATE") || rule.operations().contains("*"));
     }
 
@@ -71,7 +72,7 @@ record ExistingViolations(Validator validator, PolicyRequest request, ParamResol
                         .name());
         PolicyRequest workload = new RequestView(request, owner.version(), renamed, null);
         return Stream.concat(
-                        Stream.of(workload), Stream.ofNullable(owner.workload().podCreation(workload)))
+                        Stream.of(workload), Stream.ofNullable(owner.workload().podCreateRequest(workload)))
                 .flatMap(each -> evaluate(each).stream())
                 .toList();
     }

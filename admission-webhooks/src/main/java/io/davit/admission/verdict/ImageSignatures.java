@@ -35,8 +35,8 @@ import tools.jackson.databind.node.ObjectNode;
 record ImageSignatures(ImageRule rule, ImageVerifier verifier) {
 
     private static final String FIELD = "verifyImages";
-    private static final String FAILURES = "unverifiedImages";
-    private static final String PINS = "imagePins";
+    private static final String FAILURES_VARIABLE = "unverifiedImages";
+    private static final String PINS_VARIABLE = "imagePins";
 
     /**
      * Replaces the field with a validation and an annotation, which the API server's own validation accepts.
@@ -54,7 +54,7 @@ record ImageSignatures(ImageRule rule, ImageVerifier verifier) {
                 || spec.has("validations")
                 || spec.has("variables")
                 || (spec.hasNonNull("matchConstraints") && !match.isObject())) {
-            throw resource.rejected(
+            throw resource.rejection(
                     "spec.verifyImages: applies to pods, and cannot be combined with matchConstraints.resourceRules, variables or validations");
         }
         if (!field.hasNonNull("pinDigest")) {
@@ -71,12 +71,12 @@ record ImageSignatures(ImageRule rule, ImageVerifier verifier) {
                  "resources": ["pods", "pods/ephemeralcontainers"]}"""));
         spec.putArray("variables")
                 .addObject()
-                .put("name", FAILURES)
+                .put("name", FAILURES_VARIABLE)
                 .put("expression", Json.quote(ImageVerifier.OFFLINE));
         spec.putArray("validations")
                 .addObject()
-                .put("expression", "variables." + FAILURES + " == ''")
-                .put("messageExpression", "variables." + FAILURES)
+                .put("expression", "variables." + FAILURES_VARIABLE + " == ''")
+                .put("messageExpression", "variables." + FAILURES_VARIABLE)
                 .put("message", "each image must have a trusted signature");
     }
 
@@ -86,7 +86,7 @@ record ImageSignatures(ImageRule rule, ImageVerifier verifier) {
         if (field == null) {
             return null;
         }
-        if (!policy.object().at("/spec/validations/0/expression").asString("").contains(FAILURES)) {
+        if (!policy.object().at("/spec/validations/0/expression").asString("").contains(FAILURES_VARIABLE)) {
             throw PolicyOptions.invalid(
                     policy, PolicyObjects.VERIFY_IMAGES, "is reserved; use spec.verifyImages of a ValidatingPolicy");
         }
@@ -97,7 +97,7 @@ record ImageSignatures(ImageRule rule, ImageVerifier verifier) {
         FieldErrors errors = new FieldErrors();
         ImageRule rule = new ImageRule(new Section(field, FieldPath.of("spec", FIELD), errors));
         if (!errors.isEmpty()) {
-            throw policy.rejected(errors.inOneLine());
+            throw policy.rejection(errors.inOneLine());
         }
         return rule;
     }
@@ -107,12 +107,12 @@ record ImageSignatures(ImageRule rule, ImageVerifier verifier) {
         return rule.registries().stream()
                 .filter(each -> !verifier.allows(each))
                 .findFirst()
-                .map(each -> AllowedRegistries.rejection(each) + ", so none of its images can be verified");
+                .map(each -> AllowedRegistries.rejectionMessage(each) + ", so none of its images can be verified");
     }
 
     /** Returns the policy's variables, which read a {@linkplain #withVariables request}. */
     Map<String, PolicyExpression> variables() {
-        return Map.of(FAILURES, variableExpression(FAILURES));
+        return Map.of(FAILURES_VARIABLE, variableExpression(FAILURES_VARIABLE));
     }
 
     /** Returns the mutation for the requests that a policy validates. It is reinvoked for injected sidecars. */
@@ -121,13 +121,13 @@ record ImageSignatures(ImageRule rule, ImageVerifier verifier) {
         return new BoundPolicy<>(
                 new MutatingPolicy(
                         policy.name(),
-                        policy.constraint(),
-                        policy.params(),
+                        policy.matchConstraints(),
+                        policy.paramKind(),
                         /* ignoresFailures= */ true,
                         /* reinvoked= */ true,
                         Map.of(),
-                        policy.conditions(),
-                        List.of(new MutatingPolicy.Mutation.Patch(variableExpression(PINS)))),
+                        policy.matchConditions(),
+                        List.of(new MutatingPolicy.Mutation.Patch(variableExpression(PINS_VARIABLE)))),
                 bound.bindings());
     }
 
@@ -146,14 +146,14 @@ record ImageSignatures(ImageRule rule, ImageVerifier verifier) {
                 origin.deadline()));
         // The tag could move before the node pulls it. The pods of a template are pinned when they are created.
         boolean needsDigests = rule.pinsDigests()
-                && origin.isAwaited()
+                && origin.isLiveRequest()
                 && origin.requestVersion().equals(Workload.POD);
         return new ForwardingRequest(request) {
             @Override
             public @Nullable Object variable(String name) {
                 return switch (name) {
-                    case FAILURES -> failures(results.obtain(), needsDigests);
-                    case PINS -> pins(results.obtain());
+                    case FAILURES_VARIABLE -> failures(results.obtain(), needsDigests);
+                    case PINS_VARIABLE -> digestPatch(results.obtain());
                     default -> null;
                 };
             }
@@ -172,7 +172,7 @@ record ImageSignatures(ImageRule rule, ImageVerifier verifier) {
         return String.join("; ", failures);
     }
 
-    private static ArrayNode pins(Map<PodImage, Verification> results) {
+    private static ArrayNode digestPatch(Map<PodImage, Verification> results) {
         ArrayNode patch = Json.array();
         results.forEach((each, result) -> {
             if (result instanceof Verification.Verified(String digest) && !each.hasDigest()) {

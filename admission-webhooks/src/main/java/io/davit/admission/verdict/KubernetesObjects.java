@@ -15,7 +15,7 @@ final class KubernetesObjects {
 
     static final String CREATOR = "system:apiserver";
 
-    private static final Set<String> MANAGERS = Set.of("kube-apiserver", "clusterrole-aggregation-controller");
+    private static final Set<String> FIELD_MANAGERS = Set.of("kube-apiserver", "clusterrole-aggregation-controller");
 
     private KubernetesObjects() {}
 
@@ -26,13 +26,13 @@ final class KubernetesObjects {
     static boolean isUnmodified(ObjectNode object) {
         JsonNode entries = object.at("/metadata/managedFields");
         if (!entries.valueStream()
-                .allMatch(each -> MANAGERS.contains(each.path("manager").asString("")))) {
+                .allMatch(each -> FIELD_MANAGERS.contains(each.path("manager").asString("")))) {
             return false;
         }
         // Davit's API server creates its objects without a field manager.
         return !entries.isEmpty()
                 || Manifest.titleOf(object).equals("Namespace default")
-                || (Meta.of(object).labels().containsKey("kubernetes.io/bootstrapping") && Defaults.contain(object));
+                || (Meta.of(object).labels().containsKey("kubernetes.io/bootstrapping") && Defaults.contains(object));
     }
 
     /** Loaded on first use. */
@@ -41,7 +41,7 @@ final class KubernetesObjects {
         private static final Map<String, ObjectNode> BY_TITLE =
                 BootstrapObjects.all().stream().collect(Collectors.toMap(Manifest::titleOf, each -> each));
 
-        static boolean contain(ObjectNode object) {
+        static boolean contains(ObjectNode object) {
             ObjectNode original = BY_TITLE.get(Manifest.titleOf(object));
             return original != null
                     && Stream.of("rules", "subjects", "roleRef")

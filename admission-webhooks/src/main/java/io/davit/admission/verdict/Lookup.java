@@ -24,17 +24,18 @@ record Lookup(GroupVersionKind kind, String namespace) {
 
     static final String ALL = "*";
 
-    RequiredObjects required() {
+    RequiredObjects requiredObjects() {
         return new RequiredObjects(kind, namespace.equals(ALL) ? "" : namespace);
     }
 
     /** Returns the objects by name, or by {@code namespace/name} if they are from all namespaces; or an error if some are evicted. */
     Object objects(ParamResolver resolver, String requestNamespace) {
         String location = namespace.isEmpty() ? requestNamespace : namespace;
-        Optional<String> unavailable = resolver.clusterObjects().unavailable(new Lookup(kind, location).required());
+        Optional<String> unavailable =
+                resolver.clusterObjects().unavailable(new Lookup(kind, location).requiredObjects());
         return unavailable.isPresent()
                 ? new Outcome.Failed(unavailable.get())
-                : new ByName(kind, location, List.of(resolver.supplied(), resolver.clusterObjects()));
+                : new ByName(kind, location, List.of(resolver.suppliedParams(), resolver.clusterObjects()));
     }
 
     /** A view of the caches. Reading one entry does not visit the others. */
@@ -56,11 +57,11 @@ record Lookup(GroupVersionKind kind, String namespace) {
         @Override
         public @Nullable Object find(Object key) {
             ObjectNode found =
-                    key instanceof String name ? (snapshot == null ? cached(name) : snapshot.get(name)) : null;
+                    key instanceof String name ? (snapshot == null ? getCached(name) : snapshot.get(name)) : null;
             return found == null ? null : JsonValues.plain(found);
         }
 
-        private @Nullable ObjectNode cached(String key) {
+        private @Nullable ObjectNode getCached(String key) {
             int slash = namespace.equals(ALL) ? key.indexOf('/') : -1;
             String name = key.substring(slash + 1);
             for (KnownObjects source : sources) {

@@ -15,24 +15,24 @@ public final class Mutator {
     static final Comparator<Mutator> ORDER =
             Comparator.comparing(Mutator::pinsDigests).thenComparing(Mutator::name);
 
-    private final BoundPolicy<MutatingPolicy> bound;
+    private final BoundPolicy<MutatingPolicy> boundPolicy;
     private final PolicyOptions options;
     private final MatchConstraints constraints;
 
     Mutator(BoundPolicy<MutatingPolicy> bound, PolicyOptions options) {
         MutatingPolicy policy = bound.policy();
-        this.bound =
+        this.boundPolicy =
                 new BoundPolicy<>(policy.withVariables(options.bindVariables(policy.variables())), bound.bindings());
         this.options = options;
-        this.constraints = options.withWorkloads(policy.constraint());
+        this.constraints = options.withWorkloads(policy.matchConstraints());
     }
 
     public String name() {
-        return bound.policy().name();
+        return boundPolicy.policy().name();
     }
 
-    public BoundPolicy<MutatingPolicy> bound() {
-        return bound;
+    public BoundPolicy<MutatingPolicy> boundPolicy() {
+        return boundPolicy;
     }
 
     /** Returns whether this is the mutating half of a validating policy that verifies images. */
@@ -52,8 +52,8 @@ public final class Mutator {
     /** Returns the pod template to mutate, or null if the policy applies to the request's object itself, if at all. */
     public @Nullable PodTemplate template(PolicyRequest request) {
         for (Workload workload : options.workloads()) {
-            PolicyRequest pod = workload.isMutable(request) ? workload.podCreation(request) : null;
-            if (pod != null && bound.policy().constraint().match(request) == null) {
+            PolicyRequest pod = workload.isMutable(request) ? workload.podCreateRequest(request) : null;
+            if (pod != null && boundPolicy.policy().matchConstraints().match(request) == null) {
                 return new PodTemplate(workload, request, pod);
             }
         }

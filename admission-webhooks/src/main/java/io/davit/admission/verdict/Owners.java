@@ -45,7 +45,7 @@ public final class Owners {
 
     private record Controller(Workload workload, String createdKind, String serviceAccount) {
 
-        boolean is(String user) {
+        boolean matchesUser(String user) {
             return user.equals(CONTROLLER_MANAGER)
                     || user.equals("system:serviceaccount:kube-system:" + serviceAccount);
         }
@@ -64,7 +64,7 @@ public final class Owners {
         }
 
         /** Returns the request that would create the workload, by the user of another. */
-        PolicyRequest creation(PolicyRequest request) {
+        PolicyRequest createRequest(PolicyRequest request) {
             return new ForwardingRequest(new RequestView(request, version(), object, null)) {
                 @Override
                 public String name() {
@@ -96,7 +96,7 @@ public final class Owners {
     List<Owner> of(PolicyRequest request) {
         ObjectNode object = Objects.requireNonNullElseGet(request.object(request.requestVersion()), Json::object);
         String user = request.userInfo().path("username").asString("");
-        Optional<Owner> parent = controller(object, request.namespace(), each -> !checksUser || each.is(user));
+        Optional<Owner> parent = controller(object, request.namespace(), each -> !checksUser || each.matchesUser(user));
         if (parent.isEmpty()) {
             return List.of();
         }

@@ -80,7 +80,7 @@ public record PolicyException(
         spec.end();
         exception.check(spec);
         if (!errors.isEmpty()) {
-            throw manifest.rejected(errors.inOneLine());
+            throw manifest.rejection(errors.inOneLine());
         }
         return exception;
     }
@@ -149,11 +149,11 @@ public record PolicyException(
         namespaces.forEach(each ->
                 Names.dns1123Label(each).forEach(reason -> errors.invalid(spec.at("namespaces"), each, reason)));
         names.stream()
-                .filter(each -> prefix(each).contains("*"))
+                .filter(each -> stripWildcard(each).contains("*"))
                 .forEach(each -> errors.invalid(spec.at("names"), each, "may only contain * at the end"));
     }
 
-    private static String prefix(String name) {
+    private static String stripWildcard(String name) {
         return name.endsWith("*") ? name.substring(0, name.length() - 1) : name;
     }
 
@@ -161,7 +161,7 @@ public record PolicyException(
         return coversNamespace(request, now)
                 && (kinds.isEmpty()
                         || kinds.contains(request.requestVersion().kind().kind()))
-                && (names.isEmpty() || hasName(name(request)))
+                && (names.isEmpty() || matchesName(name(request)))
                 && (objectSelector == null || objectSelector.matches(labels(request)));
     }
 
@@ -173,9 +173,9 @@ public record PolicyException(
                         || (request.hasNamespace() && namespaceSelector.matches(request.namespaceLabels())));
     }
 
-    private boolean hasName(String object) {
+    private boolean matchesName(String object) {
         return names.stream()
-                .anyMatch(each -> each.endsWith("*") ? object.startsWith(prefix(each)) : object.equals(each));
+                .anyMatch(each -> each.endsWith("*") ? object.startsWith(stripWildcard(each)) : object.equals(each));
     }
 
     /**
@@ -226,7 +226,7 @@ public record PolicyException(
             all.add(names.stream()
                     .map(each -> meta + ".name"
                             + (each.endsWith("*")
-                                    ? ".startsWith(" + Json.quote(prefix(each)) + ")"
+                                    ? ".startsWith(" + Json.quote(stripWildcard(each)) + ")"
                                     : " == " + Json.quote(each)))
                     .collect(Collectors.joining(" || ", "(", ")")));
         }

@@ -34,13 +34,13 @@ public final class PolicyExport {
                 throw new UnreadableManifestException(
                         bound, "is written in Java, so only the webhook service can evaluate it");
             }
-            if (PolicyObjects.is(object, PolicyObjects.MUTATING)
+            if (PolicyObjects.isKind(object, PolicyObjects.MUTATING)
                     && exceptions.stream()
                             .anyMatch(exception -> exception
                                     .policies()
                                     .contains(Meta.of(object).name()))) {
                 // A new object has no timestamp until it has been mutated.
-                throw each.rejected(
+                throw each.rejection(
                         "an exception to a mutating policy cannot expire in an API server; use the webhook service");
             }
             if (PolicyObjects.isPolicy(object)) {

@@ -41,13 +41,13 @@ public final class PolicyFiles {
                 .filter(policy -> !titles.contains(policy))
                 .findFirst()
                 .ifPresent(missing -> {
-                    throw each.rejected("it references the " + missing + ", which is not among the policies");
+                    throw each.rejection("it references the " + missing + ", which is not among the policies");
                 }));
         Map<String, Manifest> seen = new HashMap<>();
         for (Manifest each : all) {
             Manifest first = seen.putIfAbsent(each.title(), each);
             if (first != null) {
-                throw each.rejected(each.title() + " is also defined in " + first.file());
+                throw each.rejection(each.title() + " is also defined in " + first.file());
             }
         }
         return all;
@@ -71,7 +71,7 @@ public final class PolicyFiles {
             }
             return new Manifest(manifest.file(), manifest.line(), valid);
         } catch (ApiException e) {
-            throw manifest.rejected(e.message());
+            throw manifest.rejection(e.message());
         }
     }
 
@@ -82,11 +82,11 @@ public final class PolicyFiles {
                 || kind.kind().contains("AdmissionPolicy")
                 || kind.kind().equals(PolicyException.KIND.kind());
         if (isPolicyKind && !kind.equals(PolicyException.KIND)) {
-            throw manifest.rejected("unknown kind " + kind.kind() + " in " + kind.apiVersion()
+            throw manifest.rejection("unknown kind " + kind.kind() + " in " + kind.apiVersion()
                     + "; policies and bindings are in admissionregistration.k8s.io/v1, exceptions in davit.io/v1");
         }
         if (kind.group().endsWith("kyverno.io") || kind.group().endsWith("gatekeeper.sh")) {
-            throw manifest.rejected(kind.kind() + " of " + kind.apiVersion()
+            throw manifest.rejection(kind.kind() + " of " + kind.apiVersion()
                     + " is not evaluated here; write it as a ValidatingAdmissionPolicy");
         }
     }
@@ -102,7 +102,7 @@ public final class PolicyFiles {
                     .toList();
         }
         return Stream.of(PolicyObjects.VALIDATING, PolicyObjects.MUTATING)
-                .filter(kind -> PolicyObjects.is(manifest.object(), kind + PolicyObjects.BINDING))
+                .filter(kind -> PolicyObjects.isKind(manifest.object(), kind + PolicyObjects.BINDING))
                 .map(kind ->
                         kind + " " + manifest.object().at("/spec/policyName").asString(""))
                 .toList();

@@ -39,17 +39,17 @@ public final class PolicyObjects {
     private PolicyObjects() {}
 
     /** Returns whether the kind is a policy or a binding. */
-    public static boolean contain(GroupVersionKind kind) {
+    public static boolean isPolicyOrBinding(GroupVersionKind kind) {
         return kind.group().equals(GROUP)
                 && (kind.kind().startsWith(VALIDATING) || kind.kind().startsWith(MUTATING));
     }
 
     /** Returns whether an object is a validating or mutating policy. */
     public static boolean isPolicy(ObjectNode object) {
-        return is(object, VALIDATING) || is(object, MUTATING);
+        return isKind(object, VALIDATING) || isKind(object, MUTATING);
     }
 
-    public static boolean is(ObjectNode object, String kind) {
+    public static boolean isKind(ObjectNode object, String kind) {
         GroupVersionKind actual = Manifest.kindOf(object);
         return actual.group().equals(GROUP) && actual.kind().equals(kind);
     }
@@ -71,7 +71,7 @@ public final class PolicyObjects {
     }
 
     /** Returns the manifests plus a binding for each unbound policy. */
-    public static List<Manifest> allBound(Collection<Manifest> manifests, Action action) {
+    public static List<Manifest> withMissingBindings(Collection<Manifest> manifests, Action action) {
         return Stream.concat(manifests.stream(), missingBindings(manifests, action).stream())
                 .toList();
     }
@@ -82,12 +82,12 @@ public final class PolicyObjects {
         for (String kind : List.of(VALIDATING, MUTATING)) {
             Set<String> bound = manifests.stream()
                     .map(Manifest::object)
-                    .filter(each -> is(each, kind + BINDING))
+                    .filter(each -> isKind(each, kind + BINDING))
                     .map(each -> each.at("/spec/policyName").asString(""))
                     .collect(Collectors.toSet());
             for (Manifest each : manifests) {
                 String name = Meta.of(each.object()).name();
-                if (is(each.object(), kind) && !bound.contains(name)) {
+                if (isKind(each.object(), kind) && !bound.contains(name)) {
                     missing.add(new Manifest(each.file(), each.line(), binding(kind, name, action)));
                 }
             }

@@ -39,7 +39,7 @@ record PolicyOptions(
                     PolicyObjects.ALLOW_EXISTING_VIOLATIONS,
                     "must be true, false or any, not '" + existing + "'");
         }
-        if (!existing.equals("false") && PolicyObjects.is(policy.object(), PolicyObjects.MUTATING)) {
+        if (!existing.equals("false") && PolicyObjects.isKind(policy.object(), PolicyObjects.MUTATING)) {
             throw invalid(policy, PolicyObjects.ALLOW_EXISTING_VIOLATIONS, "is only for validating policies");
         }
         List<Workload> workloads = workloads(policy, annotations.getOrDefault(PolicyObjects.POD_TEMPLATES, "false"));
@@ -59,7 +59,7 @@ record PolicyOptions(
     static void requireNone(Manifest policy, String reason) {
         PolicyOptions options = of(policy, ImageVerifier.offline());
         if (options.signatures != null) {
-            throw policy.rejected("spec.verifyImages " + reason);
+            throw policy.rejection("spec.verifyImages " + reason);
         }
         if (!options.workloads.isEmpty()) {
             throw invalid(policy, PolicyObjects.POD_TEMPLATES, reason);
@@ -88,7 +88,11 @@ record PolicyOptions(
                         original.rules().stream(), workloads.stream().map(Workload::rule))
                 .toList();
         return new MatchConstraints(
-                rules, original.excluded(), original.equivalent(), original.namespaces(), original.objects());
+                rules,
+                original.excludeRules(),
+                original.matchEquivalent(),
+                original.namespaceSelector(),
+                original.objectSelector());
     }
 
     private static List<Workload> workloads(Manifest policy, String value) {
@@ -117,6 +121,6 @@ record PolicyOptions(
     }
 
     static RuntimeException invalid(Manifest policy, String annotation, String reason) {
-        return policy.rejected("the annotation " + annotation + " " + reason);
+        return policy.rejection("the annotation " + annotation + " " + reason);
     }
 }

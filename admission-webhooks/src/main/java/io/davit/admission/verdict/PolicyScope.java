@@ -16,8 +16,8 @@ import java.util.stream.Stream;
  *
  * @param templates the workloads to whose pod templates it also applies
  * @param conditions the expressions of the match conditions
- * @param rejects whether it can reject a request
- * @param rejectsErrors whether it rejects a request for which a match condition fails, unless that is exempt or a {@link Cleanup}
+ * @param canReject whether it can reject a request
+ * @param rejectsOnError whether it rejects a request for which a match condition fails, unless that is exempt or a {@link Cleanup}
  */
 public record PolicyScope(
         MatchConstraints policy,
@@ -25,20 +25,20 @@ public record PolicyScope(
         List<Template> templates,
         List<String> conditions,
         List<PolicyException> exceptions,
-        boolean rejects,
-        boolean rejectsErrors) {
+        boolean canReject,
+        boolean rejectsOnError) {
 
     /** @param path the JSON pointer to the pod template in the objects that the rule matches */
     public record Template(ResourceRule rule, String path) {}
 
     static Stream<PolicyScope> of(Validator validator, List<PolicyException> exceptions) {
         return switch (validator) {
-            case Validator.InCel cel -> of(cel.bound(), cel.options(), exceptions);
-            case Validator.InJava java ->
+            case Validator.CelValidator cel -> of(cel.boundPolicy(), cel.options(), exceptions);
+            case Validator.JavaValidator java ->
                 java.bindings().stream()
                         .map(binding -> new PolicyScope(
                                 java.constraints(),
-                                binding.constraint(),
+                                binding.matchResources(),
                                 List.of(),
                                 List.of(),
                                 exceptions,
@@ -52,15 +52,15 @@ public record PolicyScope(
         List<Template> templates = options.workloads().stream()
                 .map(each -> new Template(each.rule(), each.template().toString()))
                 .toList();
-        List<String> conditions = policy.conditions().stream()
+        List<String> conditions = policy.matchConditions().stream()
                 .map(each -> each instanceof PolicyExpression.Compiled compiled ? compiled.text() : "true")
                 .toList();
-        boolean strict = !policy.ignoresFailures() && policy.params() == null && !options.allowsExistingViolations();
+        boolean strict = !policy.ignoresFailures() && policy.paramKind() == null && !options.allowsExistingViolations();
         return bound.bindings().stream().map(binding -> {
             boolean rejects = policy instanceof MutatingPolicy ? !policy.ignoresFailures() : denies(binding);
             return new PolicyScope(
-                    policy.constraint(),
-                    binding.constraint(),
+                    policy.matchConstraints(),
+                    binding.matchResources(),
                     templates,
                     conditions,
                     exceptions,
@@ -70,7 +70,7 @@ public record PolicyScope(
     }
 
     private static boolean denies(PolicyBinding binding) {
-        return binding.actions().contains(Action.Deny.name());
+        return binding.validationActions().contains(Action.Deny.name());
     }
 
     /** Returns the rules of the policy and of its templates. */
@@ -80,20 +80,20 @@ public record PolicyScope(
     }
 
     /** Returns what the namespace selectors require of the namespace's name. */
-    public List<Requirement> namespaceName() {
-        return namespaces()
+    public List<Requirement> namespaceNameRequirements() {
+        return namespaceRequirements()
                 .filter(each -> each.key().equals(Selectors.NAMESPACE_NAME))
                 .toList();
     }
 
     /** Returns what the namespace selectors require of the namespace's other labels. */
-    public List<Requirement> namespaceLabels() {
-        return namespaces()
+    public List<Requirement> namespaceLabelRequirements() {
+        return namespaceRequirements()
                 .filter(each -> !each.key().equals(Selectors.NAMESPACE_NAME))
                 .toList();
     }
 
-    private Stream<Requirement> namespaces() {
-        return Stream.of(policy, binding).flatMap(each -> each.namespaces().requirements().stream());
+    private Stream<Requirement> namespaceRequirements() {
+        return Stream.of(policy, binding).flatMap(each -> each.namespaceSelector().requirements().stream());
     }
 }

@@ -67,22 +67,23 @@ public final class PolicySet {
                 .map(Lookups::withPlaceholders)
                 .map(Manifest::object)
                 .toList();
-        List<BoundPolicy<ValidatingPolicy>> inCel = bound(objects, PolicyObjects.VALIDATING, ValidatingPolicy::of);
+        List<BoundPolicy<ValidatingPolicy>> inCel =
+                bindPolicies(objects, PolicyObjects.VALIDATING, ValidatingPolicy::of);
         Map<String, PolicyOptions> options = options(manifests, PolicyObjects.VALIDATING, images);
-        inCel.forEach(each -> validators.add(
-                Validator.InCel.of(each, options.getOrDefault(each.policy().name(), PolicyOptions.NONE))));
+        inCel.forEach(each -> validators.add(Validator.CelValidator.of(
+                each, options.getOrDefault(each.policy().name(), PolicyOptions.NONE))));
         Map<String, List<PolicyBinding>> bindings = bindings(objects, PolicyObjects.VALIDATING);
         // A CEL policy overrides a Java policy of the same name.
         inCel.forEach(each -> bindings.remove(each.policy().name()));
         for (JavaPolicy each : java) {
             List<PolicyBinding> policyBindings = bindings.get(each.name());
             if (policyBindings != null) {
-                validators.add(Validator.InJava.of(each, policyBindings));
+                validators.add(Validator.JavaValidator.of(each, policyBindings));
             }
         }
         validators.sort(Comparator.comparing(Validator::name));
         Map<String, PolicyOptions> ofMutators = options(manifests, PolicyObjects.MUTATING, images);
-        mutators = bound(objects, PolicyObjects.MUTATING, MutatingPolicy::of).stream()
+        mutators = bindPolicies(objects, PolicyObjects.MUTATING, MutatingPolicy::of).stream()
                 .map(each ->
                         new Mutator(each, ofMutators.getOrDefault(each.policy().name(), PolicyOptions.NONE)))
                 .collect(Collectors.toCollection(ArrayList::new));
@@ -144,7 +145,7 @@ public final class PolicySet {
             Collection<Manifest> manifests, String kind, ImageVerifier images) {
         Map<String, PolicyOptions> options = new HashMap<>();
         for (Manifest each : manifests) {
-            if (PolicyObjects.is(each.object(), kind)) {
+            if (PolicyObjects.isKind(each.object(), kind)) {
                 options.put(Meta.of(each.object()).name(), PolicyOptions.of(each, images));
             }
         }
@@ -152,11 +153,11 @@ public final class PolicySet {
     }
 
     /** Returns the bound policies sorted by name, which is the API server's evaluation order. */
-    private static <P extends Policy> List<BoundPolicy<P>> bound(
+    private static <P extends Policy> List<BoundPolicy<P>> bindPolicies(
             List<ObjectNode> objects, String kind, Function<ObjectNode, P> reader) {
         Map<String, List<PolicyBinding>> bindings = bindings(objects, kind);
         return objects.stream()
-                .filter(each -> PolicyObjects.is(each, kind)
+                .filter(each -> PolicyObjects.isKind(each, kind)
                         && bindings.containsKey(Meta.of(each).name()))
                 .map(reader)
                 .sorted(Comparator.comparing(Policy::name))
@@ -166,10 +167,10 @@ public final class PolicySet {
 
     private static Map<String, List<PolicyBinding>> bindings(List<ObjectNode> objects, String kind) {
         return objects.stream()
-                .filter(each -> PolicyObjects.is(each, kind + PolicyObjects.BINDING))
+                .filter(each -> PolicyObjects.isKind(each, kind + PolicyObjects.BINDING))
                 .map(PolicyBinding::of)
                 .sorted(Comparator.comparing(PolicyBinding::name))
-                .collect(Collectors.groupingBy(PolicyBinding::policy, HashMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(PolicyBinding::policyName, HashMap::new, Collectors.toList()));
     }
 
     /** Evaluates the validating policies that match a request, in order of name. */
@@ -197,7 +198,7 @@ public final class PolicySet {
                 if (!violations.isEmpty()) {
                     ExistingViolations existing = new ExistingViolations(validator, request, params);
                     violations = existing.tolerate(violations);
-                    exception = exception(
+                    exception = findException(
                             validator.name(),
                             request,
                             subject,
@@ -218,13 +219,13 @@ public final class PolicySet {
      * Returns the name of the exception that exempts a request from a policy, or an empty string. A pod template is
      * exempt if its workload or its pods are, and an object is exempt if one of its {@link Owners} is.
      */
-    public String exception(String policy, PolicyRequest request, PolicyRequest subject) {
-        return exception(policy, request, subject, Owners.Owner::current);
+    public String findException(String policy, PolicyRequest request, PolicyRequest subject) {
+        return findException(policy, request, subject, Owners.Owner::current);
     }
 
-    private String exception(
+    private String findException(
             String policy, PolicyRequest request, PolicyRequest subject, Predicate<Owners.Owner> passesOn) {
-        for (PolicyException each : exceptionsFrom(policy)) {
+        for (PolicyException each : exceptionsFor(policy)) {
             Instant now = clock.instant();
             if (each.coversNamespace(request, now)
                     && (each.covers(request, now)
@@ -238,26 +239,26 @@ public final class PolicySet {
     }
 
     private boolean covers(PolicyException exception, Owners.Owner owner, PolicyRequest request) {
-        PolicyRequest workload = owner.creation(request);
+        PolicyRequest workload = owner.createRequest(request);
         return exception.covers(workload, clock.instant())
-                || Stream.ofNullable(owner.workload().podCreation(workload))
+                || Stream.ofNullable(owner.workload().podCreateRequest(workload))
                         .anyMatch(pod -> exception.covers(pod, clock.instant()));
     }
 
-    private List<PolicyException> exceptionsFrom(String policy) {
+    private List<PolicyException> exceptionsFor(String policy) {
         return exceptions.getOrDefault(policy, List.of());
     }
 
     public List<PolicyScope> validatingScopes() {
         return validators.stream()
-                .flatMap(each -> PolicyScope.of(each, exceptionsFrom(each.name())))
+                .flatMap(each -> PolicyScope.of(each, exceptionsFor(each.name())))
                 .toList();
     }
 
     public List<PolicyScope> mutatingScopes(Predicate<Mutator> selected) {
         return mutators.stream()
                 .filter(selected)
-                .flatMap(each -> PolicyScope.of(each.bound(), each.options(), exceptionsFrom(each.name())))
+                .flatMap(each -> PolicyScope.of(each.boundPolicy(), each.options(), exceptionsFor(each.name())))
                 .toList();
     }
 
@@ -278,12 +279,12 @@ public final class PolicySet {
     }
 
     /** Returns the mutating policies, in invocation order. */
-    public List<Mutator> mutating() {
+    public List<Mutator> mutatingPolicies() {
         return Collections.unmodifiableList(mutators);
     }
 
     /** Returns the names of the policies that verify image signatures. */
-    public List<String> verifyingImages() {
+    public List<String> imagePolicyNames() {
         return validators.stream()
                 .filter(each -> each.options().signatures() != null)
                 .map(Validator::name)
@@ -310,36 +311,36 @@ public final class PolicySet {
     /** Returns the disjoint sets of additional cluster objects that the policies read. */
     public Set<RequiredObjects> requiredObjects() {
         Set<RequiredObjects> required = new LinkedHashSet<>(List.of(new RequiredObjects(KnownObjects.NAMESPACE, "")));
-        required.addAll(reads());
+        required.addAll(referencedObjects());
         Set<RequiredObjects> all = Set.copyOf(required);
         required.removeIf(each -> !each.namespace().isEmpty() && all.contains(new RequiredObjects(each.kind(), "")));
         return required;
     }
 
     /** Returns the parameters and lookups of the policies, which may overlap. */
-    public Set<RequiredObjects> reads() {
+    public Set<RequiredObjects> referencedObjects() {
         Set<RequiredObjects> required = new LinkedHashSet<>();
         for (Validator validator : validators) {
             switch (validator) {
-                case Validator.InCel cel -> {
-                    addParams(cel.bound(), required);
-                    cel.options().lookups().byName().values().forEach(each -> required.add(each.required()));
+                case Validator.CelValidator cel -> {
+                    addParams(cel.boundPolicy(), required);
+                    cel.options().lookups().byName().values().forEach(each -> required.add(each.requiredObjects()));
                 }
-                case Validator.InJava java ->
+                case Validator.JavaValidator java ->
                     java.policy().reads().forEach(kind -> required.add(new RequiredObjects(kind, "")));
             }
         }
         for (Mutator mutator : mutators) {
-            addParams(mutator.bound(), required);
-            mutator.options().lookups().byName().values().forEach(each -> required.add(each.required()));
+            addParams(mutator.boundPolicy(), required);
+            mutator.options().lookups().byName().values().forEach(each -> required.add(each.requiredObjects()));
         }
         return required;
     }
 
     private void addParams(BoundPolicy<?> bound, Set<RequiredObjects> required) {
-        ParamKind kind = bound.policy().params();
+        ParamKind kind = bound.policy().paramKind();
         for (PolicyBinding binding : bound.bindings()) {
-            ParamReference reference = binding.params();
+            ParamReference reference = binding.paramRef();
             if (kind != null
                     && reference != null
                     && !ParamResolver.isSupplied(suppliedObjects, kind.kind(), reference)) {

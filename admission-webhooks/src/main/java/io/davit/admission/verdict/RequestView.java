@@ -14,14 +14,15 @@ final class RequestView extends ForwardingRequest {
 
     private final MatchedVersion requestVersion;
     private final ObjectNode object;
-    private final @Nullable ObjectNode old;
+    private final @Nullable ObjectNode oldObject;
 
-    /** @param old null for a create request */
-    RequestView(PolicyRequest request, MatchedVersion requestVersion, ObjectNode object, @Nullable ObjectNode old) {
+    /** @param oldObject null for a create request */
+    RequestView(
+            PolicyRequest request, MatchedVersion requestVersion, ObjectNode object, @Nullable ObjectNode oldObject) {
         super(request);
         this.requestVersion = requestVersion;
         this.object = object;
-        this.old = old;
+        this.oldObject = oldObject;
     }
 
     /** Returns the request that would create an object of the same resource. */
@@ -36,7 +37,7 @@ final class RequestView extends ForwardingRequest {
 
     @Override
     public String operation() {
-        return old == null ? "CREATE" : "UPDATE";
+        return oldObject == null ? "CREATE" : "UPDATE";
     }
 
     @Override
@@ -51,7 +52,7 @@ final class RequestView extends ForwardingRequest {
 
     @Override
     public String subresource() {
-        return old == null ? "" : super.subresource();
+        return oldObject == null ? "" : super.subresource();
     }
 
     @Override
@@ -66,7 +67,7 @@ final class RequestView extends ForwardingRequest {
 
     @Override
     public @Nullable Map<String, String> oldLabels() {
-        return old == null ? null : Meta.of(old).labels();
+        return oldObject == null ? null : Meta.of(oldObject).labels();
     }
 
     @Override
@@ -76,7 +77,7 @@ final class RequestView extends ForwardingRequest {
 
     @Override
     public @Nullable ObjectNode oldObject(MatchedVersion version) {
-        return old;
+        return oldObject;
     }
 
     @Override

@@ -10,10 +10,14 @@ import java.util.Map;
  * @param violations empty if the request passes
  * @param exception the name of the exception that exempts the violations or skips the mutation; empty if there is none
  * @param annotations the policy's audit annotations, by key
- * @param nanos the evaluation time
+ * @param durationNanos the evaluation time
  */
 public record Result(
-        String policy, List<Violation> violations, String exception, Map<String, String> annotations, long nanos) {
+        String policy,
+        List<Violation> violations,
+        String exception,
+        Map<String, String> annotations,
+        long durationNanos) {
 
     /** A failed validation. */
     public record Violation(Action action, String message, Reason reason) {}
@@ -40,14 +44,14 @@ public record Result(
         if (violations.isEmpty()) {
             return Outcome.ALLOW;
         }
-        return has(Action.Deny) ? Outcome.DENY : has(Action.Warn) ? Outcome.WARN : Outcome.AUDIT;
+        return hasAction(Action.Deny) ? Outcome.DENY : hasAction(Action.Warn) ? Outcome.WARN : Outcome.AUDIT;
     }
 
     public boolean isAudited() {
-        return !nonExemptViolations().isEmpty() && has(Action.Audit);
+        return !nonExemptViolations().isEmpty() && hasAction(Action.Audit);
     }
 
-    private boolean has(Action action) {
+    private boolean hasAction(Action action) {
         return violations.stream().anyMatch(each -> each.action() == action);
     }
 

@@ -128,7 +128,7 @@ public final class ReviewedRequest implements PolicyRequest {
      * Returns whether the objects are in the version that a policy expects. A policy that matches the originally
      * requested version receives it in a separate review.
      */
-    public boolean isFor(MatchConstraints constraints) {
+    public boolean hasExpectedVersion(MatchConstraints constraints) {
         return sentVersion.equals(requestVersion) || sentVersion.equals(constraints.match(this));
     }
 
@@ -149,17 +149,17 @@ public final class ReviewedRequest implements PolicyRequest {
     }
 
     /** Returns whether an API server is waiting for the result. */
-    boolean isAwaited() {
+    boolean isLiveRequest() {
         return request.has("uid");
     }
 
     /** Returns the {@link System#nanoTime()} until which policies may wait for other services. */
     long deadline() {
-        return receivedAt + (isAwaited() ? REVIEW_TIMEOUT : SCAN_TIMEOUT).toNanos();
+        return receivedAt + (isLiveRequest() ? REVIEW_TIMEOUT : SCAN_TIMEOUT).toNanos();
     }
 
     /** Replaces the request's object with a mutated one. */
-    public void replace(ObjectNode changed) {
+    public void replaceObject(ObjectNode changed) {
         object = changed;
         namespaceLabels = null;
     }

@@ -17,7 +17,7 @@ final class ScaleGap {
 
     /** Returns a warning if the object is such a policy. */
     static Optional<String> of(ObjectNode policy) {
-        if (!PolicyObjects.is(policy, PolicyObjects.VALIDATING)
+        if (!PolicyObjects.isKind(policy, PolicyObjects.VALIDATING)
                 || !REPLICAS.matcher(policy.path("spec").toString()).find()) {
             return Optional.empty();
         }

@@ -50,29 +50,29 @@ sealed interface Validator {
     }
 
     /** @param constraints the policy's own, and those of the workloads whose templates it checks */
-    record InCel(BoundPolicy<ValidatingPolicy> bound, PolicyOptions options, MatchConstraints constraints)
+    record CelValidator(BoundPolicy<ValidatingPolicy> boundPolicy, PolicyOptions options, MatchConstraints constraints)
             implements Validator {
 
-        static InCel of(BoundPolicy<ValidatingPolicy> bound, PolicyOptions options) {
+        static CelValidator of(BoundPolicy<ValidatingPolicy> bound, PolicyOptions options) {
             ValidatingPolicy policy = bound.policy();
-            return new InCel(
+            return new CelValidator(
                     new BoundPolicy<>(
                             policy.withVariables(options.bindVariables(policy.variables())), bound.bindings()),
                     options,
-                    options.withWorkloads(policy.constraint()));
+                    options.withWorkloads(policy.matchConstraints()));
         }
 
         @Override
         public String name() {
-            return bound.policy().name();
+            return boundPolicy.policy().name();
         }
 
         @Override
         public PolicyRequest subject(PolicyRequest request) {
             for (int i = 0; i < options.workloads().size(); i++) {
-                PolicyRequest pod = options.workloads().get(i).podCreation(request);
+                PolicyRequest pod = options.workloads().get(i).podCreateRequest(request);
                 if (pod != null) {
-                    return bound.policy().constraint().match(request) == null ? pod : request;
+                    return boundPolicy.policy().matchConstraints().match(request) == null ? pod : request;
                 }
             }
             return request;
@@ -81,7 +81,7 @@ sealed interface Validator {
         @Override
         public @Nullable RawResult evaluate(PolicyRequest request, ParamResolver resolver) {
             ValidationResults results = ValidationResults.withLazyMessages(
-                    List.of(bound), options.withVariables(request, resolver), resolver);
+                    List.of(boundPolicy), options.withVariables(request, resolver), resolver);
             if (results.rejections().isEmpty()
                     && results.warnings().isEmpty()
                     && results.annotations().isEmpty()) {
@@ -98,7 +98,7 @@ sealed interface Validator {
                     .forEach(each -> violations.add(new Violation(Action.Audit, each.reason(), Reason.INVALID)));
             Map<String, String> annotations = new LinkedHashMap<>();
             results.annotations().forEach(each -> annotations.put(each.key(), each.value()));
-            annotations.remove(ValidationResults.FAILURE);
+            annotations.remove(ValidationResults.VALIDATION_FAILURE_ANNOTATION);
             return new RawResult(violations, annotations);
         }
 
@@ -107,17 +107,18 @@ sealed interface Validator {
             if (!rejection.explanation().endsWith(KnownObjects.OVER_BUDGET)) {
                 return List.of(Action.Deny);
             }
-            return bound.bindings().stream()
+            return boundPolicy.bindings().stream()
                     .filter(binding -> binding.name().equals(rejection.binding()))
-                    .flatMap(binding -> binding.actions().stream())
+                    .flatMap(binding -> binding.validationActions().stream())
                     .map(Action::valueOf)
                     .toList();
         }
     }
 
-    record InJava(JavaPolicy policy, MatchConstraints constraints, List<PolicyBinding> bindings) implements Validator {
+    record JavaValidator(JavaPolicy policy, MatchConstraints constraints, List<PolicyBinding> bindings)
+            implements Validator {
 
-        static InJava of(JavaPolicy policy, List<PolicyBinding> bindings) {
+        static JavaValidator of(JavaPolicy policy, List<PolicyBinding> bindings) {
             GroupVersionResource resource = policy.resource();
             ResourceRule rule = new ResourceRule(
                     List.of("CREATE", "UPDATE"),
@@ -127,7 +128,7 @@ sealed interface Validator {
                     "*",
                     List.of());
             LabelSelector all = LabelSelector.everything();
-            return new InJava(policy, new MatchConstraints(List.of(rule), List.of(), true, all, all), bindings);
+            return new JavaValidator(policy, new MatchConstraints(List.of(rule), List.of(), true, all, all), bindings);
         }
 
         @Override
@@ -148,8 +149,8 @@ sealed interface Validator {
                 return null;
             }
             List<Action> actions = bindings.stream()
-                    .filter(binding -> binding.constraint().match(request) != null)
-                    .flatMap(binding -> binding.actions().stream())
+                    .filter(binding -> binding.matchResources().match(request) != null)
+                    .flatMap(binding -> binding.validationActions().stream())
                     .distinct()
                     .map(Action::valueOf)
                     .toList();

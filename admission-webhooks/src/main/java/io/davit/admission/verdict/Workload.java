@@ -82,7 +82,7 @@ enum Workload {
      * template of this resource. The pod has the workload's name, and the defaults that only pods get.
      */
     @Nullable
-    PolicyRequest podCreation(PolicyRequest request) {
+    PolicyRequest podCreateRequest(PolicyRequest request) {
         if (!request.requestVersion().resource().equals(resource)
                 || !request.subresource().isEmpty()) {
             return null;

@@ -18,7 +18,7 @@ record NamespacePartition(List<List<Requirement>> parts, Set<List<Requirement>> 
 
     private static final int MAX_PARTS = 12;
 
-    static NamespacePartition by(List<List<Requirement>> selectors) {
+    static NamespacePartition bySelectors(List<List<Requirement>> selectors) {
         List<List<Requirement>> parts = List.of(List.of());
         Set<List<Requirement>> used = new HashSet<>();
         for (List<Requirement> selector : selectors) {

@@ -28,7 +28,7 @@ final class PolicyMeters {
 
     void add(Result result, Result.Outcome outcome) {
         timers.computeIfAbsent(new Series(result.policy(), outcome), this::timer)
-                .record(result.nanos(), TimeUnit.NANOSECONDS);
+                .record(result.durationNanos(), TimeUnit.NANOSECONDS);
     }
 
     private Timer timer(Series series) {

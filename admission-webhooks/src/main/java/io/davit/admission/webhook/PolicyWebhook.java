@@ -118,14 +118,14 @@ public final class PolicyWebhook implements ReviewEndpoint {
     }
 
     private boolean invokes(Mutator mutator) {
-        return !isReinvoked() || mutator.bound().policy().reinvokeIfNeeded();
+        return !isReinvoked() || mutator.boundPolicy().policy().reinvokeIfNeeded();
     }
 
     private List<Result> evaluate(ReviewedRequest request) {
         return mutates()
                 ? MutatingPolicyChain.applyOnce(
                         policies.get(), request, lookups.known(), lookups.types(), this::invokes)
-                : policies.get().validate(request, lookups.known(), request::isFor);
+                : policies.get().validate(request, lookups.known(), request::hasExpectedVersion);
     }
 
     @Override

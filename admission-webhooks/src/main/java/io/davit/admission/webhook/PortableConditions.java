@@ -31,7 +31,7 @@ final class PortableConditions {
     private static final Pattern CALL = Pattern.compile("(\\w+)\\s*\\(");
 
     /** Escapes, comments, comprehensions with two variables, and variables that webhooks lack. */
-    private static final Pattern UNSUPPORTED = Pattern.compile(
+    private static final Pattern UNSUPPORTED_SYNTAX = Pattern.compile(
             "[\\\\`]|//|\\(\\s*\\w+\\s*,\\s*\\w+\\s*,|\\b(params|variables|authorizer|namespaceObject)\\b");
 
     private static final String MAY_BE_CLEANUP = and(
@@ -42,7 +42,7 @@ final class PortableConditions {
                     "object.metadata.?ownerReferences != oldObject.metadata.?ownerReferences"));
 
     /** The conditions of the built-in policies, which never fail. */
-    private static final Set<String> BUILT_IN = BuiltInPolicies.manifestsFor(
+    private static final Set<String> BUILT_IN_CONDITIONS = BuiltInPolicies.manifestsFor(
                     BuiltInPolicies.names().stream().collect(Collectors.toMap(name -> name, name -> Action.Deny)),
                     Map.of())
             .stream()
@@ -58,17 +58,17 @@ final class PortableConditions {
             return TRUE;
         }
         String conditions = and(scope.conditions().stream().map(each -> "(" + each + ")"));
-        if (BUILT_IN.containsAll(scope.conditions())) {
+        if (BUILT_IN_CONDITIONS.containsAll(scope.conditions())) {
             return conditions;
         }
         String mayBeExempt = or(scope.exceptions().stream()
                 .map(each -> each.namespaces().isEmpty() ? TRUE : in(ScopeExpression.NAMESPACE, each.namespaces())));
-        return scope.rejectsErrors() ? or(mayBeExempt, MAY_BE_CLEANUP, conditions) : TRUE;
+        return scope.rejectsOnError() ? or(mayBeExempt, MAY_BE_CLEANUP, conditions) : TRUE;
     }
 
     private static boolean isPortable(String expression) {
         String code = STRING.matcher(expression).replaceAll("''");
-        if (expression.length() > MAX_LENGTH || UNSUPPORTED.matcher(code).find()) {
+        if (expression.length() > MAX_LENGTH || UNSUPPORTED_SYNTAX.matcher(code).find()) {
             return false;
         }
         Matcher calls = CALL.matcher(code);

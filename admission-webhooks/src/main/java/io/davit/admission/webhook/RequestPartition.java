@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 final class RequestPartition {
 
     /** No pod can be scheduled after a restart of all nodes until controllers have removed their taints. */
-    private static final String MAINTAINS_NODE = and(
+    private static final String IS_NODE_MAINTENANCE = and(
             "request.resource.resource == 'nodes'",
             "request.resource.group == ''",
             "request.operation == 'UPDATE'",
@@ -31,7 +31,7 @@ final class RequestPartition {
                     "'system:serviceaccounts:kube-system' in request.userInfo.?groups.orValue([])",
                     "request.userInfo.?username.orValue('') == 'system:kube-controller-manager'"));
 
-    private final List<PolicyScope> all;
+    private final List<PolicyScope> allScopes;
     private final List<PolicyScope> failClosedScopes;
     private final NamespacePartition namespaces;
     private final boolean mutates;
@@ -57,10 +57,10 @@ final class RequestPartition {
     }
 
     RequestPartition(List<PolicyScope> scopes, boolean mutates, boolean converted, Detail detail) {
-        this.all = scopes;
-        this.failClosedScopes = scopes.stream().filter(PolicyScope::rejects).toList();
-        this.namespaces = NamespacePartition.by(failClosedScopes.stream()
-                .map(PolicyScope::namespaceLabels)
+        this.allScopes = scopes;
+        this.failClosedScopes = scopes.stream().filter(PolicyScope::canReject).toList();
+        this.namespaces = NamespacePartition.bySelectors(failClosedScopes.stream()
+                .map(PolicyScope::namespaceLabelRequirements)
                 .distinct()
                 .toList());
         this.mutates = mutates;
@@ -69,18 +69,20 @@ final class RequestPartition {
     }
 
     List<Part> parts() {
-        String anyNamespace = closed(failClosedScopes.stream()
+        String anyNamespace = failClosedCondition(failClosedScopes.stream()
                 .map(each -> isSelective(each)
-                        ? claim(each, true).forClusterScope()
-                        : claim(each, each.namespaceLabels().isEmpty()).text()));
+                        ? partitionExpression(each, true).forClusterScope()
+                        : partitionExpression(
+                                        each, each.namespaceLabelRequirements().isEmpty())
+                                .text()));
         boolean divided = !namespaces.selectors().isEmpty();
         List<Part> parts = new ArrayList<>();
-        parts.add(
-                new Part("", FailurePolicy.Fail, failClosedScopes, List.of(), and(anyNamespace, isMutated(List.of()))));
+        parts.add(new Part(
+                "", FailurePolicy.Fail, failClosedScopes, List.of(), and(anyNamespace, mutationCondition(List.of()))));
         parts.add(new Part(
                 "open.",
                 FailurePolicy.Ignore,
-                all,
+                allScopes,
                 List.of(),
                 and(divided ? ScopeExpression.IS_CLUSTER_SCOPED : TRUE, not(anyNamespace))));
         if (divided) {
@@ -92,36 +94,44 @@ final class RequestPartition {
 
     private List<Part> subdivide(List<Requirement> part, String remaining) {
         List<PolicyScope> selecting = failClosedScopes.stream()
-                .filter(each -> isSelective(each) && NamespacePartition.overlap(part, each.namespaceLabels()))
+                .filter(each ->
+                        isSelective(each) && NamespacePartition.overlap(part, each.namespaceLabelRequirements()))
                 .toList();
-        String closed = or(selecting.stream().map(each -> claim(each, true).text()));
+        String closed = or(
+                selecting.stream().map(each -> partitionExpression(each, true).text()));
         String prefix = "ns-"
                 + UUID.nameUUIDFromBytes(part.toString().getBytes(StandardCharsets.UTF_8))
                         .toString()
                         .substring(0, 8) + ".";
         return List.of(
-                new Part(prefix, FailurePolicy.Fail, selecting, part, and(remaining, closed, isMutated(selecting))),
-                new Part("open." + prefix, FailurePolicy.Ignore, all, part, and(remaining, not(closed))));
+                new Part(
+                        prefix,
+                        FailurePolicy.Fail,
+                        selecting,
+                        part,
+                        and(remaining, closed, mutationCondition(selecting))),
+                new Part("open." + prefix, FailurePolicy.Ignore, allScopes, part, and(remaining, not(closed))));
     }
 
-    private static String closed(Stream<String> claims) {
-        return and(or(claims), not(MAINTAINS_NODE));
+    private static String failClosedCondition(Stream<String> claims) {
+        return and(or(claims), not(IS_NODE_MAINTENANCE));
     }
 
     private boolean isSelective(PolicyScope scope) {
-        return namespaces.selectors().contains(scope.namespaceLabels());
+        return namespaces.selectors().contains(scope.namespaceLabelRequirements());
     }
 
     /** Mutating webhooks are called in turn, so a part that depended on the object could match after another one did. */
-    private ScopeExpression claim(PolicyScope scope, boolean selectsNamespace) {
+    private ScopeExpression partitionExpression(PolicyScope scope, boolean selectsNamespace) {
         return mutates ? new ScopeExpression(scope, Detail.REQUEST, converted) : expression(scope, selectsNamespace);
     }
 
     /** Instead, a mutating webhook is skipped if no policy at all matches the object. */
-    private String isMutated(List<PolicyScope> selecting) {
+    private String mutationCondition(List<PolicyScope> selecting) {
         return mutates
-                ? or(all.stream()
-                        .map(each -> expression(each, each.namespaceLabels().isEmpty() || selecting.contains(each))
+                ? or(allScopes.stream()
+                        .map(each -> expression(
+                                        each, each.namespaceLabelRequirements().isEmpty() || selecting.contains(each))
                                 .text()))
                 : TRUE;
     }

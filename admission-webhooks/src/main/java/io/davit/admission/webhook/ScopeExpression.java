@@ -49,7 +49,7 @@ record ScopeExpression(PolicyScope scope, Detail detail, boolean converted) {
                 matches(scope.policy()),
                 matches(scope.binding()),
                 detail == Detail.CONDITIONS && !converted ? PortableConditions.of(scope) : TRUE);
-        String name = and(scope.namespaceName().stream().map(each -> meets(NAMESPACE, each)));
+        String name = and(scope.namespaceNameRequirements().stream().map(each -> matchesRequirement(NAMESPACE, each)));
         return and(or(NAMESPACE + " == ''", name), or(direct, templates()));
     }
 
@@ -58,17 +58,18 @@ record ScopeExpression(PolicyScope scope, Detail detail, boolean converted) {
         String labels = detail == Detail.REQUEST
                 ? TRUE
                 : selects(
-                        "(object != null && " + SUBRESOURCE + " == '' ? object : oldObject)", scope.namespaceLabels());
+                        "(object != null && " + SUBRESOURCE + " == '' ? object : oldObject)",
+                        scope.namespaceLabelRequirements());
         return and(IS_CLUSTER_SCOPED, text(), or(not(IS_NAMESPACE), labels));
     }
 
     private String matches(MatchConstraints constraints) {
-        List<Requirement> labels = constraints.objects().requirements();
+        List<Requirement> labels = constraints.objectSelector().requirements();
         return and(
                 constraints.rules().isEmpty()
                         ? TRUE
                         : or(constraints.rules().stream().map(this::covers)),
-                converted ? TRUE : not(or(constraints.excluded().stream().map(this::covers))),
+                converted ? TRUE : not(or(constraints.excludeRules().stream().map(this::covers))),
                 detail == Detail.REQUEST || labels.isEmpty()
                         ? TRUE
                         : or(Stream.of("object", "oldObject")
@@ -98,8 +99,10 @@ record ScopeExpression(PolicyScope scope, Detail detail, boolean converted) {
                 ? TRUE
                 : and(
                         or("oldObject == null", "object" + path + " != oldObject" + path),
-                        selects("object" + path, scope.policy().objects().requirements()),
-                        selects("object" + path, scope.binding().objects().requirements()));
+                        selects("object" + path, scope.policy().objectSelector().requirements()),
+                        selects(
+                                "object" + path,
+                                scope.binding().objectSelector().requirements()));
     }
 
     private String covers(ResourceRule rule) {
@@ -108,7 +111,7 @@ record ScopeExpression(PolicyScope scope, Detail detail, boolean converted) {
                 matchesAny("request.operation", rule.operations()),
                 converted ? TRUE : matchesAny("request.resource.group", rule.groups()),
                 converted ? TRUE : matchesAny("request.resource.version", rule.versions()),
-                rule.names().isEmpty() ? TRUE : in("request.?name.orValue('')", rule.names()),
+                rule.resourceNames().isEmpty() ? TRUE : in("request.?name.orValue('')", rule.resourceNames()),
                 switch (rule.scope()) {
                     case "Cluster" -> IS_CLUSTER_SCOPED;
                     case "Namespaced" -> not(IS_CLUSTER_SCOPED);
@@ -135,13 +138,13 @@ record ScopeExpression(PolicyScope scope, Detail detail, boolean converted) {
 
     private static String selects(String object, List<Requirement> requirements) {
         return and(requirements.stream()
-                .map(each -> meets(
+                .map(each -> matchesRequirement(
                         "%s.?metadata.?labels[?%s].orValue('%s')"
                                 .formatted(object, Json.quote(each.key()), Selectors.OTHER_VALUE),
                         each)));
     }
 
-    private static String meets(String label, Requirement requirement) {
+    private static String matchesRequirement(String label, Requirement requirement) {
         String positive = requirement.values().isEmpty()
                 ? label + " != '" + Selectors.OTHER_VALUE + "'"
                 : in(label, requirement.values());

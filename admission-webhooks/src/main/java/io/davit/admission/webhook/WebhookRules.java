@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 public final class WebhookRules {
 
     /** Access reviews, leader election Leases and the policies themselves, which wildcards would otherwise match. */
-    public static final Set<GroupResource> UNCHECKED = Stream.concat(
+    public static final Set<GroupResource> EXEMPT_RESOURCES = Stream.concat(
                     ExemptResources.all().stream(),
                     Stream.of(
                             new GroupResource("coordination.k8s.io", "leases"),
@@ -42,24 +42,24 @@ public final class WebhookRules {
             .collect(Collectors.toUnmodifiableSet());
 
     /** CEL accepts 100,000 characters. */
-    private static final int MAX_CONDITION = 90_000;
+    private static final int MAX_CONDITION_LENGTH = 90_000;
 
     /** The length of all conditions of a configuration, well below etcd's limit for an object. */
-    private static final int MAX_CONDITIONS = 600_000;
+    private static final int MAX_TOTAL_CONDITION_LENGTH = 600_000;
 
     private static final String NAME = "policies.admission.davit.io";
 
     /** Stands for the version in which a request was made. */
-    private static final String ORIGINAL = "";
+    private static final String REQUEST_VERSION = "";
 
     /**
      * Exempts nodes and the control plane, which must start regardless of policies. Controllers use service accounts,
      * so their pods are checked.
      */
-    private static final String NOT_OF_THE_SYSTEM = "!('system:nodes' in request.userInfo.?groups.orValue([]))"
+    private static final String NOT_SYSTEM_USER = "!('system:nodes' in request.userInfo.?groups.orValue([]))"
             + " && !(request.userInfo.?username.orValue('') in ['system:apiserver', 'system:kube-scheduler'])";
 
-    private static final String CONVERTED =
+    private static final String IS_CONVERTED =
             "request.kind.version != request.requestKind.version || request.kind.group != request.requestKind.group";
 
     private WebhookRules() {}
@@ -69,7 +69,7 @@ public final class WebhookRules {
             String prefix, List<PolicyScope> scopes, boolean mutates, FailurePolicy failurePolicy) {
         // An invalid version matches nothing, but would make the whole configuration invalid.
         List<String> versions = Stream.concat(
-                        Stream.of(ORIGINAL),
+                        Stream.of(REQUEST_VERSION),
                         scopes.stream()
                                 .flatMap(scope -> scope.rules().stream())
                                 .flatMap(rule -> rule.versions().stream())
@@ -78,19 +78,19 @@ public final class WebhookRules {
                 .sorted()
                 .toList();
         List<ValidatingWebhook> entries = new ArrayList<>();
-        int remaining = MAX_CONDITIONS;
+        int remaining = MAX_TOTAL_CONDITION_LENGTH;
         for (String version : versions) {
             List<PolicyScope> matching = scopes.stream()
                     .filter(scope -> !rules(scope, version).isEmpty())
                     .toList();
             List<Part> parts =
-                    failurePolicy == FailurePolicy.Fail && matching.stream().anyMatch(PolicyScope::rejects)
-                            ? partition(matching, mutates, !version.equals(ORIGINAL), remaining)
+                    failurePolicy == FailurePolicy.Fail && matching.stream().anyMatch(PolicyScope::canReject)
+                            ? partition(matching, mutates, !version.equals(REQUEST_VERSION), remaining)
                             : List.of(Part.singlePart(FailurePolicy.Ignore, matching));
-            remaining -= lengths(parts).sum();
+            remaining -= conditionLengths(parts).sum();
             parts.stream()
                     .filter(part -> !part.scopes().isEmpty())
-                    .forEach(part -> entries.add(entry(prefix, version, part)));
+                    .forEach(part -> entries.add(webhook(prefix, version, part)));
         }
         return entries;
     }
@@ -99,30 +99,30 @@ public final class WebhookRules {
     private static List<Part> partition(List<PolicyScope> scopes, boolean mutates, boolean converted, int remaining) {
         return Stream.of(Detail.CONDITIONS, Detail.OBJECT_LABELS, Detail.REQUEST)
                 .map(detail -> new RequestPartition(scopes, mutates, converted, detail).parts())
-                .filter(parts ->
-                        lengths(parts).sum() <= remaining && lengths(parts).allMatch(each -> each <= MAX_CONDITION))
+                .filter(parts -> conditionLengths(parts).sum() <= remaining
+                        && conditionLengths(parts).allMatch(each -> each <= MAX_CONDITION_LENGTH))
                 .findFirst()
                 .orElse(List.of(Part.singlePart(FailurePolicy.Fail, scopes)));
     }
 
-    private static IntStream lengths(List<Part> parts) {
+    private static IntStream conditionLengths(List<Part> parts) {
         return parts.stream().mapToInt(part -> part.condition().length());
     }
 
     private static List<RuleWithOperations> rules(PolicyScope scope, String version) {
-        return version.equals(ORIGINAL)
+        return version.equals(REQUEST_VERSION)
                 ? scope.rules().stream()
                         .map(rule -> rule(rule, rule.versions()))
                         .toList()
                 : scope.rules().stream()
-                        .filter(rule ->
-                                scope.policy().equivalent() && rule.versions().contains(version))
+                        .filter(rule -> scope.policy().matchEquivalent()
+                                && rule.versions().contains(version))
                         .map(rule -> rule(rule, List.of(version)))
                         .toList();
     }
 
-    private static ValidatingWebhook entry(String prefix, String version, Part part) {
-        boolean converted = !version.equals(ORIGINAL);
+    private static ValidatingWebhook webhook(String prefix, String version, Part part) {
+        boolean converted = !version.equals(REQUEST_VERSION);
         ValidatingWebhookBuilder entry = new ValidatingWebhookBuilder()
                 .withName(part.prefix() + (converted ? version + "." : "") + prefix + NAME)
                 .withRules(part.scopes().stream()
@@ -138,14 +138,14 @@ public final class WebhookRules {
                         .toList())
                 .endNamespaceSelector();
         if (converted) {
-            entry.addToMatchConditions(new MatchCondition(CONVERTED, "is-converted"));
+            entry.addToMatchConditions(new MatchCondition(IS_CONVERTED, "is-converted"));
         }
         entry.addToMatchConditions(
-                new MatchCondition(NOT_OF_THE_SYSTEM, "is-not-of-the-system"),
-                new MatchCondition(notVital(), "is-not-vital"));
+                new MatchCondition(NOT_SYSTEM_USER, "is-not-of-the-system"),
+                new MatchCondition(notExemptCondition(), "is-not-vital"));
         if (!part.condition().equals(Expressions.TRUE)) {
             // The API server evaluates every condition, even after a false one.
-            String shortcut = converted ? "(" + CONVERTED + ")" : Expressions.TRUE;
+            String shortcut = converted ? "(" + IS_CONVERTED + ")" : Expressions.TRUE;
             entry.addToMatchConditions(new MatchCondition(Expressions.and(shortcut, part.condition()), "is-in-scope"));
         }
         return entry.build();
@@ -158,8 +158,8 @@ public final class WebhookRules {
         return new LabelSelectorRequirement(requirement.key(), operator, requirement.values());
     }
 
-    private static String notVital() {
-        return UNCHECKED.stream()
+    private static String notExemptCondition() {
+        return EXEMPT_RESOURCES.stream()
                 .map(each -> "'" + each.group() + "/" + each.resource() + "'")
                 .sorted()
                 .collect(Collectors.joining(

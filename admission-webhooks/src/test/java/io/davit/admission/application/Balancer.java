@@ -17,7 +17,7 @@ final class Balancer implements AutoCloseable {
 
     private final ServerSocket server;
     private final List<Integer> ports = new CopyOnWriteArrayList<>();
-    private final Map<Socket, Integer> open = new ConcurrentHashMap<>();
+    private final Map<Socket, Integer> openConnections = new ConcurrentHashMap<>();
 
     /** @param address null for all of the machine's */
     Balancer(@Nullable InetAddress address) throws IOException {
@@ -38,9 +38,9 @@ final class Balancer implements AutoCloseable {
         ports.remove(Integer.valueOf(port));
     }
 
-    void cut(int port) {
+    void disconnect(int port) {
         remove(port);
-        open.forEach((socket, to) -> {
+        openConnections.forEach((socket, to) -> {
             if (to == port) {
                 close(socket);
             }
@@ -69,13 +69,13 @@ final class Balancer implements AutoCloseable {
                 Socket replica = new Socket(InetAddress.getLoopbackAddress(), port)) {
             client.setTcpNoDelay(true);
             replica.setTcpNoDelay(true);
-            open.put(client, port);
+            openConnections.put(client, port);
             Thread.ofVirtual().start(() -> copy(replica, client));
             copy(client, replica);
         } catch (IOException rejection) {
             // The client sees its connection end.
         } finally {
-            open.remove(client);
+            openConnections.remove(client);
         }
     }
 
@@ -99,6 +99,6 @@ final class Balancer implements AutoCloseable {
     @Override
     public void close() throws IOException {
         server.close();
-        open.keySet().forEach(Balancer::close);
+        openConnections.keySet().forEach(Balancer::close);
     }
 }

@@ -48,75 +48,76 @@ import org.junit.jupiter.api.io.TempDir;
 class BrokenClustersTest {
 
     private static final String KUBECONFIG = System.getProperty("davit.test.kubeconfig", "");
-    private static final String[] STRICT = {
+    private static final String[] FAIL_CLOSED_ARGS = {
         "--davit.admission.failure-policy=Fail",
         "--davit.admission.ready.image-tags=Deny",
         "--davit.admission.scan.enabled=false",
         "--davit.webhook.watchdog=true"
     };
 
-    private final String own = "guard-" + Long.toString(System.nanoTime(), 36);
-    private final String shop = own + "-shop";
+    private final String serviceNamespace = "guard-" + Long.toString(System.nanoTime(), 36);
+    private final String workloadNamespace = serviceNamespace + "-shop";
     private final Store store = MemoryStore.create();
     private final Keyring keyring = Cluster.keyring();
     private Cluster cluster =
             KUBECONFIG.isEmpty() ? Cluster.start(store, keyring, options -> options) : Cluster.of(Path.of(KUBECONFIG));
-    private final Installation installation = new Installation(cluster, own, own, "policies");
+    private final Installation installation = new Installation(cluster, serviceNamespace, serviceNamespace, "policies");
 
     BrokenClustersTest() throws IOException {
-        cluster.addNamespace(shop);
+        cluster.addNamespace(workloadNamespace);
     }
 
     @AfterEach
     void cleanUp() throws IOException {
         installation.close();
-        validating().delete();
+        webhookConfiguration().delete();
         cluster.client()
                 .admissionRegistration()
                 .v1()
                 .mutatingWebhookConfigurations()
-                .withName(own)
+                .withName(serviceNamespace)
                 .delete();
-        List.of(own, shop)
+        List.of(serviceNamespace, workloadNamespace)
                 .forEach(name -> cluster.client().namespaces().withName(name).delete());
         cluster.close();
     }
 
     @Test
     void recoversAfterAllNodesRestart() throws IOException {
-        Stream.of(installation.start(STRICT), installation.start(STRICT))
+        Stream.of(installation.start(FAIL_CLOSED_ARGS), installation.start(FAIL_CLOSED_ARGS))
                 .toList()
                 .forEach(installation::kill);
-        assertThat(deploy(shop, "nginx:1.29").message()).contains("failed calling webhook");
+        assertThat(deploy(workloadNamespace, "nginx:1.29").message()).contains("failed calling webhook");
         assertThat(deploy("kube-system", "network").isOk()).isTrue();
-        assertThat(deploy(own, "policies").isOk()).isTrue();
+        assertThat(deploy(serviceNamespace, "policies").isOk()).isTrue();
 
         // The network of pods is in a namespace that nobody has excluded.
-        installation.startWatchdog(cluster.config(own));
-        Cluster.await("the withdrawal", () -> deploy(shop, "network").isOk());
+        installation.startWatchdog(cluster.config(serviceNamespace));
+        Cluster.await(
+                "the withdrawal", () -> deploy(workloadNamespace, "network").isOk());
 
-        installation.start(STRICT);
+        installation.start(FAIL_CLOSED_ARGS);
         awaitEnforced();
     }
 
     @Test
     void unreachableReplicasStayUnregistered() throws Exception {
-        Replica replica = installation.start(STRICT);
-        installation.startWatchdog(cluster.config(own));
+        Replica replica = installation.start(FAIL_CLOSED_ARGS);
+        installation.startWatchdog(cluster.config(serviceNamespace));
         installation.isolate(replica);
-        Cluster.await("the withdrawal", () -> deploy(shop, "nginx").isOk());
+        Cluster.await("the withdrawal", () -> deploy(workloadNamespace, "nginx").isOk());
         Webhooks webhooks = replica.context().getBean(Webhooks.class);
         Cluster.await("the time", () -> webhooks.lastUnregistered().isPresent());
         Cluster.await("a trial", () -> webhooks.problem().orElse("").contains("the connectivity check failed"));
 
-        assertThat(deploy(shop, "nginx").isOk()).isTrue();
+        assertThat(deploy(workloadNamespace, "nginx").isOk()).isTrue();
         assertThat(replica.get("/actuator/prometheus")).contains("davit_webhook_registered 0.0");
 
         assertThat(replica.get("/actuator/prometheus"))
                 .containsPattern("davit_admission_unregistered_timestamp_seconds [1-9]");
         Cluster.await(
                 "the Event",
-                () -> cluster.client().v1().events().inNamespace(own).list().getItems().stream()
+                () -> cluster.client().v1().events().inNamespace(serviceNamespace).list().getItems().stream()
                         .anyMatch(each -> each.getReason().equals("WebhooksUnregistered")));
 
         installation.reconnect(replica);
@@ -125,21 +126,21 @@ class BrokenClustersTest {
 
     @Test
     void recoversFromCertificatesThatExpiredWhileDown() throws IOException {
-        installation.kill(installation.start(STRICT));
-        replaceIdentity(Clock.offset(Clock.systemUTC(), Duration.ofDays(-20 * 365)));
+        installation.kill(installation.start(FAIL_CLOSED_ARGS));
+        replaceCertificates(Clock.offset(Clock.systemUTC(), Duration.ofDays(-20 * 365)));
 
-        installation.start(STRICT);
+        installation.start(FAIL_CLOSED_ARGS);
 
         awaitEnforced();
     }
 
     @Test
     void recoversWhenTheCaIsReplaced() throws IOException {
-        List<Replica> replicas = List.of(installation.start(STRICT), installation.start(STRICT));
-        String bundle = replaceIdentity(Clock.systemUTC());
+        List<Replica> replicas = List.of(installation.start(FAIL_CLOSED_ARGS), installation.start(FAIL_CLOSED_ARGS));
+        String bundle = replaceCertificates(Clock.systemUTC());
         Cluster.await(
                 "trust in the new authority",
-                () -> validating().get().getWebhooks().stream()
+                () -> webhookConfiguration().get().getWebhooks().stream()
                         .allMatch(entry -> entry.getClientConfig().getCaBundle().equals(bundle)));
 
         for (Replica alone : replicas) {
@@ -151,37 +152,38 @@ class BrokenClustersTest {
 
     @Test
     void repairsARemovedOrEditedRegistration() throws IOException {
-        installation.start(STRICT);
-        validating().delete();
-        Cluster.await("the configuration", () -> validating().get() != null);
+        installation.start(FAIL_CLOSED_ARGS);
+        webhookConfiguration().delete();
+        Cluster.await("the configuration", () -> webhookConfiguration().get() != null);
         awaitEnforced();
 
-        validating().patch(PatchContext.of(PatchType.JSON), "[{\"op\":\"remove\",\"path\":\"/webhooks/0/rules\"}]");
+        webhookConfiguration()
+                .patch(PatchContext.of(PatchType.JSON), "[{\"op\":\"remove\",\"path\":\"/webhooks/0/rules\"}]");
         Cluster.await(
                 "the rules",
-                () -> validating().get().getWebhooks().stream()
+                () -> webhookConfiguration().get().getWebhooks().stream()
                         .noneMatch(entry -> entry.getRules().isEmpty()));
         awaitEnforced();
     }
 
     @Test
     void anUpgradeUnderLoadNeitherFailsNorSkipsAdmission(@TempDir Path directory) throws Exception {
-        List<Replica> old = List.of(installation.start(STRICT), installation.start(STRICT));
-        Files.writeString(directory.resolve("label.yaml"), Examples.LABELLING);
+        List<Replica> old = List.of(installation.start(FAIL_CLOSED_ARGS), installation.start(FAIL_CLOSED_ARGS));
+        Files.writeString(directory.resolve("label.yaml"), Examples.TEAM_LABEL_POLICY);
         AtomicBoolean upgrading = new AtomicBoolean(true);
         CompletableFuture<Set<String>> verdicts = CompletableFuture.supplyAsync(() -> {
             Set<String> seen = new TreeSet<>();
             while (upgrading.get()) {
-                seen.add("good: " + deploy(shop, "nginx:1.29").message());
-                seen.add("bad: " + deploy(shop, "nginx").code());
+                seen.add("good: " + deploy(workloadNamespace, "nginx:1.29").message());
+                seen.add("bad: " + deploy(workloadNamespace, "nginx").code());
             }
             return seen;
         });
         try {
             for (Replica replica : old) {
-                installation.start(
-                        Stream.concat(Stream.of(STRICT), Stream.of("--davit.admission.directory=" + directory))
-                                .toArray(String[]::new));
+                installation.start(Stream.concat(
+                                Stream.of(FAIL_CLOSED_ARGS), Stream.of("--davit.admission.directory=" + directory))
+                        .toArray(String[]::new));
                 installation.stop(replica);
             }
         } finally {
@@ -189,7 +191,10 @@ class BrokenClustersTest {
         }
 
         assertThat(verdicts.get()).containsExactly("bad: 422", "good: ");
-        assertThat(deploy(shop, "nginx:1.29").body().at("/metadata/labels/team").asString())
+        assertThat(deploy(workloadNamespace, "nginx:1.29")
+                        .body()
+                        .at("/metadata/labels/team")
+                        .asString())
                 .isEqualTo("unknown");
     }
 
@@ -205,7 +210,8 @@ class BrokenClustersTest {
                     resourceRules: [{apiGroups: ["*"], apiVersions: ["*"], operations: [CREATE], resources: ["*"]}]
                   validations: [{expression: "true"}]
                 """);
-        String[] arguments = Stream.concat(Stream.of(STRICT), Stream.of("--davit.admission.directory=" + directory))
+        String[] arguments = Stream.concat(
+                        Stream.of(FAIL_CLOSED_ARGS), Stream.of("--davit.admission.directory=" + directory))
                 .toArray(String[]::new);
         installation.kill(installation.start(arguments));
         cluster.close();
@@ -217,13 +223,13 @@ class BrokenClustersTest {
                         .v1()
                         .selfSubjectRulesReview()
                         .create(new SelfSubjectRulesReviewBuilder()
-                                .withNewSpec(shop)
+                                .withNewSpec(workloadNamespace)
                                 .build()))
                 .isNotNull();
         cluster.add("{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: leader, namespace: %s}}"
-                .formatted(shop));
+                .formatted(workloadNamespace));
         try (KubernetesClient node = new KubernetesClientBuilder()
-                .withConfig(new ConfigBuilder(cluster.config(shop))
+                .withConfig(new ConfigBuilder(cluster.config(workloadNamespace))
                         .withImpersonateUsername("system:node:one")
                         .withImpersonateGroups("system:nodes", "system:masters")
                         .build())
@@ -235,8 +241,8 @@ class BrokenClustersTest {
                             .build())
                     .create();
         }
-        assertThat(deploy(shop, "nginx:1.29").message()).contains("failed calling webhook");
-        try (Installation again = new Installation(cluster, own, own, "policies")) {
+        assertThat(deploy(workloadNamespace, "nginx:1.29").message()).contains("failed calling webhook");
+        try (Installation again = new Installation(cluster, serviceNamespace, serviceNamespace, "policies")) {
             again.start(arguments);
             awaitEnforced();
         }
@@ -244,35 +250,37 @@ class BrokenClustersTest {
 
     @Test
     void theLastReplicaUnregistersOnStop() throws IOException {
-        installation.stop(installation.start(STRICT));
-        assertThat(validating().get().getWebhooks()).isEmpty();
+        installation.stop(installation.start(FAIL_CLOSED_ARGS));
+        assertThat(webhookConfiguration().get().getWebhooks()).isEmpty();
     }
 
     private void awaitEnforced() {
-        Cluster.await("a refusal", () -> deploy(shop, "nginx").message().endsWith("(image-tags)"));
-        Cluster.await("an admission", () -> deploy(shop, "nginx:1.29").isOk());
+        Cluster.await(
+                "a refusal", () -> deploy(workloadNamespace, "nginx").message().endsWith("(image-tags)"));
+        Cluster.await(
+                "an admission", () -> deploy(workloadNamespace, "nginx:1.29").isOk());
     }
 
     private Response deploy(String namespace, String image) {
         return cluster.dryRun(Examples.deployment(namespace, "web", image));
     }
 
-    private Resource<ValidatingWebhookConfiguration> validating() {
+    private Resource<ValidatingWebhookConfiguration> webhookConfiguration() {
         return cluster.client()
                 .admissionRegistration()
                 .v1()
                 .validatingWebhookConfigurations()
-                .withName(own);
+                .withName(serviceNamespace);
     }
 
     /** Answers the bundle of the new authority. */
-    private String replaceIdentity(Clock clock) {
+    private String replaceCertificates(Clock clock) {
         ServerIdentity identity =
-                ServerIdentity.create("other", HostNames.of(List.of("policies." + own + ".svc")), clock);
+                ServerIdentity.create("other", HostNames.of(List.of("policies." + serviceNamespace + ".svc")), clock);
         cluster.client()
                 .secrets()
-                .inNamespace(own)
-                .withName(own + "-webhook")
+                .inNamespace(serviceNamespace)
+                .withName(serviceNamespace + "-webhook")
                 .edit(secret -> new SecretBuilder(secret)
                         .withData(null)
                         .withStringData(identity.toPem())

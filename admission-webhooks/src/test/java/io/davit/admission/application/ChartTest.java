@@ -27,7 +27,7 @@ class ChartTest extends ChartContract {
         assertThat(ready.propertyNames()).containsExactlyElementsOf(BuiltInPolicies.names());
         assertThat(ready.propertyNames().stream()
                         .filter(name -> ready.path(name).asBoolean()))
-                .containsExactlyElementsOf(BuiltInPolicies.DEFAULTS);
+                .containsExactlyElementsOf(BuiltInPolicies.DEFAULT_POLICIES);
         assertThat(read("values.schema.json")
                         .at("/properties/policies/properties/ready/propertyNames/enum")
                         .valueStream()

@@ -53,7 +53,7 @@ final class Cluster implements AutoCloseable {
 
     private final Config config;
     private final KubernetesClient client;
-    private final Runnable end;
+    private final Runnable onClose;
     private final Map<GroupVersionKind, ServedResource> resources = new ConcurrentHashMap<>();
 
     /** What became of a request. */
@@ -68,10 +68,10 @@ final class Cluster implements AutoCloseable {
         }
     }
 
-    private Cluster(Config config, Runnable end) {
+    private Cluster(Config config, Runnable onClose) {
         this.config = config;
         this.client = new KubernetesClientBuilder().withConfig(config).build();
-        this.end = end;
+        this.onClose = onClose;
     }
 
     static Cluster start() {
@@ -83,7 +83,7 @@ final class Cluster implements AutoCloseable {
     }
 
     /** Logs all requests, with the objects of writes. */
-    static Cluster audited(Path log) {
+    static Cluster withAuditLog(Path log) {
         AuditPolicy policy = AuditPolicy.parse("""
                 apiVersion: audit.k8s.io/v1
                 kind: Policy
@@ -227,7 +227,7 @@ final class Cluster implements AutoCloseable {
     }
 
     /** The events of an audit log, without a line that is being written. */
-    static List<ObjectNode> events(Path log) {
+    static List<ObjectNode> auditEvents(Path log) {
         try {
             String text = new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
             return text.substring(0, text.lastIndexOf('\n') + 1)
@@ -246,6 +246,6 @@ final class Cluster implements AutoCloseable {
     @Override
     public void close() {
         client.close();
-        end.run();
+        onClose.run();
     }
 }

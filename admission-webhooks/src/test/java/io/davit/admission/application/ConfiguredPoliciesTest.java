@@ -50,11 +50,11 @@ class ConfiguredPoliciesTest {
                         "own:",
                         "ValidatingAdmissionPolicy other, which is not among"),
                 Arguments.of(
-                        Examples.PILOT + "---\n" + Examples.PILOT,
+                        Examples.ADD_PILOT_POLICY + "---\n" + Examples.ADD_PILOT_POLICY,
                         "MutatingAdmissionPolicy pilot is also defined in",
                         "own"),
                 Arguments.of(
-                        Examples.PILOT.replace("k8s.io/v1", "k8s.io/v2"),
+                        Examples.ADD_PILOT_POLICY.replace("k8s.io/v1", "k8s.io/v2"),
                         "unknown kind",
                         "admissionregistration.k8s.io/v1"),
                 Arguments.of(

@@ -27,9 +27,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Policies stay enforced, or report that they are not. */
-class EnforcementTest extends OnKubernetes {
+class EnforcementTest extends KubernetesTestBase {
 
-    private static final String OUTAGE = "failed calling webhook";
+    private static final String WEBHOOK_FAILURE_MESSAGE = "failed calling webhook";
 
     @Override
     String values() {
@@ -46,7 +46,7 @@ class EnforcementTest extends OnKubernetes {
         settings = Stream.concat(Stream.of(settings), Stream.of("--davit.admission.cache-size=2MB"))
                 .distinct()
                 .toArray(String[]::new);
-        installation.checkingEvery("2s");
+        installation.withCheckInterval("2s");
         return super.startReplica();
     }
 
@@ -63,7 +63,7 @@ class EnforcementTest extends OnKubernetes {
 
     @Test
     @Order(2)
-    void anAdmittedWorkloadGetsItsPods() {
+    void admitsThePodsOfAnAdmittedWorkload() {
         ObjectNode old = Examples.deployment("shop", "old", "app:1");
         old.withObject("/spec/strategy").put("type", "Recreate");
         cluster.add(old);
@@ -109,7 +109,7 @@ class EnforcementTest extends OnKubernetes {
 
     @Test
     @Order(4)
-    void reportsPoliciesThatCannotWork() {
+    void reportsIneffectivePolicies() {
         assertReported(policy("singular", "pod", "true"), "NeverMatches", "plural name");
         assertReported(policy("typo", "pods", "!object.spec.hostNetwrok"), "UndefinedField", "'hostNetwrok'");
         ObjectNode system = policy("system", "pods", "true");
@@ -181,7 +181,7 @@ class EnforcementTest extends OnKubernetes {
 
     @Test
     @Order(7)
-    void anOutageIsReportedAndBlocksOnlyWhatCouldBeRejected() throws InterruptedException {
+    void anOutageIsReportedAndBlocksOnlyRequestsThatAPolicyCouldDeny() throws InterruptedException {
         cluster.add("{apiVersion: v1, kind: Namespace, metadata: {name: prod, labels: {env: prod}}}");
         cluster.add("""
         apiVersion: davit.io/v1
@@ -211,16 +211,16 @@ class EnforcementTest extends OnKubernetes {
 
         installation.isolate(replica);
 
-        assertThat(awaitReason(policy, "WebhookUnavailable").toString()).contains(OUTAGE);
+        assertThat(awaitReason(policy, "WebhookUnavailable").toString()).contains(WEBHOOK_FAILURE_MESSAGE);
         awaitEvent(NAMESPACE, "Policies are not being evaluated");
         assertThat(checkConnection()).isOne();
         assertThat(List.of(pod("prod", "web"), mutated))
-                .allSatisfy(each -> assertThat(cluster.dryRun(each).message()).contains(OUTAGE));
+                .allSatisfy(each -> assertThat(cluster.dryRun(each).message()).contains(WEBHOOK_FAILURE_MESSAGE));
         assertThat(List.of(pod("prod", "other"), pod("shop", "web"), object("Secret", "prod", "a")))
                 .allSatisfy(each -> assertThat(cluster.dryRun(each).message()).isEmpty());
 
         cluster.patch(policy, "{\"spec\": {\"matchConditions\": null}}");
-        awaitDenial(pod("prod", "other"), OUTAGE);
+        awaitDenial(pod("prod", "other"), WEBHOOK_FAILURE_MESSAGE);
 
         installation.reconnect(replica);
         awaitReason(policy, "Active");
@@ -228,9 +228,9 @@ class EnforcementTest extends OnKubernetes {
 
     @Test
     @Order(8)
-    void staysClosedWhenTheLastReplicaStopsAndItsSuccessorCannotReadALookup() throws IOException {
+    void failsClosedWhenTheNextReplicaCannotReadALookup() throws IOException {
         installation.stop(replica);
-        assertThat(cluster.dryRun(pod("prod", "web")).message()).contains(OUTAGE);
+        assertThat(cluster.dryRun(pod("prod", "web")).message()).contains(WEBHOOK_FAILURE_MESSAGE);
 
         cluster.client()
                 .rbac()

@@ -22,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class Examples {
 
     /** Gives Deployments without a team one. */
-    static final String LABELLING = """
+    static final String TEAM_LABEL_POLICY = """
             apiVersion: admissionregistration.k8s.io/v1
             kind: MutatingAdmissionPolicy
             metadata: {name: default-team}
@@ -36,7 +36,7 @@ final class Examples {
                 applyConfiguration: {expression: "Object{metadata: Object.metadata{labels: {'team': 'unknown'}}}"}
             """;
 
-    static final String BOATS = """
+    static final String BOAT_CRD = """
             apiVersion: apiextensions.k8s.io/v1
             kind: CustomResourceDefinition
             metadata: {name: boats.example.com}
@@ -60,7 +60,7 @@ final class Examples {
             """;
 
     /** Adds to a list that only the definition says how to merge. */
-    static final String PILOT = """
+    static final String ADD_PILOT_POLICY = """
             apiVersion: admissionregistration.k8s.io/v1
             kind: MutatingAdmissionPolicy
             metadata: {name: pilot}
@@ -105,7 +105,7 @@ final class Examples {
 
     private Examples() {}
 
-    static String limit(String namespace, int max) {
+    static String limitConfigMap(String namespace, int max) {
         return "{apiVersion: v1, kind: ConfigMap, metadata: {name: limit, namespace: %s}, data: {most: '%d'}}"
                 .formatted(namespace, max);
     }
@@ -125,7 +125,7 @@ final class Examples {
     }
 
     /** Returns the first manifest on a page of the guide that contains a string. */
-    static ObjectNode inGuide(String page, String part) throws IOException {
+    static ObjectNode manifestFromGuide(String page, String part) throws IOException {
         return Stream.of(Files.readString(Path.of("../src-docs/guide", page)).split("```"))
                 .filter(block -> block.startsWith("yaml\napiVersion") && block.contains(part))
                 .map(block -> Cluster.object(block.substring("yaml".length())))
@@ -157,11 +157,13 @@ final class Examples {
         List<Manifest> all = new ArrayList<>(BuiltInPolicies.manifestsFor(
                 ready.stream().collect(Collectors.toMap(name -> name, name -> action)), parameters));
         all.addAll(Cluster.manifests(more));
-        return PolicyObjects.allBound(all, action);
+        return PolicyObjects.withMissingBindings(all, action);
     }
 
     static PolicySet compile(List<Manifest> policies) {
         return new PolicySet(
-                PolicyFiles.validate(policies, BuiltInPolicies.JAVA), BuiltInPolicies.JAVA, Clock.systemUTC());
+                PolicyFiles.validate(policies, BuiltInPolicies.JAVA_POLICIES),
+                BuiltInPolicies.JAVA_POLICIES,
+                Clock.systemUTC());
     }
 }

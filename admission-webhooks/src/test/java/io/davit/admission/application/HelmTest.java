@@ -46,27 +46,27 @@ class HelmTest {
     private static final String NAMESPACE = "guard";
     private static final String RELEASE = "davit-admission-webhooks";
     private static final String NAME = NAMESPACE + "-" + RELEASE;
-    private static final Set<String> ACCOUNTS = Set.of(RELEASE, RELEASE + "-watchdog");
+    private static final Set<String> SERVICE_ACCOUNTS = Set.of(RELEASE, RELEASE + "-watchdog");
 
     @TempDir
     private Path home;
 
     /** One verb on one resource, for one account. */
-    private record Right(String account, String verb, String group, String resource) {}
+    private record Permission(String account, String verb, String group, String resource) {}
 
     @Test
-    void installsWithExactlyThePermissionsThatAreUsedAndLeavesNothing() throws Exception {
+    void grantsOnlyUsedPermissionsAndUninstallsCleanly() throws Exception {
         Helm helm = new Helm(home);
         Path log = home.resolve("audit.log");
-        try (Cluster cluster = Cluster.audited(log)) {
+        try (Cluster cluster = Cluster.withAuditLog(log)) {
             writeKubeconfig(cluster.config(NAMESPACE));
-            cluster.add(Examples.BOATS);
+            cluster.add(Examples.BOAT_CRD);
             cluster.add(
                     "{apiVersion: v1, kind: Namespace, metadata: {name: guard, labels: {pod-security.kubernetes.io/warn: restricted}}}");
             // As Windows' editors save it.
             Files.writeString(
                     home.resolve("own.yaml"),
-                    "\uFEFF" + (Examples.REPLICA_LIMIT + "---\n" + Examples.PILOT).replace("\n", "\r\n"),
+                    "\uFEFF" + (Examples.REPLICA_LIMIT + "---\n" + Examples.ADD_PILOT_POLICY).replace("\n", "\r\n"),
                     StandardCharsets.UTF_16LE);
             String said = helm.run(
                     "install",
@@ -83,13 +83,14 @@ class HelmTest {
                     "--set-file",
                     "policies.files.own=" + home.resolve("own.yaml"));
             assertThat(said).doesNotContain("would violate").contains("The watchdog unregisters the webhooks");
-            Set<Right> granted = granted(cluster.client());
+            Set<Permission> granted = grantedPermissions(cluster.client());
 
             try (Installation installation = new Installation(cluster, NAMESPACE, NAME, RELEASE + "-webhook")) {
                 exercise(cluster, installation);
                 Await.atMost(Duration.ofSeconds(60))
-                        .untilAsserted(() -> assertThat(used(log)).containsExactlyInAnyOrderElementsOf(granted));
-                assertThat(Cluster.events(log))
+                        .untilAsserted(
+                                () -> assertThat(usedPermissions(log)).containsExactlyInAnyOrderElementsOf(granted));
+                assertThat(Cluster.auditEvents(log))
                         .noneMatch(event -> event.at("/responseStatus/code").asInt(0) == 403);
             }
 
@@ -113,7 +114,7 @@ class HelmTest {
                     .delete();
             cluster.client().v1().events().inNamespace(NAMESPACE).delete();
             helm.run("uninstall", RELEASE, "--namespace", NAMESPACE);
-            assertThat(left(cluster)).isEmpty();
+            assertThat(remainingObjects(cluster)).isEmpty();
         }
     }
 
@@ -124,7 +125,7 @@ class HelmTest {
         Cluster.await("a scan", () -> replica.get("/policyreports").contains("PolicyReport"));
         assertThat(replica.get("/actuator/prometheus")).contains("davit_admission_scan_missed_resources 0.0");
 
-        cluster.add(Examples.limit("default", 2));
+        cluster.add(Examples.limitConfigMap("default", 2));
         ObjectNode deployment = Examples.deployment("default", "web", "nginx");
         Cluster.await(
                 "the limit",
@@ -225,8 +226,8 @@ class HelmTest {
         return new String[] {"--spring.application.json=" + json, "--davit.admission.directory=" + policies};
     }
 
-    private static Set<Right> granted(KubernetesClient client) {
-        Set<Right> permissions = new HashSet<>();
+    private static Set<Permission> grantedPermissions(KubernetesClient client) {
+        Set<Permission> permissions = new HashSet<>();
         client.rbac()
                 .clusterRoleBindings()
                 .list()
@@ -256,14 +257,14 @@ class HelmTest {
         return permissions;
     }
 
-    private static void add(List<Subject> subjects, Supplier<List<PolicyRule>> rules, Set<Right> permissions) {
+    private static void add(List<Subject> subjects, Supplier<List<PolicyRule>> rules, Set<Permission> permissions) {
         subjects.stream()
                 .map(Subject::getName)
-                .filter(ACCOUNTS::contains)
+                .filter(SERVICE_ACCOUNTS::contains)
                 .forEach(account -> rules.get()
                         .forEach(rule -> rule.getVerbs()
                                 .forEach(verb -> rule.getResources()
-                                        .forEach(resource -> permissions.add(new Right(
+                                        .forEach(resource -> permissions.add(new Permission(
                                                 account,
                                                 verb,
                                                 rule.getApiGroups().getFirst(),
@@ -271,17 +272,17 @@ class HelmTest {
     }
 
     /** An apply that creates is logged as a patch, and needs both verbs. */
-    private static Set<Right> used(Path log) {
-        Set<Right> permissions = new HashSet<>();
-        for (ObjectNode event : Cluster.events(log)) {
+    private static Set<Permission> usedPermissions(Path log) {
+        Set<Permission> permissions = new HashSet<>();
+        for (ObjectNode event : Cluster.auditEvents(log)) {
             String account =
                     event.at("/user/username").asString("").replace("system:serviceaccount:" + NAMESPACE + ":", "");
-            if (ACCOUNTS.contains(account) && event.has("objectRef")) {
+            if (SERVICE_ACCOUNTS.contains(account) && event.has("objectRef")) {
                 boolean created = event.at("/responseStatus/code").asInt(0) == 201;
                 Stream.of(
                                 event.path("verb").asString(),
                                 created ? "create" : event.path("verb").asString())
-                        .forEach(verb -> permissions.add(new Right(
+                        .forEach(verb -> permissions.add(new Permission(
                                 account,
                                 verb,
                                 event.at("/objectRef/apiGroup").asString(""),
@@ -297,7 +298,7 @@ class HelmTest {
     }
 
     /** Whatever is in the namespace, or named after the release. */
-    private static List<String> left(Cluster cluster) {
+    private static List<String> remainingObjects(Cluster cluster) {
         List<String> left = new ArrayList<>();
         ServedResource.discover(cluster.reader())
                 .forEach(resource -> cluster.reader().list(resource, "", object -> {

@@ -36,7 +36,7 @@ final class Installation implements AutoCloseable {
     private final String name;
     private final String service;
     private final Balancer balancer;
-    private final List<Replica> ready = new CopyOnWriteArrayList<>();
+    private final List<Replica> readyReplicas = new CopyOnWriteArrayList<>();
     private final List<ConfigurableApplicationContext> contexts = new ArrayList<>();
     private String interval = "200ms";
 
@@ -77,7 +77,7 @@ final class Installation implements AutoCloseable {
     }
 
     /** Sets the interval at which replicas check their registration. */
-    Installation checkingEvery(String duration) {
+    Installation withCheckInterval(String duration) {
         interval = duration;
         return this;
     }
@@ -109,9 +109,9 @@ final class Installation implements AutoCloseable {
                 run(AdmissionApplication.builder(beans.toArray(Class<?>[]::new)), config, connected, all),
                 connected);
         Cluster.await("the port of " + pod, () -> isOpen(port));
-        ready.add(replica);
+        readyReplicas.add(replica);
         balancer.add(port);
-        publish();
+        publishEndpoints();
         return replica;
     }
 
@@ -160,22 +160,22 @@ final class Installation implements AutoCloseable {
 
     /** As Kubernetes deletes a pod: it gets no new connections, and is told to stop. */
     void stop(Replica replica) {
-        ready.remove(replica);
+        readyReplicas.remove(replica);
         balancer.remove(replica.port());
-        publish();
+        publishEndpoints();
         replica.context().close();
     }
 
     /** As when its node is lost: it does nothing more, and nobody tidies up after it. */
     void kill(Replica replica) {
         replica.connected().set(false);
-        ready.remove(replica);
-        balancer.cut(replica.port());
+        readyReplicas.remove(replica);
+        balancer.disconnect(replica.port());
     }
 
     /** As a network policy does: the replica runs, and the API server does not reach it. */
     void isolate(Replica replica) {
-        balancer.cut(replica.port());
+        balancer.disconnect(replica.port());
     }
 
     void reconnect(Replica replica) {
@@ -183,7 +183,7 @@ final class Installation implements AutoCloseable {
     }
 
     /** Replicas learn of each other from it. Nobody connects to its addresses: the Service has an external name. */
-    private void publish() {
+    private void publishEndpoints() {
         EndpointSliceBuilder slice = new EndpointSliceBuilder()
                 .withNewMetadata()
                 .withNamespace(namespace)
@@ -191,7 +191,7 @@ final class Installation implements AutoCloseable {
                 .addToLabels("kubernetes.io/service-name", service)
                 .endMetadata()
                 .withAddressType("IPv4");
-        ready.forEach(replica -> slice.addNewEndpoint()
+        readyReplicas.forEach(replica -> slice.addNewEndpoint()
                 .withAddresses("192.0.2.1")
                 .withNewTargetRef()
                 .withKind("Pod")
@@ -212,7 +212,7 @@ final class Installation implements AutoCloseable {
     /** Does not wait for the replicas, each of which lingers for some seconds. */
     @Override
     public void close() throws IOException {
-        ready.forEach(this::kill);
+        readyReplicas.forEach(this::kill);
         contexts.forEach(context -> Thread.ofVirtual().start(context::close));
         balancer.close();
     }

@@ -15,7 +15,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Runs the guide's policies behind kube-apiserver, with the chart's CRDs, settings and RBAC rules. */
-class KubernetesTest extends OnKubernetes {
+class KubernetesTest extends KubernetesTestBase {
 
     @Override
     String values() {
@@ -31,13 +31,13 @@ class KubernetesTest extends OnKubernetes {
     @Test
     @Order(1)
     void checksTemplatesAndHonorsExceptions() throws IOException {
-        ObjectNode policy = guide("name: team-label");
+        ObjectNode policy = manifestFromGuide("name: team-label");
         ObjectNode deployment = Examples.deployment("shop", "cart", "nginx:1");
         cluster.add(policy);
         awaitDenial(deployment, "(team-label)");
         assertThat(awaitReason(policy, "Active").path("status").asString()).isEqualTo("True");
 
-        ObjectNode exception = guide("kind: PolicyException");
+        ObjectNode exception = manifestFromGuide("kind: PolicyException");
         exception.withObjectProperty("spec").put("until", "2999-01-01");
         cluster.add(exception);
         ObjectNode legacy = deployment.deepCopy();
@@ -65,7 +65,7 @@ class KubernetesTest extends OnKubernetes {
                 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: admin}
                 subjects: [{kind: ServiceAccount, name: tenant, namespace: shop}]
                 """);
-        ObjectNode exception = guide("kind: PolicyException");
+        ObjectNode exception = manifestFromGuide("kind: PolicyException");
         Meta.of(exception).name("own");
         Meta.of(exception).namespace("shop");
         try (Cluster tenant = Cluster.of(cluster.config("shop", "tenant"))) {
@@ -76,7 +76,7 @@ class KubernetesTest extends OnKubernetes {
     @Test
     @Order(3)
     void readsOnlyThePermittedObjects() throws IOException {
-        ObjectNode policy = guide("name: known-team");
+        ObjectNode policy = manifestFromGuide("name: known-team");
         ObjectNode namespace =
                 Cluster.object("{apiVersion: v1, kind: Namespace, metadata: {name: a, labels: {team: red}}}");
         cluster.add(policy);
@@ -137,12 +137,12 @@ class KubernetesTest extends OnKubernetes {
     @Order(5)
     void mutatesTheSidecarOfALaterWebhook() throws IOException {
         Path policies = Files.createDirectory(home.resolve("injector"));
-        Files.writeString(policies.resolve("sidecar"), mutating("sidecar", "Never", """
+        Files.writeString(policies.resolve("sidecar"), mutatingPolicy("sidecar", "Never", """
                 [JSONPatch{op: 'add', path: '/spec/containers/-', value: {'name': 'proxy', 'image': 'envoy:1'}}]"""));
-        cluster.add(mutating("directory", "IfNeeded", """
+        cluster.add(mutatingPolicy("directory", "IfNeeded", """
                 object.spec.containers.transformList(i, c,
                   JSONPatch{op: 'add', path: '/spec/containers/' + string(i) + '/workingDir', value: '/app'})"""));
-        cluster.add(mutating("once", "Never", """
+        cluster.add(mutatingPolicy("once", "Never", """
                 [JSONPatch{op: 'add', path: '/spec/containers/0/args/-', value: 'once'}]"""));
         ObjectNode pod = Cluster.object(
                 "{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: a, image: 'a:1', args: [run]}]}}");
@@ -157,7 +157,7 @@ class KubernetesTest extends OnKubernetes {
         }
     }
 
-    private static String mutating(String name, String reinvocation, String patch) {
+    private static String mutatingPolicy(String name, String reinvocation, String patch) {
         return """
                 apiVersion: davit.io/v1
                 kind: MutatingPolicy
@@ -173,8 +173,9 @@ class KubernetesTest extends OnKubernetes {
     @Test
     @Order(6)
     void limitsScalingAndKeepsTheLimitAfterABrokenEdit() throws IOException {
-        ObjectNode policy =
-                guide("name: replica-limit").put("apiVersion", "davit.io/v1").put("kind", "ValidatingPolicy");
+        ObjectNode policy = manifestFromGuide("name: replica-limit")
+                .put("apiVersion", "davit.io/v1")
+                .put("kind", "ValidatingPolicy");
         policy.withArray("/spec/validationActions").add("Deny");
         cluster.add(Examples.deployment("default", "web", "nginx:1"));
         cluster.add(policy);
@@ -211,7 +212,7 @@ class KubernetesTest extends OnKubernetes {
 
     @Test
     @Order(7)
-    void aTerminatingObjectIsCheckedButLosesItsFinalizerDuringAnOutage() {
+    void validatesTerminatingObjectsButAllowsFinalizerRemovalInAnOutage() {
         ObjectNode service = Cluster.object("""
                 {apiVersion: v1, kind: Service, metadata: {name: held, finalizers: [example.com/keep]}, spec: {ports: [{port: 80}]}}""");
         cluster.add(service);
@@ -229,7 +230,7 @@ class KubernetesTest extends OnKubernetes {
                 .isTrue();
     }
 
-    private static ObjectNode guide(String part) throws IOException {
-        return Examples.inGuide("webhook-service.md", part);
+    private static ObjectNode manifestFromGuide(String part) throws IOException {
+        return Examples.manifestFromGuide("webhook-service.md", part);
     }
 }

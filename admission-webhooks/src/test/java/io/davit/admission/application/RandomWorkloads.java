@@ -11,7 +11,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** Pods and what describes pods: one that passes every built-in policy, with up to three random changes. */
 final class RandomWorkloads {
 
-    private static final ObjectNode GOOD = (ObjectNode) Cluster.object("""
+    private static final ObjectNode COMPLIANT_POD_SPEC =
+            (ObjectNode) Cluster.object("""
             apiVersion: v1
             kind: Pod
             spec:
@@ -25,7 +26,7 @@ final class RandomWorkloads {
                 securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
             """).get("spec");
 
-    private static final List<String> OF_PODS = List.of(
+    private static final List<String> POD_PATCHES = List.of(
             "{'hostNetwork':true}",
             "{'hostPID':true}",
             "{'hostUsers':false}",
@@ -46,7 +47,7 @@ final class RandomWorkloads {
             "{'securityContext':{'sysctls':[{'name':'kernel.msgmax','value':'1'}]}}",
             "{'initContainers':[{'name':'init','image':'busybox'}]}");
 
-    private static final List<String> OF_CONTAINERS = List.of(
+    private static final List<String> CONTAINER_PATCHES = List.of(
             "{'image':'nginx:latest'}",
             "{'image':'registry.example.com:5000/web'}",
             "{'resources':{'limits':null}}",
@@ -81,7 +82,7 @@ final class RandomWorkloads {
         return pod;
     }
 
-    ObjectNode any(String namespace) {
+    ObjectNode anyWorkload(String namespace) {
         ObjectNode template = Json.object();
         template.putObject("metadata").putObject("labels").put("app", "web");
         ObjectNode pod = podSpec();
@@ -119,13 +120,13 @@ final class RandomWorkloads {
     }
 
     private ObjectNode podSpec() {
-        ObjectNode spec = GOOD.deepCopy();
+        ObjectNode spec = COMPLIANT_POD_SPEC.deepCopy();
         for (int changes = random.nextInt(4); changes > 0; changes--) {
             if (random.nextBoolean()) {
-                spec = changed(spec, OF_PODS);
+                spec = applyRandomPatch(spec, POD_PATCHES);
             } else {
                 ArrayNode containers = spec.withArrayProperty("containers");
-                containers.set(0, changed((ObjectNode) containers.get(0), OF_CONTAINERS));
+                containers.set(0, applyRandomPatch((ObjectNode) containers.get(0), CONTAINER_PATCHES));
             }
         }
         if (spec.at("/containers/0/securityContext").has("procMount")) {
@@ -134,7 +135,7 @@ final class RandomWorkloads {
         return spec;
     }
 
-    private ObjectNode changed(ObjectNode object, List<String> patches) {
+    private ObjectNode applyRandomPatch(ObjectNode object, List<String> patches) {
         String patch = patches.get(random.nextInt(patches.size())).replace('\'', '"');
         return MergePatch.apply(object, patch.getBytes(StandardCharsets.UTF_8)).deepCopy();
     }

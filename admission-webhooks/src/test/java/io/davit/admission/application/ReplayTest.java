@@ -19,11 +19,11 @@ import tools.jackson.databind.node.ObjectNode;
 class ReplayTest {
 
     @Test
-    void rejectsWhatThePolicyWouldHaveRejected(@TempDir Path directory) {
+    void reportsWritesThatThePolicyWouldHaveDenied(@TempDir Path directory) {
         Path log = directory.resolve("audit.log");
         ObjectNode good = Examples.deployment("default", "good", "nginx:1.29");
         ObjectNode bad = Examples.deployment("default", "bad", "nginx");
-        try (Cluster cluster = Cluster.audited(log)) {
+        try (Cluster cluster = Cluster.withAuditLog(log)) {
             cluster.add(good);
             cluster.add(bad);
             cluster.create(bad);
@@ -35,14 +35,14 @@ class ReplayTest {
                     good,
                     "{\"spec\":{\"template\":{\"spec\":{\"containers\":[{\"name\":\"web\",\"image\":\"nginx:latest\"}]}}}}");
         }
-        List<ObjectNode> events = Cluster.events(log);
+        List<ObjectNode> events = Cluster.auditEvents(log);
 
         assertThat(replay(events, Instant.MIN).lines())
                 .containsExactly(
                         "image-tags would have denied 2 of 3 writes",
                         "  1 x Deployment default/bad by admin: each image must have a tag other than latest: violated by container web with image nginx",
                         "  1 x Deployment default/good by admin: each image must have a tag other than latest: violated by container web with image nginx:latest");
-        assertThat(replay(events, Instant.now()).any()).isFalse();
+        assertThat(replay(events, Instant.now()).hasDenials()).isFalse();
 
         events.forEach(event -> event.remove("responseObject"));
         assertThat(replay(events, Instant.MIN).lines())
@@ -57,6 +57,6 @@ class ReplayTest {
         AuditLogReplay replay = new AuditLogReplay(
                 Examples.compile(Examples.policies(List.of("image-tags"), Action.Warn, Map.of(), "")), since);
         events.forEach(replay::add);
-        return replay.rejections();
+        return replay.summary();
     }
 }

@@ -42,11 +42,11 @@ import tools.jackson.databind.node.ObjectNode;
 @Tag("e2e")
 class SameVerdictsTest {
 
-    private static final int GENERATED = Integer.getInteger("davit.objects", 600);
+    private static final int GENERATED_OBJECT_COUNT = Integer.getInteger("davit.objects", 600);
     private static final Map<String, String> PARAMETERS =
             Map.of("registries", "registry.example.com", "labels", "owner");
     private static final List<String> NAMESPACES = List.of("shop", "legacy", "expired", "kube-public");
-    private static final Pattern OF_THE_CLUSTER = Pattern.compile(
+    private static final Pattern NATIVE_POLICY_MESSAGE = Pattern.compile(
             "Validation failed for ValidatingAdmissionPolicy '(?<policy>[^']+)' with binding '[^']+': (?<message>.*)");
 
     private static final String EXCEPTIONS = String.join(
@@ -75,7 +75,8 @@ class SameVerdictsTest {
                 ManifestCheck check = new ManifestCheck()) {
             NAMESPACES.forEach(evaluating::addNamespace);
             NAMESPACES.forEach(asking::addNamespace);
-            PolicyExport.of(policies, BuiltInPolicies.JAVA, Clock.systemUTC()).forEach(evaluating::add);
+            PolicyExport.of(policies, BuiltInPolicies.JAVA_POLICIES, Clock.systemUTC())
+                    .forEach(evaluating::add);
             installation.start(arguments.toArray(String[]::new));
             for (ObjectNode object : objects(names)) {
                 Response response = asking.create(object);
@@ -87,7 +88,7 @@ class SameVerdictsTest {
                             response.warnings().stream()
                                     .filter(each -> names.stream().anyMatch(name -> each.endsWith("(" + name + ")")))
                                     .collect(Collectors.toSet()));
-                    exported.put(title, ofTheCluster(evaluating.dryRun(object)));
+                    exported.put(title, nativePolicyMessages(evaluating.dryRun(object)));
                 }
             }
             Map<String, Set<String>> checked = new TreeMap<>();
@@ -98,7 +99,7 @@ class SameVerdictsTest {
                                     .map(finding -> policyMessage(finding.message(), finding.policy()))
                                     .collect(Collectors.toSet())));
 
-            assertThat(valid).hasSizeGreaterThan(GENERATED);
+            assertThat(valid).hasSizeGreaterThan(GENERATED_OBJECT_COUNT);
             assertThat(exported.values()).contains(Set.of());
             names.forEach(name -> assertThat(exported.values().stream().flatMap(Set::stream))
                     .anyMatch(each -> each.endsWith("(" + name + ")")));
@@ -113,23 +114,23 @@ class SameVerdictsTest {
         List<ObjectNode> objects = new ArrayList<>();
         policies.stream()
                 .map(BuiltInPolicies::withExamples)
-                .flatMap(policy -> Stream.concat(policy.good().stream(), policy.bad().stream()))
+                .flatMap(policy -> Stream.concat(policy.goodExamples().stream(), policy.badExamples().stream()))
                 .forEach(example -> {
                     Meta.of(example.object()).name("example-" + objects.size());
                     objects.add(example.object());
                 });
         RandomWorkloads random = new RandomWorkloads(1);
         // Some combinations are invalid.
-        for (int i = 0; i < GENERATED + GENERATED / 20; i++) {
-            objects.add(random.any(NAMESPACES.get(i % NAMESPACES.size())));
+        for (int i = 0; i < GENERATED_OBJECT_COUNT + GENERATED_OBJECT_COUNT / 20; i++) {
+            objects.add(random.anyWorkload(NAMESPACES.get(i % NAMESPACES.size())));
         }
         return objects;
     }
 
-    private static Set<String> ofTheCluster(Response response) {
+    private static Set<String> nativePolicyMessages(Response response) {
         assertThat(response.isOk()).as(response.message()).isTrue();
         return response.warnings().stream()
-                .map(OF_THE_CLUSTER::matcher)
+                .map(NATIVE_POLICY_MESSAGE::matcher)
                 .filter(Matcher::matches)
                 .map(warning -> policyMessage(warning.group("message"), warning.group("policy")))
                 .collect(Collectors.toSet());
@@ -148,14 +149,14 @@ class SameVerdictsTest {
         ScanReports reports = new ScanReports(ScanReports.Limits.NONE, Instant.EPOCH);
         ClusterScan.run(policies, cluster.reader(), reports);
         Map<String, Set<String>> scanned = new TreeMap<>();
-        reports.listed().stream()
+        reports.listedResults().stream()
                 .filter(each -> each.status() != ScanReports.Status.skip)
                 .forEach(each -> Stream.of(each.message().split("; "))
                         .forEach(message -> scanned.computeIfAbsent(
                                         Manifest.titleOf(each.object()), any -> new HashSet<>())
                                 .add(policyMessage(message, each.policy()))));
         assertThat(reports.recordSkipped()).isEmpty();
-        assertThat(reports.listed()).anyMatch(each -> each.status() == ScanReports.Status.skip);
+        assertThat(reports.listedResults()).anyMatch(each -> each.status() == ScanReports.Status.skip);
         assertSame(scanned, expected);
     }
 
@@ -182,7 +183,7 @@ class SameVerdictsTest {
                         ""));
                 KnownObjects knownObjects = new KnownObjects();
                 RandomWorkloads random = new RandomWorkloads(version.hashCode());
-                for (int i = 0; i < GENERATED / 5; i++) {
+                for (int i = 0; i < GENERATED_OBJECT_COUNT / 5; i++) {
                     Response response = cluster.dryRun(random.pod(level));
                     if (response.isOk()) {
                         ReviewedRequest request = ReviewedRequest.forCreate(

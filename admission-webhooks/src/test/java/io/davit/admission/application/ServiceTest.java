@@ -42,7 +42,7 @@ import tools.jackson.databind.node.ObjectNode;
 @Tag("e2e")
 class ServiceTest {
 
-    private static final String SIDECARS = """
+    private static final String SIDECAR_POLICIES = """
             apiVersion: admissionregistration.k8s.io/v1
             kind: MutatingAdmissionPolicy
             metadata: {name: a-pull-always}
@@ -72,7 +72,7 @@ class ServiceTest {
                     JSONPatch{op: 'add', path: '/metadata/labels', value: {'example.com/proxy': 'true'}}]
             """;
 
-    private static final String OF_VERSIONS = """
+    private static final String VERSIONED_POLICIES = """
             apiVersion: admissionregistration.k8s.io/v1
             kind: ValidatingAdmissionPolicy
             metadata: {name: in-%1$s}
@@ -82,7 +82,7 @@ class ServiceTest {
               validations: [{expression: "false", messageExpression: "'saw ' + object.apiVersion"}]
             """;
 
-    private static final String AUDITING = """
+    private static final String AUDIT_POLICY = """
             apiVersion: admissionregistration.k8s.io/v1
             kind: ValidatingAdmissionPolicy
             metadata: {name: kept}
@@ -104,7 +104,7 @@ class ServiceTest {
     private Replica replica;
 
     /** A bean of the administrator's own. */
-    static final class NoTest implements JavaPolicy {
+    static final class CustomJavaPolicy implements JavaPolicy {
 
         @Override
         public String name() {
@@ -130,24 +130,24 @@ class ServiceTest {
     @BeforeAll
     void start(@TempDir Path directory) throws IOException {
         log = directory.resolve("audit.log");
-        cluster = Cluster.audited(log);
+        cluster = Cluster.withAuditLog(log);
         installation = new Installation(cluster, "guard", "guard", "policies");
-        cluster.add(Examples.BOATS);
+        cluster.add(Examples.BOAT_CRD);
         Path policies = Files.createDirectory(directory.resolve("policies"));
         Files.writeString(
                 policies.resolve("own"),
                 String.join(
                         "---\n",
-                        SIDECARS,
-                        Examples.PILOT,
+                        SIDECAR_POLICIES,
+                        Examples.ADD_PILOT_POLICY,
                         Examples.REPLICA_LIMIT,
-                        OF_VERSIONS.formatted("v1"),
-                        OF_VERSIONS.formatted("v2"),
-                        AUDITING,
+                        VERSIONED_POLICIES.formatted("v1"),
+                        VERSIONED_POLICIES.formatted("v2"),
+                        AUDIT_POLICY,
                         Examples.exception("moving", "ingress-hosts", "moving", "", "2999-01-01")));
         replica = installation.start(
                 cluster.config("guard"),
-                List.of(NoTest.class),
+                List.of(CustomJavaPolicy.class),
                 "--davit.admission.directory=" + policies,
                 "--davit.admission.ready.ingress-hosts=Deny",
                 "--davit.admission.scan.interval=300ms",
@@ -166,8 +166,9 @@ class ServiceTest {
         ObjectNode pod = Cluster.object(
                 "{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: web, image: 'nginx:1'}]}}");
         try (Cluster evaluating = Cluster.start()) {
-            evaluating.add(Examples.BOATS);
-            PolicyObjects.allBound(Cluster.manifests(SIDECARS + "---\n" + Examples.PILOT), Action.Deny)
+            evaluating.add(Examples.BOAT_CRD);
+            PolicyObjects.withMissingBindings(
+                            Cluster.manifests(SIDECAR_POLICIES + "---\n" + Examples.ADD_PILOT_POLICY), Action.Deny)
                     .forEach(each -> evaluating.add(each.object()));
 
             ObjectNode mutated = cluster.dryRun(pod).body();
@@ -189,12 +190,12 @@ class ServiceTest {
         ObjectNode deployment = Examples.deployment("limited", "web", "nginx");
         assertThat(cluster.dryRun(deployment).isOk()).isTrue();
 
-        cluster.add(Examples.limit("limited", 2));
+        cluster.add(Examples.limitConfigMap("limited", 2));
         Cluster.await("the limit", () -> !cluster.dryRun(deployment).isOk());
         assertThat(cluster.dryRun(deployment).message())
                 .endsWith("denied the request: at most 2 in limited (replica-limit)");
 
-        cluster.patch(Cluster.object(Examples.limit("limited", 2)), "{\"data\":{\"most\":\"3\"}}");
+        cluster.patch(Cluster.object(Examples.limitConfigMap("limited", 2)), "{\"data\":{\"most\":\"3\"}}");
         Cluster.await("the new limit", () -> cluster.dryRun(deployment).isOk());
     }
 
@@ -247,7 +248,7 @@ class ServiceTest {
 
         Cluster.await(
                 "the event",
-                () -> Cluster.events(log).stream()
+                () -> Cluster.auditEvents(log).stream()
                         .map(event -> event.path("annotations"))
                         .anyMatch(notes -> notes.path("policies.admission.davit.io/validation_failure")
                                         .asString("")
@@ -258,7 +259,7 @@ class ServiceTest {
     }
 
     @Test
-    void evaluatesBeans() {
+    void evaluatesJavaPolicyBeans() {
         assertThat(cluster.dryRun(Cluster.object("{apiVersion: v1, kind: ServiceAccount, metadata: {name: test}}"))
                         .warnings())
                 .containsExactly("find a better name (no-test)");
@@ -270,7 +271,7 @@ class ServiceTest {
         for (int i = 0; i < 5; i++) {
             cluster.add(Examples.deployment("crowded", "web-" + i, "nginx"));
         }
-        cluster.add(Examples.limit("crowded", 1));
+        cluster.add(Examples.limitConfigMap("crowded", 1));
         Cluster.await("a report", () -> replica.get("/policyreports").contains("at most 1 in crowded"));
 
         JsonNode report = Json.parse(replica.get("/policyreports"))
@@ -288,7 +289,7 @@ class ServiceTest {
         assertThat(report.at("/results/0/resources/0/name").asString()).isEqualTo("web-0");
         assertThat(replica.get("/actuator/prometheus"))
                 .contains("davit_admission_scan_results{policy=\"replica-limit\",result=\"fail\"} 5.0");
-        assertThat(Cluster.events(log))
+        assertThat(Cluster.auditEvents(log))
                 .noneMatch(event -> event.at("/objectRef/resource").asString("").contains("report"));
     }
 
@@ -317,7 +318,7 @@ class ServiceTest {
     }
 
     @Test
-    void keepsFieldsOfNewerClustersWhenItMutates() {
+    void mutationPreservesUnknownFields() {
         PolicyWebhook webhook = replica.context().getBean("mutatingPolicies", PolicyWebhook.class);
         ObjectNode pod = Cluster.object("""
                 {apiVersion: v1, kind: Pod, metadata: {name: web, namespace: default}, spec: {newer: 1, containers: [{name: web, image: nginx, imagePullPolicy: Always, newer: 2}]}}

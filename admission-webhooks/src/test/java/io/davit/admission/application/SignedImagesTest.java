@@ -21,10 +21,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Runs the guide's signature and mutation policies with real cosign, a real registry and Kubernetes' controllers. */
-class SignedImagesTest extends OnKubernetes {
+class SignedImagesTest extends KubernetesTestBase {
 
     private static final String UNTRUSTED = "no valid signature by a trusted signer";
-    private static final List<String> KEY = signingWith("cosign.key");
+    private static final List<String> KEY_FLAGS = signingFlags("cosign.key");
 
     @SuppressWarnings("NullAway.Init") // The chart's values need its address, so values() starts it.
     private PrivateRegistry registry;
@@ -51,7 +51,7 @@ class SignedImagesTest extends OnKubernetes {
         registry.run("cosign generate-key-pair");
         registry.run("cosign generate-key-pair --output-key-prefix=other");
         addPullSecret("shop", "own");
-        policy = Examples.inGuide("image-signatures.md", "name: signed-images");
+        policy = Examples.manifestFromGuide("image-signatures.md", "name: signed-images");
         policy.withArray("/spec/verifyImages/images").removeAll().add(registry.host() + "/shop/*");
         policy.withArray("/spec/verifyImages/publicKeys").add(registry.file("cosign.pub"));
         cluster.add(policy);
@@ -67,15 +67,15 @@ class SignedImagesTest extends OnKubernetes {
     @ValueSource(booleans = {true, false})
     @Order(1)
     void admitsOnlyTheDigestThatATrustedKeySigned(boolean bundle) throws Exception {
-        String signed = registry.pushSigned("shop/web", bundle, KEY);
-        awaitPinned(pod(tag(signed)), signed);
+        String signed = registry.pushSigned("shop/web", bundle, KEY_FLAGS);
+        awaitPinned(pod(withoutDigest(signed)), signed);
 
         String moved = registry.push("shop/web");
-        awaitDenial(pod(tag(moved)), "it has no signature (signed-images)");
+        awaitDenial(pod(withoutDigest(moved)), "it has no signature (signed-images)");
         awaitPinned(pod(signed), signed);
         registry.copySignatures(signed, moved, bundle);
         awaitDenial(pod(moved), UNTRUSTED);
-        awaitDenial(pod(registry.pushSigned("shop/web", bundle, signingWith("other.key"))), UNTRUSTED);
+        awaitDenial(pod(registry.pushSigned("shop/web", bundle, signingFlags("other.key"))), UNTRUSTED);
         awaitDenial(pod(registry.host() + "/shop/missing"), "not found in the registry");
     }
 
@@ -87,7 +87,7 @@ class SignedImagesTest extends OnKubernetes {
                 SigstoreMock other = new SigstoreMock()) {
             String signed = registry.pushSigned("shop/keyless", bundle, trusted.flags(rekorVersion, home));
             trust(trusted, SigstoreMock.ISSUER, "subject", SigstoreMock.SUBJECT);
-            awaitPinned(pod(tag(signed)), signed);
+            awaitPinned(pod(withoutDigest(signed)), signed);
             awaitDenial(pod(registry.pushSigned("shop/keyless", bundle, other.flags(rekorVersion, home))), UNTRUSTED);
             trusted.replayLog(true);
             awaitDenial(pod(registry.pushSigned("shop/keyless", bundle, trusted.flags(rekorVersion, home))), UNTRUSTED);
@@ -107,8 +107,8 @@ class SignedImagesTest extends OnKubernetes {
     @Test
     @Order(3)
     void fallsBackToThePullSecretsOfTheRelease() throws Exception {
-        String signed = registry.pushSigned("shop/shared", true, KEY);
-        ObjectNode pod = pod(tag(signed));
+        String signed = registry.pushSigned("shop/shared", true, KEY_FLAGS);
+        ObjectNode pod = pod(withoutDigest(signed));
         Meta.of(pod).namespace("default");
         awaitDenial(pod, "the registry denied access");
         addPullSecret(NAMESPACE, "shared");
@@ -117,14 +117,14 @@ class SignedImagesTest extends OnKubernetes {
 
     @Test
     @Order(4)
-    void aDefaultedAndPinnedDeploymentGetsItsPods() throws Exception {
-        String signed = registry.pushSigned("shop/cart", true, KEY);
-        ObjectNode deployment = Examples.deployment("shop", "cart", tag(signed));
+    void admitsThePodsOfADefaultedAndPinnedDeployment() throws Exception {
+        String signed = registry.pushSigned("shop/cart", true, KEY_FLAGS);
+        ObjectNode deployment = Examples.deployment("shop", "cart", withoutDigest(signed));
         cluster.add(
                 "{apiVersion: v1, kind: ConfigMap, metadata: {name: owners, namespace: platform}, data: {shop: blue}}");
-        cluster.add(Examples.inGuide("webhook-service.md", "name: team-label"));
+        cluster.add(Examples.manifestFromGuide("webhook-service.md", "name: team-label"));
         awaitDenial(deployment, "(team-label)");
-        ObjectNode mutation = Examples.inGuide("webhook-service.md", "name: team-of-namespace");
+        ObjectNode mutation = Examples.manifestFromGuide("webhook-service.md", "name: team-of-namespace");
         cluster.add(mutation);
         awaitReason(mutation, "Active");
         Cluster.await("the Deployment", () -> cluster.create(deployment).isOk());
@@ -154,22 +154,22 @@ class SignedImagesTest extends OnKubernetes {
         cluster.add(Examples.exception("legacy", "team-of-namespace", "shop", "legacy", "2999-01-01"));
         awaitDenial(Examples.deployment("shop", "legacy", signed), "(team-label)");
         cluster.delete(mutation);
-        cluster.delete(Examples.inGuide("webhook-service.md", "name: team-label"));
+        cluster.delete(Examples.manifestFromGuide("webhook-service.md", "name: team-label"));
     }
 
     @Test
     @Order(5)
     void admitsNoImageWhileTheServiceIsDown() throws Exception {
-        String signed = registry.pushSigned("shop/web", true, KEY);
+        String signed = registry.pushSigned("shop/web", true, KEY_FLAGS);
         String unsigned = registry.push("shop/unsigned");
         // A new replica registers only the policies that are left.
         installation.stop(replica);
         replica = startReplica();
-        awaitPinned(pod(tag(signed)), signed);
+        awaitPinned(pod(withoutDigest(signed)), signed);
 
         installation.stop(replica);
 
-        assertThat(List.of(pod(unsigned), pod(tag(signed)), Examples.deployment("shop", "web", unsigned)))
+        assertThat(List.of(pod(unsigned), pod(withoutDigest(signed)), Examples.deployment("shop", "web", unsigned)))
                 .allSatisfy(each -> assertThat(cluster.dryRun(each).message()).contains("failed calling webhook"));
         ObjectNode own = pod(unsigned);
         Meta.of(own).namespace(NAMESPACE);
@@ -178,17 +178,17 @@ class SignedImagesTest extends OnKubernetes {
 
         replica = startReplica();
 
-        awaitPinned(pod(tag(signed)), signed);
+        awaitPinned(pod(withoutDigest(signed)), signed);
         awaitDenial(pod(unsigned), "it has no signature");
     }
 
     @Test
     @Order(6)
     void onlyCachedDigestsPassWhileTheRegistryIsDown() throws Exception {
-        String signed = registry.pushSigned("shop/web", true, KEY);
-        awaitPinned(pod(tag(signed)), signed);
+        String signed = registry.pushSigned("shop/web", true, KEY_FLAGS);
+        awaitPinned(pod(withoutDigest(signed)), signed);
         registry.close();
-        awaitDenial(pod(tag(signed)), "the request to 127.0.0.1 failed");
+        awaitDenial(pod(withoutDigest(signed)), "the request to 127.0.0.1 failed");
         awaitPinned(pod(signed), signed);
     }
 
@@ -222,11 +222,11 @@ class SignedImagesTest extends OnKubernetes {
                 """.formatted(name, namespace, Json.quote(registry.file("config.json"))));
     }
 
-    private static List<String> signingWith(String key) {
+    private static List<String> signingFlags(String key) {
         return List.of("--use-signing-config=false", "--tlog-upload=false", "--key=" + key);
     }
 
-    private static String tag(String image) {
+    private static String withoutDigest(String image) {
         return image.substring(0, image.indexOf('@'));
     }
 

@@ -66,7 +66,7 @@ final class SigstoreMock implements AutoCloseable {
     private final KeyPair keys;
     private final byte[] keyId;
     private final X509Certificate root;
-    private final X509Certificate timestamper;
+    private final X509Certificate tsaCertificate;
     private final HttpServer server;
     private volatile boolean replaying;
     private volatile String lastEntry = "";
@@ -77,10 +77,10 @@ final class SigstoreMock implements AutoCloseable {
         generator.initialize(256);
         keys = generator.generateKeyPair();
         keyId = sha256(keys.getPublic().getEncoded());
-        root = issued(certificate(CA, keys.getPublic().getEncoded(), Duration.ofDays(1))
+        root = issue(certificate(CA, keys.getPublic().getEncoded(), Duration.ofDays(1))
                 .addExtension(Extension.basicConstraints, true, new BasicConstraints(true))
                 .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign)));
-        timestamper = issued(certificate(
+        tsaCertificate = issue(certificate(
                         new X500Name("CN=tsa"), keys.getPublic().getEncoded(), Duration.ofDays(1))
                 .addExtension(Extension.extendedKeyUsage, true, new ExtendedKeyUsage(KeyPurposeId.id_kp_timeStamping)));
         server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", this::serve);
@@ -129,7 +129,7 @@ final class SigstoreMock implements AutoCloseable {
         return """
                 {"mediaType": "application/vnd.dev.sigstore.trustedroot+json;version=0.1", "tlogs": [%s], "ctlogs": [%s],
                  "certificateAuthorities": [%s], "timestampAuthorities": [%s]}
-                """.formatted(log, log, certificateAuthority(root), certificateAuthority(timestamper, root));
+                """.formatted(log, log, certificateAuthority(root), certificateAuthority(tsaCertificate, root));
     }
 
     private ObjectNode certificateAuthority(X509Certificate... chain) throws GeneralSecurityException {
@@ -181,7 +181,7 @@ final class SigstoreMock implements AutoCloseable {
 
     private byte[] timestamp(byte[] request) throws Exception {
         TimeStampTokenGenerator tokens = new TimeStampTokenGenerator(
-                new JcaSimpleSignerInfoGeneratorBuilder().build("SHA256withECDSA", keys.getPrivate(), timestamper),
+                new JcaSimpleSignerInfoGeneratorBuilder().build("SHA256withECDSA", keys.getPrivate(), tsaCertificate),
                 new BcDigestCalculatorProvider().get(new AlgorithmIdentifier(TSPAlgorithms.SHA256)),
                 new ASN1ObjectIdentifier("1.2.3"));
         return new TimeStampResponseGenerator(tokens, TSPAlgorithms.ALLOWED)
@@ -210,14 +210,14 @@ final class SigstoreMock implements AutoCloseable {
                 new byte[] {0, 1},
                 keyId,
                 new byte[1],
-                withLength(issued(leaf).getTBSCertificate()),
+                lengthPrefixed(issue(leaf).getTBSCertificate()),
                 new byte[2]));
-        byte[] sct = Bytes.concat(new byte[1], keyId, time, new byte[] {0, 0, 4, 3}, withLength(signature));
+        byte[] sct = Bytes.concat(new byte[1], keyId, time, new byte[] {0, 0, 4, 3}, lengthPrefixed(signature));
         leaf.addExtension(
                 new ASN1ObjectIdentifier("1.3.6.1.4.1.11129.2.4.2"),
                 false,
-                new DEROctetString(withLength(withLength(sct))));
-        return Pem.certificates(List.of(issued(leaf)));
+                new DEROctetString(lengthPrefixed(lengthPrefixed(sct))));
+        return Pem.certificates(List.of(issue(leaf)));
     }
 
     private String logEntry(JsonNode request) throws GeneralSecurityException {
@@ -288,7 +288,7 @@ final class SigstoreMock implements AutoCloseable {
                 SubjectPublicKeyInfo.getInstance(key));
     }
 
-    private X509Certificate issued(X509v3CertificateBuilder certificate) throws Exception {
+    private X509Certificate issue(X509v3CertificateBuilder certificate) throws Exception {
         return new JcaX509CertificateConverter()
                 .getCertificate(
                         certificate.build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate())));
@@ -301,7 +301,7 @@ final class SigstoreMock implements AutoCloseable {
         return signature.sign();
     }
 
-    private static byte[] withLength(byte[] value) {
+    private static byte[] lengthPrefixed(byte[] value) {
         return Bytes.concat(Shorts.toByteArray((short) value.length), value);
     }
 

@@ -196,7 +196,7 @@ class ManifestCheckTest {
     }
 
     @Test
-    void appliesPoliciesToCustomResourcesWithoutTheirDefinition() {
+    void appliesPoliciesToCustomResourcesWithoutACrd() {
         assertThat(findings(
                         policy("example.org", "v1", "proxies", "object.spec.encrypted == true"),
                         "{apiVersion: example.org/v1, kind: Proxy, metadata: {name: a}, spec: {encrypted: false}}"))
@@ -206,7 +206,7 @@ class ManifestCheckTest {
     }
 
     @Test
-    void namesPoliciesThatAreWrittenForAnotherVersion() {
+    void reportsPoliciesForAnotherApiVersion() {
         assertThat(findings(policy("autoscaling", "v2", "horizontalpodautoscalers", "false"), """
                 apiVersion: autoscaling/v1
                 kind: HorizontalPodAutoscaler

@@ -49,9 +49,9 @@ class CachingImageVerifierTest {
             HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", this::serveRegistry);
     private final HttpServer blobs = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", this::serveBlob);
     private volatile HttpServer realm = registry;
-    private volatile String tagged = DIGEST;
+    private volatile String taggedDigest = DIGEST;
     private volatile Instant now = Instant.EPOCH;
-    private CachingImageVerifier verifier = allowing(registry, blobs);
+    private CachingImageVerifier verifier = verifierAllowing(registry, blobs);
 
     CachingImageVerifierTest() throws IOException, GeneralSecurityException {
         registry.start();
@@ -76,7 +76,7 @@ class CachingImageVerifierTest {
         assertThat(verify(":other@" + DIGEST, "shop")).isEqualTo(VERIFIED);
         assertThat(requests).isEmpty();
 
-        tagged = "sha256:" + "b".repeat(64);
+        taggedDigest = "sha256:" + "b".repeat(64);
         Await.atMost(Duration.ofSeconds(30))
                 .untilAsserted(() -> assertThat(verify(":1", "shop")).asString().contains("no valid signature"));
         referrers.removeAll();
@@ -110,12 +110,12 @@ class CachingImageVerifierTest {
     void contactsOnlyAllowedHosts() throws Exception {
         attach(bundle(SIGNATURE, DIGEST));
         verifier.close();
-        verifier = allowing(blobs);
+        verifier = verifierAllowing(blobs);
         assertThat(verify(":1", "shop")).asString().contains(host(registry) + " is not in");
         assertThat(requests).isEmpty();
 
         verifier.close();
-        verifier = allowing(registry);
+        verifier = verifierAllowing(registry);
         assertThat(verify(":1", "shop")).asString().contains(host(blobs) + " is not in");
         realm = blobs;
         assertThat(verify(":2", "shop")).asString().contains(host(blobs) + " is not in");
@@ -131,7 +131,7 @@ class CachingImageVerifierTest {
                 .join();
     }
 
-    private CachingImageVerifier allowing(HttpServer... servers) throws GeneralSecurityException {
+    private CachingImageVerifier verifierAllowing(HttpServer... servers) throws GeneralSecurityException {
         AllowedRegistries allowed = new AllowedRegistries(
                 Stream.of(servers).map(each -> "http://" + host(each)).toList());
         return new CachingImageVerifier(
@@ -195,7 +195,7 @@ class CachingImageVerifierTest {
                     .add("WWW-Authenticate", "Bearer realm=\"http://" + host(realm) + "/token\",service=\"mock\"");
             respond(exchange, 401, "");
         } else if (exchange.getRequestMethod().equals("HEAD")) {
-            exchange.getResponseHeaders().add("Docker-Content-Digest", tagged);
+            exchange.getResponseHeaders().add("Docker-Content-Digest", taggedDigest);
             respond(exchange, 200, "");
         } else if (path.contains("/blobs/")) {
             exchange.getResponseHeaders().add("Location", "http://" + host(blobs) + "/" + last);

@@ -21,7 +21,7 @@ class CacheBudgetTest {
         budget.put(configMap("tenant", "a", "1", 90_000));
         budget.put(configMap("platform", "a", "2", 20_000));
 
-        assertThat(budget.bytes()).isBetween(20_000L, 25_000L);
+        assertThat(budget.estimatedBytes()).isBetween(20_000L, 25_000L);
         assertThat(knownObjects.all(KIND)).containsExactly(configMap("platform", "a", "2", 20_000));
         assertThat(knownObjects.unavailable(new RequiredObjects(KIND, "platform")))
                 .isEmpty();
@@ -50,7 +50,7 @@ class CacheBudgetTest {
         assertThat(knownObjects.all(KIND)).containsExactly(small);
 
         budget.remove(small);
-        assertThat(budget.bytes()).isZero();
+        assertThat(budget.estimatedBytes()).isZero();
     }
 
     @Test
@@ -58,8 +58,8 @@ class CacheBudgetTest {
         IntStream.range(0, 200).forEach(i -> budget.put(configMap("tenant", "a" + i, "1", 0)));
         budget.markSynced(KIND);
 
-        assertThat(budget.bytes()).isZero();
-        assertThat(budget.untracked()).containsExactly(KIND);
+        assertThat(budget.estimatedBytes()).isZero();
+        assertThat(budget.untrackedKinds()).containsExactly(KIND);
         assertThat(knownObjects.evicted()).containsExactly(new RequiredObjects(KIND, ""));
     }
 

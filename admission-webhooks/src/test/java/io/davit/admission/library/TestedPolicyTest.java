@@ -25,21 +25,21 @@ class TestedPolicyTest {
         write("one/notes.txt", "no manifest");
         write("two/more/bad.json", "{\"apiVersion\":\"v1\",\"kind\":\"Pod\"}");
         write("values.yaml", "replicas: 1\n");
-        assertThat(TestedPolicy.in(directory))
+        assertThat(TestedPolicy.findAll(directory))
                 .satisfiesExactly(
                         one -> {
                             assertThat(one.manifests()).hasSize(1);
-                            assertThat(one.good()).hasSize(1);
-                            assertThat(one.bad())
+                            assertThat(one.goodExamples()).hasSize(1);
+                            assertThat(one.badExamples())
                                     .extracting(each -> each.line())
                                     .containsExactly(1, 5);
                         },
-                        two -> assertThat(two.bad()).hasSize(1));
+                        two -> assertThat(two.badExamples()).hasSize(1));
     }
 
     @Test
     void explainsTheExpectedExampleFiles() {
-        assertThatThrownBy(() -> TestedPolicy.in(directory))
+        assertThatThrownBy(() -> TestedPolicy.findAll(directory))
                 .isInstanceOf(UnreadableManifestException.class)
                 .hasMessageContaining("has no examples: add objects in good.yaml and bad.yaml");
     }

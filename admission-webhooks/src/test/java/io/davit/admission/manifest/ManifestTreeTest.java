@@ -72,7 +72,7 @@ class ManifestTreeTest {
     }
 
     @Test
-    void namesAKustomizationWithRemoteResourcesAndItsPatches() throws IOException {
+    void reportsAKustomizationWithRemoteResourcesAndItsPatches() throws IOException {
         write("a.yaml", OBJECT);
         write("patch.yaml", OBJECT);
         write("kustomization.yaml", "resources: [a.yaml, 'file:///no/such/repository']\npatches: [{path: patch.yaml}]");

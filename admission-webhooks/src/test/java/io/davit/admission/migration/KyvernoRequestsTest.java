@@ -153,7 +153,7 @@ class KyvernoRequestsTest {
     }
 
     @Test
-    void verifiesImagesOnlyIfNoCheckIsLost() {
+    void convertsVerifyImagesOnlyIfLossless() {
         String key = """
                 -----BEGIN PUBLIC KEY-----
                 MFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAEwwZCs2M+b14K4GqcJ28OirK8EkAt
@@ -244,7 +244,7 @@ class KyvernoRequestsTest {
     }
 
     @Test
-    void rejectsAMutatingPolicyThatRunsAtOtherTimes() {
+    void rejectsMutateExistingAndReinvocation() {
         String policy = "{apiVersion: policies.kyverno.io/v1, kind: MutatingPolicy, metadata: {name: a}, spec: {%s}}";
 
         assertNotConverted(

@@ -83,7 +83,7 @@ class PolicyImportTest {
     }
 
     @Test
-    void keepsTheAlternativesOfAKyvernoMatchApart() {
+    void evaluatesEachKyvernoMatchAlternativeSeparately() {
         assertThat(violators(clusterPolicy("", """
                 match: {any: [
                   {resources: {kinds: [Pod], namespaceSelector: {matchExpressions: [{key: tier, operator: In, values: [prod]}]}}},
@@ -137,7 +137,7 @@ class PolicyImportTest {
     }
 
     @Test
-    void namesWhatItCannotConvert() {
+    void reportsUnconvertiblePolicies() {
         String pods = "match: {resources: {kinds: [Pod]}}";
         assertThat(PolicyImport.of(
                         manifests(

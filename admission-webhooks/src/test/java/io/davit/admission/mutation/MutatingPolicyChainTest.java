@@ -77,8 +77,9 @@ class MutatingPolicyChainTest {
     void neverStartsARolloutOrChangesWhatAControllerCompares() {
         String policy = policy(TEMPLATES, ADD_TEAM);
         assertThat(changes(policy, deployment(), deployment())).isEmpty();
-        assertThat(changes(policy, moved(deployment()), deployment())).containsExactly(TEAM + "=blue");
-        assertThat(changes(policy, moved(workload("batch/v1", "Job")), workload("batch/v1", "Job")))
+        assertThat(changes(policy, withNodeSelector(deployment()), deployment()))
+                .containsExactly(TEAM + "=blue");
+        assertThat(changes(policy, withNodeSelector(workload("batch/v1", "Job")), workload("batch/v1", "Job")))
                 .isEmpty();
         ObjectNode owned = workload("apps/v1", "ReplicaSet");
         owned.withArray("/metadata/ownerReferences").addObject().put("controller", true);
@@ -91,7 +92,7 @@ class MutatingPolicyChainTest {
                 "JSONPatch{op: 'add', path: '/spec/containers/-', value: {'name': 'proxy', 'image': 'proxy'}}",
                 "JSONPatch{op: 'remove', path: '/spec/containers/0/resources/limits'}"
             })
-    void leavesAMutationThatIsNotIdempotentToThePods(String patch) {
+    void appliesNonIdempotentMutationsOnlyToPods(String patch) {
         assertThat(changes(policy(TEMPLATES, patch), deployment(), null)).isEmpty();
         assertThat(results).map(Result::outcome).containsExactly(Result.Outcome.WARN);
     }
@@ -176,7 +177,7 @@ class MutatingPolicyChainTest {
         return workload("apps/v1", "Deployment");
     }
 
-    private static ObjectNode moved(ObjectNode workload) {
+    private static ObjectNode withNodeSelector(ObjectNode workload) {
         workload.withObject("/spec/template/spec/nodeSelector").put("zone", "b");
         return workload;
     }

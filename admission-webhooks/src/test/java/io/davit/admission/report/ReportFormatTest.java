@@ -52,7 +52,7 @@ class ReportFormatTest {
     }
 
     @Test
-    void everyFormatNamesUncheckedDocuments() {
+    void everyFormatReportsUncheckedDocuments() {
         List<CheckedManifest> skipped =
                 List.of(CheckedManifest.of(new SkippedDocument("values.yaml", 3, "is not a Kubernetes object", false)));
         for (ReportFormat format : ReportFormat.values()) {
@@ -65,7 +65,7 @@ class ReportFormatTest {
     }
 
     @Test
-    void sarifNamesTheLine() {
+    void sarifIncludesTheLineNumber() {
         JsonNode result =
                 Json.parse(ReportFormat.SARIF.write(CHECKED).getBytes()).at("/runs/0/results/0");
         assertThat(result.path("ruleId").asString("")).isEqualTo("tags");

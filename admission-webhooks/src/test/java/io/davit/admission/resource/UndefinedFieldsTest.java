@@ -46,6 +46,6 @@ class UndefinedFieldsTest {
                 .map(kind ->
                         new ServedResource(CORE.resource(kind.toLowerCase(Locale.ROOT) + "s"), CORE.kind(kind), true))
                 .toList();
-        return UndefinedFields.in(policy, MatchConstraints.ANY, kinds);
+        return UndefinedFields.find(policy, MatchConstraints.ANY, kinds);
     }
 }

@@ -30,7 +30,7 @@ class WorkloadResultsTest {
         add("batch/v1", "Job", "nightly-2", "batch/v1", "CronJob", "nightly", 1, Action.Warn);
 
         assertThat(results.reports(new ScanReports(ScanReports.Limits.NONE, Instant.EPOCH))
-                        .listed())
+                        .listedResults())
                 .map(each -> Manifest.titleOf(each.object()) + " " + each.status())
                 .containsExactly("CronJob shop/nightly warn", "Deployment shop/web fail");
     }
@@ -57,7 +57,7 @@ class WorkloadResultsTest {
     }
 
     @Test
-    void onlyCountsTheResultsBeyondItsBudget() {
+    void countsButDoesNotListResultsOverBudget() {
         WorkloadResults bounded = new WorkloadResults(10_000);
         Result denied = new Result(
                 "long", List.of(new Result.Violation(Action.Deny, "x".repeat(5_000), Reason.INVALID)), "", Map.of(), 0);
@@ -69,7 +69,7 @@ class WorkloadResultsTest {
 
         ScanReports reports = bounded.reports(new ScanReports(ScanReports.Limits.NONE, Instant.EPOCH));
 
-        assertThat(reports.listed()).hasSize(2);
-        assertThat(reports.tallies().values()).containsExactly(10L);
+        assertThat(reports.listedResults()).hasSize(2);
+        assertThat(reports.resultCounts().values()).containsExactly(10L);
     }
 }

@@ -75,7 +75,7 @@ class ImageSignaturesTest {
     }
 
     @Test
-    void pinsOnlyIfItDeniesAndThenRejectsATagThatMutationMissed() {
+    void pinsDigestsOnlyInDenyModeAndRejectsUnpinnedTags() {
         ReviewedRequest request = request(pod("example.com/signed"), null);
         assertThat(admit(RULE, Action.Audit, request).messages()).isEmpty();
         assertThat(admit(RULE + ", pinDigest: false", Action.Deny, request).messages())
@@ -128,7 +128,7 @@ class ImageSignaturesTest {
     }
 
     @Test
-    void isNeitherCheckedNorExportedSilentlyOutsideTheService() {
+    void offlineCheckAndExportDoNotSilentlySkipVerification() {
         try (ManifestCheck check = new ManifestCheck()) {
             assertThat(check.check(List.of(policy(RULE)), List.of(podWith(pod("nginx")))))
                     .singleElement()

@@ -23,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
 class PolicySetTest {
 
     private static final String TEMPLATES = "davit.io/pod-templates: 'true'";
-    private static final String EXISTING = "davit.io/allow-existing-violations: 'true'";
+    private static final String ALLOW_EXISTING_VIOLATIONS = "davit.io/allow-existing-violations: 'true'";
 
     private final KnownObjects knownObjects = new KnownObjects();
 
@@ -96,7 +96,7 @@ class PolicySetTest {
     }
 
     @Test
-    void givesATemplateTheDefaultsOfAPod() {
+    void appliesPodDefaultsToTemplates() {
         PolicySet policies =
                 compile(policy(TEMPLATES, "  - expression: object.spec.containers[0].resources.requests.cpu == '1'"));
         assertThat(outcomes(policies, deployment("good"), null)).containsExactly(Outcome.ALLOW);
@@ -114,7 +114,7 @@ class PolicySetTest {
 
     @Test
     void allowsExistingViolationsOnRequest() {
-        PolicySet policies = compile(policy(EXISTING + ", " + TEMPLATES, ""));
+        PolicySet policies = compile(policy(ALLOW_EXISTING_VIOLATIONS + ", " + TEMPLATES, ""));
         ObjectNode annotated = pod("bad", "annotations: {a: b}");
         assertThat(outcomes(policies, annotated, pod("bad", ""))).containsExactly(Outcome.WARN);
         assertThat(outcomes(policies, annotated, pod("good", ""))).containsExactly(Outcome.DENY);
@@ -127,7 +127,7 @@ class PolicySetTest {
     }
 
     @Test
-    void alwaysAllowsAViolatorToLoseFinalizers() {
+    void alwaysAllowsFinalizerRemoval() {
         PolicySet policies = compile(policy("", ""));
         String held = "finalizers: [example.com/keep]";
         String deleted = "deletionTimestamp: '2026-01-01T00:00:00Z'";
@@ -172,7 +172,7 @@ class PolicySetTest {
             namespaceSelector: {matchExpressions: [{key: a, operator: Equals}]}  | spec.namespaceSelector
             kinds: [deployments]                                                 | must be a kind
             """)
-    void rejectsAnExceptionThatIsWiderThanItLooks(String fields, String message) {
+    void rejectsAnAccidentallyBroadException(String fields, String message) {
         assertThatThrownBy(() -> compile(policy("", exception(fields)))).hasMessageContaining(message);
     }
 
@@ -245,10 +245,10 @@ class PolicySetTest {
     }
 
     @Test
-    void podsKeepOnlyTheExistingViolationsOfCheckedOwners() {
+    void podsInheritExistingViolationsOnlyFromValidatedOwners() {
         String controller = "kube-system:replicaset-controller";
-        PolicySet policies =
-                compile(policy(EXISTING + ", " + TEMPLATES, "").replace("object.kind", "object.metadata.name"));
+        PolicySet policies = compile(policy(ALLOW_EXISTING_VIOLATIONS + ", " + TEMPLATES, "")
+                .replace("object.kind", "object.metadata.name"));
 
         assertThat(createOwnedPod(policies, controller, "web-1", deployment("bad"), "bad"))
                 .isEqualTo(Outcome.WARN);
@@ -256,7 +256,8 @@ class PolicySetTest {
                 .isEqualTo(Outcome.DENY);
         assertThat(createOwnedPod(policies, "shop:default", "web-1", deployment("bad"), "bad"))
                 .isEqualTo(Outcome.DENY);
-        assertThat(createOwnedPod(compile(policy(EXISTING, "")), controller, "web-1", deployment("bad"), "bad"))
+        assertThat(createOwnedPod(
+                        compile(policy(ALLOW_EXISTING_VIOLATIONS, "")), controller, "web-1", deployment("bad"), "bad"))
                 .isEqualTo(Outcome.DENY);
     }
 
@@ -304,7 +305,7 @@ class PolicySetTest {
 
     private static PolicySet compile(String yaml) {
         return new PolicySet(
-                PolicyFiles.validate(PolicyObjects.allBound(manifests(yaml), Action.Deny), List.of()),
+                PolicyFiles.validate(PolicyObjects.withMissingBindings(manifests(yaml), Action.Deny), List.of()),
                 List.of(),
                 Clock.systemUTC());
     }

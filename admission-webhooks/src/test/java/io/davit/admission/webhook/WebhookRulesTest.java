@@ -44,29 +44,29 @@ class WebhookRulesTest {
 
     static Stream<String> policies() {
         return Stream.of(
-                deny("a", PODS + ", namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: ns1}}", ""),
-                deny(
+                denyPolicy("a", PODS + ", namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: ns1}}", ""),
+                denyPolicy(
                                 "a",
                                 PODS
                                         + ", objectSelector: {matchExpressions: [{key: env, operator: NotIn, values: [prod]}]}",
                                 "")
                         .replace("name: a", "name: a, annotations: {davit.io/pod-templates: 'true'}"),
-                deny(
+                denyPolicy(
                                 "a",
                                 ALL + ", " + PODS.replace("resourceRules", "excludeResourceRules")
                                         + ", namespaceSelector: {matchLabels: {env: prod, team: a}}",
                                 "")
-                        + deny(
+                        + denyPolicy(
                                 "b",
                                 PODS + ", namespaceSelector: {matchExpressions: [{key: env, operator: DoesNotExist}]}",
                                 "")
-                        + deny("c", PODS, "object.metadata.?labels.env.orValue('') == 'test'"));
+                        + denyPolicy("c", PODS, "object.metadata.?labels.env.orValue('') == 'test'"));
     }
 
     @ParameterizedTest
     @MethodSource("policies")
     void callsOneWebhookWhichFailsClosedExactlyIfAPolicyCouldDeny(String yaml) {
-        PolicySet policies = compile(yaml + deny("audit", ALL, "").replace("Deny", "Audit"));
+        PolicySet policies = compile(yaml + denyPolicy("audit", ALL, "").replace("Deny", "Audit"));
         Map<WebhookMatch, String> webhooks = webhooks(policies);
 
         for (String kind : List.of("Pod", "Deployment", "Namespace", "Node")) {
@@ -75,7 +75,7 @@ class WebhookRulesTest {
                     ReviewedRequest request = request(kind, namespace, labels);
                     boolean denied = policies.validate(request, new KnownObjects()).stream()
                             .anyMatch(each -> each.outcome() == Result.Outcome.DENY);
-                    assertThat(called(webhooks, request))
+                    assertThat(matchingWebhooks(webhooks, request))
                             .as("%s %s in ns%d", kind, labels, namespace)
                             .containsExactly(denied ? "Fail" : "Ignore");
                 }
@@ -85,14 +85,14 @@ class WebhookRulesTest {
 
     @Test
     void omitsConditionsThatTheApiServerMayNotCompileOrMustNotFail() {
-        String failing = deny("a", PODS, "object.metadata.labels.missing == 'a'");
+        String failing = denyPolicy("a", PODS, "object.metadata.labels.missing == 'a'");
         for (String yaml : List.of(
-                deny("a", PODS, "isSemver(object.metadata.name)"),
-                deny("a", PODS, "object.metadata.labels.exists(k, v, k == v)"),
+                denyPolicy("a", PODS, "isSemver(object.metadata.name)"),
+                denyPolicy("a", PODS, "object.metadata.labels.exists(k, v, k == v)"),
                 failing.replace("validations:", "failurePolicy: Ignore\n  validations:"),
                 failing
                         + "{apiVersion: davit.io/v1, kind: PolicyException, metadata: {name: a}, spec: {policies: [a], namespaces: [ns0], until: 2999-01-01, reason: old}}")) {
-            assertThat(called(webhooks(compile(yaml)), request("Pod", 0, "{}")))
+            assertThat(matchingWebhooks(webhooks(compile(yaml)), request("Pod", 0, "{}")))
                     .as(yaml)
                     .containsExactly("Fail");
         }
@@ -101,15 +101,16 @@ class WebhookRulesTest {
     @Test
     void failsClosedInAllNamespacesIfThereAreTooManySelectors() {
         PolicySet policies = compile(IntStream.range(0, 6)
-                .mapToObj(i -> deny("p" + i, PODS + ", namespaceSelector: {matchLabels: {k%d: v}}".formatted(i), ""))
+                .mapToObj(i ->
+                        denyPolicy("p" + i, PODS + ", namespaceSelector: {matchLabels: {k%d: v}}".formatted(i), ""))
                 .collect(Collectors.joining()));
         Map<WebhookMatch, String> webhooks = webhooks(policies);
 
         assertThat(webhooks).hasSizeLessThan(40);
-        assertThat(called(webhooks, request("Pod", 0, "{}"))).containsExactly("Fail");
+        assertThat(matchingWebhooks(webhooks, request("Pod", 0, "{}"))).containsExactly("Fail");
     }
 
-    private static String deny(String name, String constraints, String condition) {
+    private static String denyPolicy(String name, String constraints, String condition) {
         return """
         apiVersion: davit.io/v1
         kind: ValidatingPolicy
@@ -156,13 +157,13 @@ class WebhookRulesTest {
         return webhooks;
     }
 
-    private static List<String> called(Map<WebhookMatch, String> webhooks, ReviewedRequest request) {
+    private static List<String> matchingWebhooks(Map<WebhookMatch, String> webhooks, ReviewedRequest request) {
         List<String> called = new ArrayList<>();
         webhooks.forEach((webhook, failurePolicy) -> {
             if (webhook.of(request) != null) {
-                switch (webhook.conditions(request, request.requestVersion())) {
+                switch (webhook.evaluateMatchConditions(request, request.requestVersion())) {
                     case MatchConditionResult.Matched _ -> called.add(failurePolicy);
-                    case MatchConditionResult.Fail(String reason) -> called.add(reason);
+                    case MatchConditionResult.Failed(String reason) -> called.add(reason);
                     case MatchConditionResult.NotMatched _ -> {}
                 }
             }

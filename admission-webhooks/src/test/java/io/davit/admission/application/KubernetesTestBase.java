@@ -29,12 +29,12 @@ import tools.jackson.databind.node.ObjectNode;
 @Tag("e2e")
 @TestInstance(Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)
-abstract class OnKubernetes {
+abstract class KubernetesTestBase {
 
     static final String NAMESPACE = "guard";
     static final String RELEASE = "davit-admission-webhooks";
     static final String NAME = NAMESPACE + "-" + RELEASE;
-    static final Path CONTROL_PLANE = Path.of("../operators/e2e/src/test/sh/control-plane");
+    static final Path CONTROL_PLANE_SCRIPT = Path.of("../operators/e2e/src/test/sh/control-plane");
 
     Path home;
     Cluster cluster;
@@ -48,7 +48,7 @@ abstract class OnKubernetes {
     @BeforeAll
     void start(@TempDir Path directory) throws Exception {
         home = directory;
-        controlPlane("up", "--disable-admission-plugins", "ServiceAccount");
+        runControlPlaneScript("up", "--disable-admission-plugins", "ServiceAccount");
         // The client retries each write that an outage blocks.
         cluster = Cluster.of(new ConfigBuilder(
                         Config.fromKubeconfig(home.resolve("kubeconfig").toFile()))
@@ -65,7 +65,7 @@ abstract class OnKubernetes {
                         "--values=" + home.resolve("values.yaml"));
         settings = HelmTest.settings(cluster.client(), home);
         // Only a change of the policies updates the registration.
-        installation = new Installation(cluster, NAMESPACE, NAME, RELEASE + "-webhook").checkingEvery("1h");
+        installation = new Installation(cluster, NAMESPACE, NAME, RELEASE + "-webhook").withCheckInterval("1h");
         replica = startReplica();
     }
 
@@ -81,7 +81,7 @@ abstract class OnKubernetes {
             installation.close();
             cluster.close();
         } finally {
-            controlPlane("down");
+            runControlPlaneScript("down");
         }
     }
 
@@ -100,10 +100,10 @@ abstract class OnKubernetes {
         return cluster.get(resource).at("/status/conditions/0");
     }
 
-    private void controlPlane(String verb, String... flags) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(
-                        Stream.concat(Stream.of(CONTROL_PLANE.toString(), verb, home.toString()), Stream.of(flags))
-                                .toList())
+    private void runControlPlaneScript(String verb, String... flags) throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(Stream.concat(
+                                Stream.of(CONTROL_PLANE_SCRIPT.toString(), verb, home.toString()), Stream.of(flags))
+                        .toList())
                 .redirectErrorStream(true)
                 .start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -31,7 +31,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 @TestInstance(Lifecycle.PER_CLASS)
-class ReadyPoliciesTest {
+class BuiltInPoliciesTest {
 
     private final ManifestCheck check = new ManifestCheck();
 
@@ -39,9 +39,9 @@ class ReadyPoliciesTest {
         return BuiltInPolicies.names();
     }
 
-    static List<String> inCel() {
+    static List<String> celPolicyNames() {
         return names().stream()
-                .filter(name -> BuiltInPolicies.JAVA.stream()
+                .filter(name -> BuiltInPolicies.JAVA_POLICIES.stream()
                         .noneMatch(java -> java.name().equals(name)))
                 .toList();
     }
@@ -55,10 +55,10 @@ class ReadyPoliciesTest {
     @MethodSource("names")
     void acceptGoodExamplesAndRejectBadOnes(String name) {
         TestedPolicy policy = BuiltInPolicies.withExamples(name);
-        assertThat(check.check(policy.manifests(), policy.good()))
+        assertThat(check.check(policy.manifests(), policy.goodExamples()))
                 .isNotEmpty()
                 .allSatisfy(each -> assertThat(each.findings()).isEmpty());
-        assertThat(check.check(policy.manifests(), policy.bad()))
+        assertThat(check.check(policy.manifests(), policy.badExamples()))
                 .isNotEmpty()
                 .allSatisfy(each -> assertThat(each.findings())
                         .isNotEmpty()
@@ -73,11 +73,11 @@ class ReadyPoliciesTest {
         List<Manifest> oldest = BuiltInPolicies.manifestsFor(
                 Map.of(name, Action.Deny), Map.of(BuiltInPolicies.POD_SECURITY_VERSION, "v1.25"));
         List<String> messages = Stream.concat(
-                        check.check(policy.manifests(), policy.bad()).stream(),
+                        check.check(policy.manifests(), policy.badExamples()).stream(),
                         check
                                 .check(
                                         oldest,
-                                        Stream.concat(policy.good().stream(), policy.bad().stream())
+                                        Stream.concat(policy.goodExamples().stream(), policy.badExamples().stream())
                                                 .toList())
                                 .stream())
                 .flatMap(each -> each.findings().stream())
@@ -112,7 +112,7 @@ class ReadyPoliciesTest {
     @Test
     void reportABaselineViolationOnce() {
         String pod = BuiltInPolicies.withExamples("pod-security-baseline")
-                .bad()
+                .badExamples()
                 .getFirst()
                 .object()
                 .toString();
@@ -123,7 +123,7 @@ class ReadyPoliciesTest {
     }
 
     @Test
-    void letTheControllerAggregateRoles() {
+    void allowClusterRoleAggregation() {
         try (DryRunApiServer api = new DryRunApiServer()) {
             manifestsFor(List.of("escalating-rights", "wildcard-rights"), Map.of())
                     .forEach(each -> create(api, each.object()));
@@ -139,8 +139,9 @@ class ReadyPoliciesTest {
     }
 
     @Test
-    void leaveReplicasToAnAutoscaler() {
-        Manifest single = BuiltInPolicies.withExamples("several-replicas").bad().getFirst();
+    void allowUnsetReplicasWithAnHpa() {
+        Manifest single =
+                BuiltInPolicies.withExamples("several-replicas").badExamples().getFirst();
         assertThat(messages(List.of("several-replicas"), Map.of(), single.object() + """
 
                 ---
@@ -161,13 +162,13 @@ class ReadyPoliciesTest {
         PolicySet policies = new PolicySet(
                 PolicyFiles.validate(
                         manifestsFor(names(), Map.of("registries", "registry.example.com", "labels", "owner")),
-                        BuiltInPolicies.JAVA),
-                BuiltInPolicies.JAVA,
+                        BuiltInPolicies.JAVA_POLICIES),
+                BuiltInPolicies.JAVA_POLICIES,
                 Clock.systemUTC());
         ScanReports reports = new ScanReports(ScanReports.Limits.NONE, Instant.EPOCH);
         try (DryRunApiServer api = new DryRunApiServer()) {
             ClusterScan.run(policies, api.reader(), reports);
-            assertThat(reports.listed()).isEmpty();
+            assertThat(reports.listedResults()).isEmpty();
 
             ObjectNode binding = api.get("/apis/rbac.authorization.k8s.io/v1/clusterrolebindings/cluster-admin")
                     .body();
@@ -178,8 +179,8 @@ class ReadyPoliciesTest {
                     .put("name", "jane");
             create(api, binding);
             ClusterScan.run(policies, api.reader(), reports);
-            assertThat(reports.listed())
-                    .extracting(ScanReports.Listed::policy)
+            assertThat(reports.listedResults())
+                    .extracting(ScanReports.ListedResult::policy)
                     .containsExactly("cluster-admin-bindings");
         }
     }
@@ -202,16 +203,16 @@ class ReadyPoliciesTest {
 
     /** The API server itself evaluates them as the check does. */
     @ParameterizedTest
-    @MethodSource("inCel")
+    @MethodSource("celPolicyNames")
     @Tag("slow")
     void getTheSameVerdictFromAnApiServer(String name) {
         TestedPolicy policy = BuiltInPolicies.withExamples(name);
         try (DryRunApiServer api = new DryRunApiServer()) {
             policy.manifests().forEach(each -> create(api, each.object()));
-            for (Manifest good : policy.good()) {
+            for (Manifest good : policy.goodExamples()) {
                 assertThat(dryRun(api, good).isOk()).as(good.title()).isTrue();
             }
-            for (Manifest bad : policy.bad()) {
+            for (Manifest bad : policy.badExamples()) {
                 assertThat(dryRun(api, bad).message())
                         .as(bad.title())
                         .contains("ValidatingAdmissionPolicy '" + name + "' with binding '" + name
