@@ -56,7 +56,7 @@ public final class BackupController {
     /** Returns the run that is due. Like the stored backups, runs outlive their Backup. */
     @Desired(keep = true, awaited = false)
     Optional<BackupRun> next(Backup backup, List<BackupRun> runs, Now now) {
-        return BackupSchedules.due(backup, runsOf(backup, runs), now)
+        return BackupSchedules.evaluate(backup, runsOf(backup, runs), now)
                 .flatMap(ScheduleDecision::start)
                 .map(time -> {
                     BackupRun run = new BackupRun();
@@ -95,37 +95,37 @@ public final class BackupController {
         List<BackupRun> ownedRuns = runsOf(backup, runs);
         Backup.Status before = backup.getStatus();
         // A run that could not be created is still due: its time is recorded only once the BackupRun exists.
-        Optional<ScheduleDecision> due = BackupSchedules.due(backup, ownedRuns, now)
+        Optional<ScheduleDecision> due = BackupSchedules.evaluate(backup, ownedRuns, now)
                 .filter(each -> each.start().isEmpty());
         Backup.Status status = new Backup.Status(
-                lastVerified(before, ownedRuns, now),
+                lastVerifiedTime(before, ownedRuns, now),
                 due.flatMap(each -> BackupSchedules.lastHandledTime(backup, each))
                         .orElse(before == null ? null : before.lastScheduleTime()),
                 backup.getSpec().suspend()
                         ? null
-                        : next(
+                        : nextScheduleTime(
                                 backup,
                                 due.map(ScheduleDecision::lastScheduleTime).orElse(now.instant()),
                                 now),
                 Math.toIntExact(ownedRuns.stream().filter(RunStatus::isVerified).count()),
                 (before == null ? 0 : before.missedRuns())
-                        + due.map(ScheduleDecision::missed).orElse(0L));
-        meters.show(backup, status, now.instant());
+                        + due.map(ScheduleDecision::missedCount).orElse(0L));
+        meters.updateGauges(backup, status, now.instant());
         return status;
     }
 
-    private static @Nullable Instant next(Backup backup, Instant since, Now now) {
+    private static @Nullable Instant nextScheduleTime(Backup backup, Instant since, Now now) {
         return BackupSchedules.of(backup)
                 .flatMap(schedule -> schedule.next(since, now.instant()))
                 .orElse(null);
     }
 
     /** Returns the last verified time, even if its BackupRun was deleted. Future times are ignored as clock errors. */
-    private static @Nullable Instant lastVerified(Backup.@Nullable Status before, List<BackupRun> runs, Now now) {
+    private static @Nullable Instant lastVerifiedTime(Backup.@Nullable Status before, List<BackupRun> runs, Now now) {
         return Stream.concat(
                         Stream.ofNullable(before).map(Backup.Status::lastVerifiedTime),
                         runs.stream()
-                                .filter(RunStatus::isGood)
+                                .filter(RunStatus::isSuccessful)
                                 .map(run -> run.getStatus().startTime()))
                 .filter(Objects::nonNull)
                 .filter(now::reached)
@@ -140,7 +140,7 @@ public final class BackupController {
                 .filter(RunStatus::isFinished)
                 .max(Comparator.comparing(run -> Instant.parse(run.getMetadata().getCreationTimestamp())))
                 .map(run -> {
-                    Condition condition = RunStatus.verify(run.getStatus());
+                    Condition condition = RunStatus.verifiedCondition(run.getStatus());
                     condition.setMessage("%s: %s".formatted(name(run), condition.getMessage()));
                     return condition;
                 });

@@ -28,17 +28,17 @@ public final class BackupLocationController {
     private final LocationResolver locations;
     private final GitLocations git;
     private final StoredRunSynchronizer storedRuns;
-    private final LocationGarbageCollector garbage;
+    private final LocationGarbageCollector garbageCollector;
 
     BackupLocationController(
             LocationResolver locations,
             GitLocations git,
             StoredRunSynchronizer storedRuns,
-            LocationGarbageCollector garbage) {
+            LocationGarbageCollector garbageCollector) {
         this.locations = locations;
         this.git = git;
         this.storedRuns = storedRuns;
-        this.garbage = garbage;
+        this.garbageCollector = garbageCollector;
     }
 
     /** @param unlisted present if some runs have no StoredRun */
@@ -65,11 +65,11 @@ public final class BackupLocationController {
     private void collectGarbage(BackupLocation location) {
         String namespace = location.getMetadata().getNamespace();
         LocalObjectReference reference = new LocalObjectReference(Resources.name(location));
-        if (Boolean.TRUE.equals(location.getSpec().readOnly()) || !garbage.isDueAgain(namespace, reference)) {
+        if (Boolean.TRUE.equals(location.getSpec().readOnly()) || !garbageCollector.isDueAgain(namespace, reference)) {
             return;
         }
         try (Repository repository = locations.open(namespace, reference)) {
-            garbage.collect(namespace, reference, repository);
+            garbageCollector.collect(namespace, reference, repository);
         } catch (RuntimeException e) {
             LOG.warn("Could not garbage-collect {}: {}", Resources.describe(location), FailureCause.describe(e));
         }

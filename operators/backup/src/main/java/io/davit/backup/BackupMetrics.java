@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 /** The metrics of the backup operator. */
 final class BackupMetrics {
 
-    private static final int MAX_COUNTED = 100;
-    private static final String NAME = "davit.backup.";
+    private static final int MAX_COUNTED_RUNS = 100;
+    private static final String METRIC_PREFIX = "davit.backup.";
     private static final List<String> RESULTS = List.of("verified", "partial", "different", "failed", "written");
 
     /**
@@ -54,7 +54,10 @@ final class BackupMetrics {
      * @param interval the time between two scheduled runs; null without a schedule
      */
     private record Observation(
-            Instant at, Instant lastVerified, @Nullable Duration interval, long missed) {}
+            Instant observedAt,
+            Instant lastVerified,
+            @Nullable Duration interval,
+            long missed) {}
 
     private static final class BackupGauges {
         private volatile Observation observation;
@@ -64,7 +67,7 @@ final class BackupMetrics {
         }
     }
 
-    void show(Backup backup, Backup.Status status, Instant now) {
+    void updateGauges(Backup backup, Backup.Status status, Instant now) {
         Instant created = Instant.parse(backup.getMetadata().getCreationTimestamp());
         Observation observation = new Observation(
                 now,
@@ -85,15 +88,15 @@ final class BackupMetrics {
     private BackupGauges register(ObjectMeta backup, BackupGauges gauges) {
         Tags tags = tags(backup.getNamespace(), backup.getName());
         // Register the counters at zero: Prometheus detects no increase in a counter that starts at 1.
-        RESULTS.forEach(result -> runs(tags, result));
-        gauge(
+        RESULTS.forEach(result -> runCounter(tags, result));
+        registerGauge(
                 "verified.age",
                 "Time since the newest verified run started",
                 tags,
                 gauges,
                 observation -> Duration.between(observation.lastVerified(), clock.instant())
                         .toSeconds());
-        gauge(
+        registerGauge(
                 "interval",
                 "Interval between scheduled runs",
                 tags,
@@ -101,16 +104,16 @@ final class BackupMetrics {
                 observation -> observation.interval() == null
                         ? Double.NaN
                         : observation.interval().toSeconds());
-        Gauge.builder(NAME + "missed.runs", gauges, each -> value(each, Observation::missed))
+        Gauge.builder(METRIC_PREFIX + "missed.runs", gauges, each -> value(each, Observation::missed))
                 .description("Scheduled runs that missed their start deadline")
                 .tags(tags)
                 .register(registry);
         return gauges;
     }
 
-    private void gauge(
+    private void registerGauge(
             String name, String description, Tags tags, BackupGauges gauges, ToDoubleFunction<Observation> value) {
-        Gauge.builder(NAME + name, gauges, each -> value(each, value))
+        Gauge.builder(METRIC_PREFIX + name, gauges, each -> value(each, value))
                 .description(description)
                 .baseUnit("seconds")
                 .tags(tags)
@@ -120,7 +123,7 @@ final class BackupMetrics {
 
     private double value(BackupGauges gauges, ToDoubleFunction<Observation> value) {
         Observation observation = gauges.observation;
-        return observation.at().plus(STALE_AFTER).isBefore(clock.instant())
+        return observation.observedAt().plus(STALE_AFTER).isBefore(clock.instant())
                 ? Double.NaN
                 : value.applyAsDouble(observation);
     }
@@ -129,26 +132,26 @@ final class BackupMetrics {
         if (!countedRuns.add(run.getMetadata().getUid())) {
             return;
         }
-        if (countedRuns.size() > MAX_COUNTED) {
+        if (countedRuns.size() > MAX_COUNTED_RUNS) {
             countedRuns.removeFirst();
         }
         Tags tags =
                 tags(run.getMetadata().getNamespace(), run.getSpec().backupRef().getName());
-        runs(tags, result(status)).increment();
+        runCounter(tags, result(status)).increment();
         if (status.startTime() != null && status.completionTime() != null) {
-            Timer.builder(NAME + "run.duration")
+            Timer.builder(METRIC_PREFIX + "run.duration")
                     .description("Duration of backup runs")
                     .tags(tags)
                     .register(registry)
                     .record(Duration.between(status.startTime(), status.completionTime()));
         }
         if (status.bytes() != null && status.storedBytes() != null) {
-            DistributionSummary.builder(NAME + "run.size.bytes")
+            DistributionSummary.builder(METRIC_PREFIX + "run.size.bytes")
                     .description("Size of the data that a run backed up")
                     .tags(tags)
                     .register(registry)
                     .record(status.bytes());
-            DistributionSummary.builder(NAME + "run.stored.bytes")
+            DistributionSummary.builder(METRIC_PREFIX + "run.stored.bytes")
                     .description("Bytes that a run added to its location")
                     .tags(tags)
                     .register(registry)
@@ -156,8 +159,8 @@ final class BackupMetrics {
         }
     }
 
-    private Counter runs(Tags tags, String result) {
-        return Counter.builder(NAME + "runs")
+    private Counter runCounter(Tags tags, String result) {
+        return Counter.builder(METRIC_PREFIX + "runs")
                 .description("Finished runs, by result")
                 .tags(tags.and("result", result))
                 .register(registry);

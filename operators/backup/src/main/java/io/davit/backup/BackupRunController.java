@@ -27,12 +27,12 @@ public final class BackupRunController {
 
     @Task
     BackupRun.Status copy(BackupRun run, TaskContext<BackupRun.Status> task) {
-        return backupTask.copy(run, task);
+        return backupTask.execute(run, task);
     }
 
     @Ready
     boolean completed(BackupRun run, BackupRun.Status copy) {
-        Condition verified = RunStatus.verify(copy);
+        Condition verified = RunStatus.verifiedCondition(copy);
         if (verified.getStatus().equals("False")) {
             throw new Stalled(verified.getReason(), verified.getMessage());
         }
@@ -59,6 +59,6 @@ public final class BackupRunController {
 
     @Reported
     Condition verified(BackupRun run, TaskState<BackupRun.Status> copy, Optional<BackupRun.Status> recheck) {
-        return RunStatus.verify(recheck.or(() -> RunStatus.of(copy)).orElse(null));
+        return RunStatus.verifiedCondition(recheck.or(() -> RunStatus.of(copy)).orElse(null));
     }
 }

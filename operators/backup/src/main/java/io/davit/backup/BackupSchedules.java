@@ -51,7 +51,7 @@ final class BackupSchedules {
     }
 
     /** Returns what is due now; empty without a schedule. */
-    static Optional<ScheduleDecision> due(Backup backup, List<BackupRun> runs, Now now) {
+    static Optional<ScheduleDecision> evaluate(Backup backup, List<BackupRun> runs, Now now) {
         Backup.Spec spec = backup.getSpec();
         ScheduleDecision.Rules rules =
                 new ScheduleDecision.Rules(spec.suspend(), spec.concurrencyPolicy(), spec.startingDeadlineSeconds());

@@ -79,26 +79,26 @@ final class BackupTask {
      *
      * @throws Waiting if a retry may succeed
      */
-    BackupRun.Status copy(BackupRun run, TaskContext<BackupRun.Status> task) {
+    BackupRun.Status execute(BackupRun run, TaskContext<BackupRun.Status> task) {
         TaskRetries<BackupRun.Status> retries = new TaskRetries<>(task, clock);
         return retries.run(run, () -> {
-            Backup backup = backup(run);
+            Backup backup = getBackup(run);
             // First of all, because an application may still be frozen.
             backupEngine.runPendingHooks(backup, run.getMetadata().getUid());
             task.deadline(task.startTime()
                     .plusSeconds(Objects.requireNonNullElse(
                             backup.getSpec().activeDeadlineSeconds(), DEFAULT_DEADLINE_SECONDS)));
             if (run.getStatus() != null && run.getStatus().progress() != null) {
-                backupEngine.deleteLeftoverPods(id(run).toString());
+                backupEngine.deleteLeftoverPods(runId(run).toString());
             }
-            endOthers(run, backup);
+            cancelEarlierRuns(run, backup);
             // Exclusive after a crash, so that a run that crashes the operator does not fail other runs.
             try (RunQueue.Ticket ticket = queue.enqueue(run.getMetadata().getNamespace(), task.attempt() > 1)) {
                 if (!ticket.tryStart()) {
                     task.report(RunStatus.of("waiting for other runs"));
                     task.queued(ticket::awaitStart);
                 }
-                return copyNow(run, backup, ticket, status -> {
+                return takeBackup(run, backup, ticket, status -> {
                     ticket.recordProgress();
                     retries.report(status);
                 });
@@ -109,11 +109,11 @@ final class BackupTask {
     /** Returns the status of a completed run according to its location; empty if that cannot tell. */
     Optional<BackupRun.Status> storedStatus(BackupRun run) {
         try {
-            Backup backup = backup(run);
-            if (!git.has(backup)) {
+            Backup backup = getBackup(run);
+            if (!git.usesGit(backup)) {
                 try (Repository repository = locations.open(backup)) {
                     return repository
-                            .run(id(run), storedRun -> RunMetadata.belongsTo(storedRun, run))
+                            .run(runId(run), storedRun -> RunMetadata.belongsTo(storedRun, run))
                             .filter(storedRun -> storedRun.verification().isPresent())
                             .map(RunStatus::of);
                 }
@@ -127,23 +127,25 @@ final class BackupTask {
         return Optional.empty();
     }
 
-    private static RunId id(BackupRun run) {
+    private static RunId runId(BackupRun run) {
         return new RunId(
                 run.getMetadata().getNamespace() + "/"
                         + run.getSpec().backupRef().getName(),
                 run.getMetadata().getName());
     }
 
-    private Backup backup(BackupRun run) {
+    private Backup getBackup(BackupRun run) {
         return api.get(
                         Backup.class,
                         run.getMetadata().getNamespace(),
                         run.getSpec().backupRef().getName())
-                .orElseThrow(() -> new Waiting("Missing", "Backup %s does not exist".formatted(id(run).series())));
+                .orElseThrow(() -> new Waiting(
+                        "Missing",
+                        "Backup %s does not exist".formatted(runId(run).series())));
     }
 
     /** Cancels earlier runs in progress if this run is scheduled and the concurrency policy is {@code Replace}. */
-    private void endOthers(BackupRun run, Backup backup) {
+    private void cancelEarlierRuns(BackupRun run, Backup backup) {
         Instant time = run.getSpec().scheduledTime();
         if (time != null && backup.getSpec().concurrencyPolicy() == ConcurrencyPolicy.Replace) {
             api.list(BackupRun.class, run.getMetadata().getNamespace())
@@ -162,10 +164,10 @@ final class BackupTask {
         }
     }
 
-    private BackupRun.Status copyNow(
+    private BackupRun.Status takeBackup(
             BackupRun run, Backup backup, RunQueue.Ticket ticket, Consumer<BackupRun.Status> progress)
             throws InterruptedException {
-        RunId id = id(run);
+        RunId id = runId(run);
         Optional<RunWriter> files = git.begin(backup, id);
         if (files.isPresent()) {
             return RunStatus.of(write(run, backup, files.get(), 0, progress));
@@ -174,7 +176,7 @@ final class BackupTask {
             Run storedRun = repository
                     .run(id, each -> RunMetadata.belongsTo(each, run))
                     .orElseGet(() -> capture(repository, run, backup, id, progress));
-            settleSnapshots(backup, id, Optional.of(storedRun));
+            cleanUpSnapshots(backup, id, Optional.of(storedRun));
             if (storedRun.verification().isEmpty()) {
                 progress.accept(RunStatus.of("verifying the backup", storedRun));
                 ticket.awaitVerification();
@@ -218,10 +220,10 @@ final class BackupTask {
         Consumer<Transfer> report =
                 transfer -> progress.accept(RunStatus.of(String.valueOf(step.get()), started, writer, transfer));
         TransferMeter meter = new TransferMeter(clock, report);
-        meter.expect(expected);
+        meter.setExpectedBytes(expected);
         try (writer) {
             report.accept(meter.current());
-            settleSnapshots(backup, id(run), Optional.empty()); // earlier attempts can no longer commit the run
+            cleanUpSnapshots(backup, runId(run), Optional.empty()); // earlier attempts can no longer commit the run
             CaptureResult captureResult = backupEngine.capture(
                     backup, writer, new CaptureContext(run.getMetadata().getUid(), meter, action -> {
                         step.set(action);
@@ -245,9 +247,9 @@ final class BackupTask {
     }
 
     /** Cleans up the volume snapshots that an interrupted attempt may have left. */
-    private void settleSnapshots(Backup backup, RunId id, Optional<Run> copy) {
+    private void cleanUpSnapshots(Backup backup, RunId id, Optional<Run> copy) {
         if (Capture.hasVolumes(backup)) {
-            UncommittedSnapshots.settle(api, id, copy);
+            UncommittedSnapshots.commitOrDelete(api, id, copy);
         }
     }
 
@@ -256,12 +258,12 @@ final class BackupTask {
      */
     private Run verify(Backup backup, Run run, Consumer<BackupRun.Status> progress) {
         try (Repository repository = locations.open(backup)) {
-            Verification result = test(repository, run);
+            Verification result = runTestRestore(repository, run);
             if (!result.passed()) {
                 progress.accept(RunStatus.of("verifying earlier backups, because this one failed verification", run));
                 verifyOtherRuns(repository, run);
             }
-            repository.add(run.id(), result);
+            repository.recordVerification(run.id(), result);
             return repository
                     .run(run.id())
                     .orElseThrow(() -> new RepositoryException(
@@ -269,12 +271,12 @@ final class BackupTask {
         }
     }
 
-    private Verification test(Repository repository, Run run) {
+    private Verification runTestRestore(Repository repository, Run run) {
         try (RunReader reader = repository.read(run.id())) {
             Verification result = backupEngine.verify(reader);
             if (!result.passed()) {
                 LOG.warn("BackupRun {} failed verification: {}", run.id(), result.message());
-            } else if (result.unrestorable() > 0) {
+            } else if (result.unrestorableCount() > 0) {
                 LOG.warn("BackupRun {} is only partly restorable: {}", run.id(), result.message());
             }
             return result;
@@ -288,7 +290,7 @@ final class BackupTask {
         for (Run run : repository.runs(failed.id().series())) {
             if (run.isVerified() && !run.id().equals(failed.id())) {
                 try {
-                    repository.add(run.id(), test(repository, run));
+                    repository.recordVerification(run.id(), runTestRestore(repository, run));
                 } catch (RepositoryException e) {
                     if (e.reason() != Reason.Missing) {
                         throw e;

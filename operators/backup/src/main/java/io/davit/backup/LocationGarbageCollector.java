@@ -48,14 +48,16 @@ final class LocationGarbageCollector {
 
     /** Returns whether this cluster has collected the location's garbage before, and the next collection is due. */
     boolean isDueAgain(String namespace, LocalObjectReference location) {
-        return api.get(Lease.class, namespace, lease(location))
-                .filter(lease -> !isFresh(lease, clock.instant()))
+        return api.get(Lease.class, namespace, leaseName(location))
+                .filter(lease -> !isRecentlyAcquired(lease, clock.instant()))
                 .isPresent();
     }
 
     /** @param location null for the operator's default location */
     void collect(String namespace, @Nullable LocalObjectReference location, Repository repository) {
-        boolean isDue = location == null ? acquire(homeNamespace, "davit-backup") : acquire(namespace, lease(location));
+        boolean isDue = location == null
+                ? tryAcquireLease(homeNamespace, "davit-backup")
+                : tryAcquireLease(namespace, leaseName(location));
         if (isDue) {
             try {
                 LOG.info("Garbage-collected a backup location: {}", repository.collectGarbage());
@@ -68,15 +70,15 @@ final class LocationGarbageCollector {
         }
     }
 
-    private static String lease(LocalObjectReference location) {
+    private static String leaseName(LocalObjectReference location) {
         return "davit-backup-" + location.getName();
     }
 
     /** Acquires the Lease, unless it was acquired within the last hour. */
-    private boolean acquire(String namespace, String name) {
+    private boolean tryAcquireLease(String namespace, String name) {
         Instant now = clock.instant();
         Optional<Lease> held = api.get(Lease.class, namespace, name);
-        if (held.filter(lease -> isFresh(lease, now)).isPresent()) {
+        if (held.filter(lease -> isRecentlyAcquired(lease, now)).isPresent()) {
             return false;
         }
         ZonedDateTime time = now.atZone(ZoneOffset.UTC);
@@ -108,7 +110,7 @@ final class LocationGarbageCollector {
     }
 
     /** Returns whether the Lease was acquired recently. A future time is treated as a clock error. */
-    private static boolean isFresh(Lease lease, Instant now) {
+    private static boolean isRecentlyAcquired(Lease lease, Instant now) {
         if (lease.getSpec() == null || lease.getSpec().getRenewTime() == null) {
             return false;
         }

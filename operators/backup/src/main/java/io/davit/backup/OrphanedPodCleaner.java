@@ -37,7 +37,7 @@ public final class OrphanedPodCleaner implements AutoCloseable {
 
     /** Starts cleaning up every minute until closed. */
     public void start() {
-        var _ = timer.scheduleWithFixedDelay(this::delete, 10, 60, TimeUnit.SECONDS);
+        var _ = timer.scheduleWithFixedDelay(this::cleanUp, 10, 60, TimeUnit.SECONDS);
     }
 
     @Override
@@ -45,16 +45,18 @@ public final class OrphanedPodCleaner implements AutoCloseable {
         timer.shutdownNow();
     }
 
-    void delete() {
-        attempt("pending hooks", () -> new BackupHooks(client, api).runAbandoned(run -> !RunStatus.isFinished(run)));
-        attempt("leftover pods", () -> new ExecPods(client).listHelperPods().forEach(this::deleteIfOrphaned));
-        attempt(
+    void cleanUp() {
+        runAndLogFailure(
+                "pending hooks", () -> new BackupHooks(client, api).runAbandoned(run -> !RunStatus.isFinished(run)));
+        runAndLogFailure(
+                "leftover pods", () -> new ExecPods(client).listHelperPods().forEach(this::deleteIfOrphaned));
+        runAndLogFailure(
                 "leftover snapshots",
                 () -> UncommittedSnapshots.deleteTemporary(
                         api, (namespace, name) -> isFinished(new ExecPods.Requester("BackupRun", namespace, name))));
     }
 
-    private static void attempt(String description, Runnable work) {
+    private static void runAndLogFailure(String description, Runnable work) {
         try {
             work.run();
         } catch (RuntimeException e) {

@@ -45,7 +45,7 @@ public final class RestoreController {
             throw new Stalled(restore.failure().reason(), restore.failure().message());
         }
         if (restore.completionTime() != null && restore.failed() != null && restore.failed() > 0) {
-            throw new Stalled("Incomplete", RestoreTask.failures(restore));
+            throw new Stalled("Incomplete", RestoreTask.failureSummary(restore));
         }
         return restore.completionTime() != null;
     }

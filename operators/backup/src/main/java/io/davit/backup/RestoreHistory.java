@@ -34,7 +34,7 @@ final class RestoreHistory {
     }
 
     /** Records the Restore, and throws if another with its name and selection was recorded before. */
-    void requireFirst(Restore restore) {
+    void rejectDuplicate(Restore restore) {
         record(restore)
                 .filter(lease ->
                         !restore.getMetadata().getUid().equals(lease.getSpec().getHolderIdentity()))

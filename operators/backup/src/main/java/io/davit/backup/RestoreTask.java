@@ -53,12 +53,12 @@ final class RestoreTask {
         Optional.ofNullable(restore.getSpec().activeDeadlineSeconds())
                 .ifPresent(seconds -> task.deadline(task.startTime().plusSeconds(seconds)));
         TaskRetries<Restore.Status> retries = new TaskRetries<>(task, clock);
-        Restore.Status done = retries.run(restore, () -> restoreNow(restore, retries));
+        Restore.Status done = retries.run(restore, () -> attemptRestore(restore, retries));
         return done.failure() == null ? done.completed(clock.instant()) : done;
     }
 
     /** Summarizes what could not be restored, with the first cause. */
-    static String failures(Restore.Status status) {
+    static String failureSummary(Restore.Status status) {
         String first = Stream.ofNullable(status.changes())
                 .flatMap(List::stream)
                 .filter(change -> change.action().equals("Failed"))
@@ -79,11 +79,11 @@ final class RestoreTask {
                         before.progress(),
                         hooks == null || hooks.isEmpty()
                                 ? null
-                                : hooks.stream().map(RestoreTask::abandoned).toList())
+                                : hooks.stream().map(RestoreTask::asAbandoned).toList())
                 .withFailure(failure);
     }
 
-    private static RestoreHooks.Status abandoned(RestoreHooks.Status hook) {
+    private static RestoreHooks.Status asAbandoned(RestoreHooks.Status hook) {
         return switch (hook.phase()) {
             case Pending -> hook.in(RestoreHooks.Phase.Skipped, "the restore failed");
             case Running -> hook.in(RestoreHooks.Phase.Failed, "the restore failed before the hook finished");
@@ -116,13 +116,13 @@ final class RestoreTask {
         return status.withChanges(List.copyOf(changes.values())).withWarnings(warnings);
     }
 
-    private Restore.Status restoreNow(Restore restore, TaskRetries<Restore.Status> retries) {
+    private Restore.Status attemptRestore(Restore restore, TaskRetries<Restore.Status> retries) {
         Restore.Status before = restore.getStatus();
         try (Repository repository = locations.open(restore)) {
             List<String> warnings = new ArrayList<>();
             RunId id = selectedRun(restore)
                     .map(run -> before != null && before.run() != null ? run : repository.resolve(run))
-                    .orElseGet(() -> newest(repository, series(restore), warnings::add));
+                    .orElseGet(() -> newestVerifiedRun(repository, series(restore), warnings::add));
             Restore.Status started = before != null && ClusterRestorer.hasReachedHooks(before)
                     ? before
                     : withEarlierResults(
@@ -130,16 +130,16 @@ final class RestoreTask {
                             new Restore.Status("reading the backup", id.name(), null, null, null, null, null, null)
                                     .withWarnings(warnings));
             try (RunReader reader = repository.read(id)) {
-                history.requireFirst(restore);
+                history.rejectDuplicate(restore);
                 if (before == null || before.run() == null) {
                     retries.checkpoint(started);
                 } else {
                     backupEngine.deleteLeftoverPods(restore.getMetadata().getUid());
                 }
-                AtomicLong stored = new AtomicLong(restoredData(started));
+                AtomicLong stored = new AtomicLong(countRestoredData(started));
                 return withEarlierResults(started, backupEngine.restore(restore, reader, step -> {
                     Restore.Status status = withEarlierResults(started, step);
-                    long restored = restoredData(status);
+                    long restored = countRestoredData(status);
                     if (stored.getAndSet(restored) < restored) {
                         retries.checkpoint(status);
                     } else {
@@ -151,7 +151,7 @@ final class RestoreTask {
     }
 
     /** Counts the volumes and dumps that have been restored. */
-    private static long restoredData(Restore.Status status) {
+    private static long countRestoredData(Restore.Status status) {
         return Stream.ofNullable(status.changes())
                 .flatMap(List::stream)
                 .filter(change -> change.action().equals("Restored"))
@@ -171,7 +171,7 @@ final class RestoreTask {
         return backup.contains("/") ? backup : restore.getMetadata().getNamespace() + "/" + backup;
     }
 
-    private static RunId newest(Repository repository, String series, Consumer<String> warnings) {
+    private static RunId newestVerifiedRun(Repository repository, String series, Consumer<String> warnings) {
         return repository
                 .newestVerified(series, warnings)
                 .orElseThrow(() -> new RepositoryException(

@@ -43,7 +43,7 @@ final class RetentionTask {
     private final GitLocations git;
     private final KeyedLock seriesLock;
     private final StoredRunSynchronizer storedRuns;
-    private final LocationGarbageCollector garbage;
+    private final LocationGarbageCollector garbageCollector;
     private final InstantSource clock;
 
     RetentionTask(
@@ -52,20 +52,20 @@ final class RetentionTask {
             GitLocations git,
             KeyedLock seriesLock,
             StoredRunSynchronizer storedRuns,
-            LocationGarbageCollector garbage,
+            LocationGarbageCollector garbageCollector,
             InstantSource clock) {
         this.api = api;
         this.locations = locations;
         this.git = git;
         this.seriesLock = seriesLock;
         this.storedRuns = storedRuns;
-        this.garbage = garbage;
+        this.garbageCollector = garbageCollector;
         this.clock = clock;
     }
 
     /** Opens the Backup's location and applies retention. */
     RunOwnership.Notice applyRetention(Backup backup) {
-        if (git.has(backup)) {
+        if (git.usesGit(backup)) {
             UnstoredRunCleaner.of(runs(backup), clock.instant()).forEach(api::delete);
             return RunOwnership.Notice.NONE;
         }
@@ -77,7 +77,7 @@ final class RetentionTask {
     /** Reads the share of the Backup's volume data that is due. Runs that need a corrupt file are no longer verified. */
     void scrub(Backup backup) {
         int days = Objects.requireNonNullElse(backup.getSpec().scrubPeriodDays(), DEFAULT_SCRUB_DAYS);
-        if (days == 0 || !Capture.hasVolumes(backup) || git.has(backup)) {
+        if (days == 0 || !Capture.hasVolumes(backup) || git.usesGit(backup)) {
             return;
         }
         try (Repository repository = locations.open(backup)) {
@@ -123,8 +123,8 @@ final class RetentionTask {
             storedRuns.refresh(namespace, backup.getSpec().locationRef(), repository, series);
         }
         UnstoredRunCleaner.of(runs, now).forEach(api::delete);
-        garbage.collect(namespace, backup.getSpec().locationRef(), repository);
-        settleSnapshots(series, runs, repository, now);
+        garbageCollector.collect(namespace, backup.getSpec().locationRef(), repository);
+        cleanUpSnapshots(series, runs, repository, now);
         return notice;
     }
 
@@ -134,22 +134,22 @@ final class RetentionTask {
         List<Run> stored = repository.runs(series);
         runs.forEach(run -> stored.stream()
                 .filter(storedRun -> RunMetadata.belongsTo(storedRun, run))
-                .forEach(storedRun -> recheck(run, storedRun)));
+                .forEach(storedRun -> requestStatusRefresh(run, storedRun)));
         RunOwnership ownership = RunOwnership.of(
                 stored,
                 repository.cluster(stored).orElseThrow(),
                 backup.getSpec().takeover(),
                 storedRun -> runs.stream().anyMatch(run -> RunMetadata.belongsTo(storedRun, run)));
         List<Run> expired = RetentionPolicy.of(backup.getSpec(), BackupSchedules.zone(backup))
-                .expired(ownership.owned(), now);
+                .expiredRuns(ownership.owned(), now);
         for (Run storedRun : new RunDeleter(api)
-                .withoutRestored(VolumeCoverage.withoutLastCopies(expired, ownership.owned(), repository))) {
+                .withoutRunsInUse(VolumeCoverage.withoutLastVolumeBackups(expired, ownership.owned(), repository))) {
             if (repository.isLocked(storedRun.id())) {
                 LOG.debug("Keeping expired run {}, because its location denies deleting it", storedRun.id());
                 continue;
             }
             runs.stream().filter(run -> RunMetadata.belongsTo(storedRun, run)).forEach(api::delete);
-            Capture.release(api, storedRun);
+            Capture.deleteSnapshots(api, storedRun);
             repository.delete(storedRun.id());
             LOG.info("Deleted expired run {} of Backup {}", storedRun.id(), series);
         }
@@ -157,7 +157,7 @@ final class RetentionTask {
     }
 
     /** Has a BackupRun reload its status if a later verification has had another result. */
-    private void recheck(BackupRun run, Run storedRun) {
+    private void requestStatusRefresh(BackupRun run, Run storedRun) {
         storedRun
                 .verification()
                 .filter(result -> RunStatus.isFinished(run) && result.passed() != RunStatus.isVerified(run))
@@ -178,13 +178,13 @@ final class RetentionTask {
     }
 
     /** Cleans up the volume snapshots of incomplete runs whose BackupRuns were deleted. */
-    private void settleSnapshots(String series, List<BackupRun> runs, Repository repository, Instant now) {
+    private void cleanUpSnapshots(String series, List<BackupRun> runs, Repository repository, Instant now) {
         Set<String> deleting = runs.stream()
                 .filter(BackupSchedules::isInProgress)
                 .map(run -> run.getMetadata().getName())
                 .collect(Collectors.toSet());
         UncommittedSnapshots.runs(api, series, now.minus(DAY)).stream()
                 .filter(run -> !deleting.contains(run.name()))
-                .forEach(run -> UncommittedSnapshots.settle(api, run, repository.run(repository.resolve(run))));
+                .forEach(run -> UncommittedSnapshots.commitOrDelete(api, run, repository.run(repository.resolve(run))));
     }
 }

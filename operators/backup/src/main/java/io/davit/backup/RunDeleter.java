@@ -28,7 +28,7 @@ public final class RunDeleter {
         if (backupRun(run).filter(each -> !RunStatus.isFinished(each)).isPresent()) {
             throw new Waiting("InUse", "run %s is still being verified".formatted(run.id()));
         }
-        if (withoutRestored(List.of(run)).isEmpty()) {
+        if (withoutRunsInUse(List.of(run)).isEmpty()) {
             throw new Waiting(
                     "InUse",
                     "a Restore is still reading run %s, or a restored PVC is waiting for its snapshot"
@@ -37,7 +37,7 @@ public final class RunDeleter {
     }
 
     /** Filters out the runs that a Restore in any namespace is still reading, or whose snapshots a PVC needs. */
-    List<Run> withoutRestored(List<Run> runs) {
+    List<Run> withoutRunsInUse(List<Run> runs) {
         if (runs.isEmpty()) {
             return runs;
         }
@@ -49,8 +49,8 @@ public final class RunDeleter {
         return runs.stream()
                 .filter(run -> !restored.contains(run.id())
                         && !restored.contains(run.id().unqualified()))
-                .filter(run ->
-                        Capture.snapshots(run).stream().noneMatch(content -> SnapshotRestorer.isAwaited(api, content)))
+                .filter(run -> Capture.snapshots(run).stream()
+                        .noneMatch(content -> SnapshotRestorer.hasPendingPvc(api, content)))
                 .toList();
     }
 
@@ -71,7 +71,7 @@ public final class RunDeleter {
         // First, so that nothing else is deleted if the location denies it.
         repository.deleteVerification(run.id());
         backupRun(run).ifPresent(api::delete);
-        Capture.release(api, run);
+        Capture.deleteSnapshots(api, run);
         repository.delete(run.id());
     }
 }

@@ -40,7 +40,7 @@ final class RunDeletionTask {
     private final RunDeleter deleter;
     private final KeyedLock seriesLock;
     private final StoredRunSynchronizer storedRuns;
-    private final LocationGarbageCollector garbage;
+    private final LocationGarbageCollector garbageCollector;
     private final InstantSource clock;
 
     /** @param seriesLock shared with retention, so that the two never rely on a run that the other deletes */
@@ -49,14 +49,14 @@ final class RunDeletionTask {
             LocationResolver locations,
             KeyedLock seriesLock,
             StoredRunSynchronizer storedRuns,
-            LocationGarbageCollector garbage,
+            LocationGarbageCollector garbageCollector,
             InstantSource clock) {
         this.api = api;
         this.locations = locations;
         this.deleter = new RunDeleter(api);
         this.seriesLock = seriesLock;
         this.storedRuns = storedRuns;
-        this.garbage = garbage;
+        this.garbageCollector = garbageCollector;
         this.clock = clock;
     }
 
@@ -74,11 +74,12 @@ final class RunDeletionTask {
             LOG.info("Deleted run {}, as requested by {}", id, Resources.describe(request));
             storedRuns.refresh(namespace, spec.locationRef(), repository, id.series());
             try {
-                garbage.collect(namespace, spec.locationRef(), repository);
+                garbageCollector.collect(namespace, spec.locationRef(), repository);
             } catch (RuntimeException e) {
                 warnings.add("no space is freed while garbage collection fails: " + FailureCause.describe(e));
             }
-            return new Status(accepted(request).orElse(null), now(), warnings.isEmpty() ? null : warnings, null);
+            return new Status(
+                    recordedRunStartTime(request).orElse(null), now(), warnings.isEmpty() ? null : warnings, null);
         }
     }
 
@@ -86,11 +87,11 @@ final class RunDeletionTask {
     private List<String> delete(
             BackupRunDeletion request, Repository repository, RunId id, Consumer<Status> checkpoint) {
         Optional<DeletionCandidate> candidate = DeletionCandidate.find(repository, id);
-        Optional<Instant> accepted = accepted(request);
+        Optional<Instant> accepted = recordedRunStartTime(request);
         Optional<Run> readable = candidate.flatMap(DeletionCandidate::run);
         if (accepted.isPresent()) {
             if (candidate.isEmpty()
-                    || (readable.isPresent() && !accepted.equals(readable.map(RunDeletionTask::started)))) {
+                    || (readable.isPresent() && !accepted.equals(readable.map(RunDeletionTask::startTime)))) {
                 return List.of();
             }
         } else {
@@ -111,7 +112,7 @@ final class RunDeletionTask {
         deleter.requireUnused(run);
         boolean owned = isOwned(run, repository);
         if (accepted.isEmpty()) {
-            request.setStatus(new Status(started(run), null, null, null));
+            request.setStatus(new Status(startTime(run), null, null, null));
             checkpoint.accept(request.getStatus());
         }
         deleter.delete(repository, run);
@@ -122,7 +123,7 @@ final class RunDeletionTask {
                                 ", ", Capture.snapshots(run).stream().sorted().toList()));
     }
 
-    private static Optional<Instant> accepted(BackupRunDeletion request) {
+    private static Optional<Instant> recordedRunStartTime(BackupRunDeletion request) {
         return Optional.ofNullable(request.getStatus()).map(Status::runStartTime);
     }
 
@@ -168,7 +169,7 @@ final class RunDeletionTask {
                         : "run %s not found in the location; see kubectl get storedruns".formatted(id));
     }
 
-    private static Instant started(Run run) {
+    private static Instant startTime(Run run) {
         return run.started().truncatedTo(ChronoUnit.SECONDS);
     }
 

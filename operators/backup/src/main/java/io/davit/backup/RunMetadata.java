@@ -22,7 +22,7 @@ final class RunMetadata {
         ObjectNode metadata = captureResult.metadata().deepCopy();
         ObjectNode runNode = metadata.putObject(RUN);
         runNode.put(UID, run.getMetadata().getUid());
-        runNode.put(OBJECTS, captureResult.objects());
+        runNode.put(OBJECTS, captureResult.objectCount());
         runNode.put(SKEW, captureResult.skew());
         captureResult.revision().ifPresent(revision -> runNode.put(REVISION, revision));
         return metadata;
@@ -37,7 +37,7 @@ final class RunMetadata {
                 .equals(run.getMetadata().getUid());
     }
 
-    static long objects(Run run) {
+    static long objectCount(Run run) {
         return run.metadata().path(RUN).path(OBJECTS).asLong(0);
     }
 

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 final class RunQueue {
 
-    static final Duration STALLED_AFTER = Duration.ofSeconds(30);
+    static final Duration STALL_TIMEOUT = Duration.ofSeconds(30);
 
     private final int limit;
     private final InstantSource clock;
@@ -46,7 +46,7 @@ final class RunQueue {
 
     private synchronized boolean tryStart(Ticket ticket) {
         boolean isNext = waiting.stream()
-                .filter(each -> count(other -> other.namespace.equals(each.namespace)) < 2L * limit)
+                .filter(each -> countRunning(other -> other.namespace.equals(each.namespace)) < 2L * limit)
                 .min(Comparator.comparingLong(each -> each.round))
                 .filter(ticket::equals)
                 .isPresent();
@@ -64,7 +64,7 @@ final class RunQueue {
         return running.contains(ticket);
     }
 
-    private long count(Predicate<Ticket> filter) {
+    private long countRunning(Predicate<Ticket> filter) {
         return running.stream().filter(filter).count();
     }
 
@@ -104,7 +104,7 @@ final class RunQueue {
         /** Waits until the run may be verified. That takes an in-memory API server, so the limit applies strictly. */
         void awaitVerification() throws InterruptedException {
             synchronized (RunQueue.this) {
-                while (count(each -> each.verifying) >= limit) {
+                while (countRunning(each -> each.verifying) >= limit) {
                     RunQueue.this.wait();
                 }
                 verifying = true;
@@ -112,7 +112,7 @@ final class RunQueue {
         }
 
         private boolean isActive() {
-            return verifying || lastProgress.plus(STALLED_AFTER).isAfter(clock.instant());
+            return verifying || lastProgress.plus(STALL_TIMEOUT).isAfter(clock.instant());
         }
 
         @Override

@@ -33,7 +33,7 @@ final class RunStatus {
     static Status of(String progress, Instant started, RunWriter writer, Transfer transfer) {
         return new Status(
                 progress,
-                seconds(started),
+                truncateToSeconds(started),
                 null,
                 null,
                 writer.bytes(),
@@ -79,21 +79,22 @@ final class RunStatus {
 
     private static Status of(String progress, Run run, @Nullable Instant endTime) {
         String revision = RunMetadata.revision(run);
-        Optional<Verification> partial = run.verification().filter(verification -> verification.unrestorable() > 0);
+        Optional<Verification> partial =
+                run.verification().filter(verification -> verification.unrestorableCount() > 0);
         DataSummary data = DataSummary.of(run);
         List<String> warnings = RunWarnings.of(run);
         return new Status(
                 progress,
-                seconds(run.started()),
-                endTime == null ? null : seconds(endTime),
-                RunMetadata.objects(run),
+                truncateToSeconds(run.started()),
+                endTime == null ? null : truncateToSeconds(endTime),
+                RunMetadata.objectCount(run),
                 run.bytes(),
                 run.storedBytes(),
                 revision.isEmpty() ? null : revision,
                 RunMetadata.skew(run),
                 run.verification().map(RunStatus::of).orElse(null),
                 null,
-                partial.map(Verification::unrestorable).orElse(null),
+                partial.map(Verification::unrestorableCount).orElse(null),
                 partial.map(verification -> verification.unrestorableObjects().stream()
                                 .map(each -> new BackupRun.UnrestorableObject(each.object(), each.cause()))
                                 .toList())
@@ -113,7 +114,10 @@ final class RunStatus {
 
     private static BackupRun.Verification of(Verification verification) {
         return new BackupRun.Verification(
-                seconds(verification.time()), verification.passed(), verification.compared(), verification.message());
+                truncateToSeconds(verification.time()),
+                verification.passed(),
+                verification.comparedCount(),
+                verification.message());
     }
 
     static Status failed(@Nullable Status before, Failure failure) {
@@ -136,9 +140,9 @@ final class RunStatus {
         return run.verification()
                 .map(verification -> verification.passed()
                         ? "verified"
-                                + (verification.unrestorable() == 0
+                                + (verification.unrestorableCount() == 0
                                         ? ""
-                                        : ", %d unrestorable".formatted(verification.unrestorable()))
+                                        : ", %d unrestorable".formatted(verification.unrestorableCount()))
                         : "verification failed: " + verification.message())
                 .orElse("exported to Git, not verified");
     }
@@ -158,7 +162,7 @@ final class RunStatus {
     }
 
     /** Returns whether the backup is complete and, unless it is a Git export, verified. */
-    static boolean isGood(BackupRun run) {
+    static boolean isSuccessful(BackupRun run) {
         Status status = run.getStatus();
         return status != null
                 && status.failure() == null
@@ -180,7 +184,7 @@ final class RunStatus {
                 && status.completionTime() != null;
     }
 
-    static Condition verify(@Nullable Status status) {
+    static Condition verifiedCondition(@Nullable Status status) {
         Failure failure = status == null ? null : status.failure();
         if (failure != null) {
             return condition("False", failure.reason(), failure.message());
@@ -209,7 +213,7 @@ final class RunStatus {
                 .build();
     }
 
-    private static Instant seconds(Instant time) {
+    private static Instant truncateToSeconds(Instant time) {
         return time.truncatedTo(ChronoUnit.SECONDS);
     }
 }

@@ -25,23 +25,23 @@ final class UnstoredRunCleaner {
      */
     static List<BackupRun> of(List<BackupRun> runs, Instant now) {
         List<BackupRun> finished = runs.stream()
-                .filter(UnstoredRunCleaner::hasNoCopy)
-                .sorted(Comparator.comparing(UnstoredRunCleaner::time).reversed())
+                .filter(UnstoredRunCleaner::hasNoStoredBackup)
+                .sorted(Comparator.comparing(UnstoredRunCleaner::endTime).reversed())
                 .toList();
         return IntStream.range(0, finished.size())
                 .filter(i -> i >= HISTORY_LIMIT
-                        || time(finished.get(i)).plus(MAX_AGE).isBefore(now))
+                        || endTime(finished.get(i)).plus(MAX_AGE).isBefore(now))
                 .mapToObj(finished::get)
                 .toList();
     }
 
-    private static boolean hasNoCopy(BackupRun run) {
+    private static boolean hasNoStoredBackup(BackupRun run) {
         BackupRun.Status status = run.getStatus();
         return status != null
                 && (status.failure() != null || (status.completionTime() != null && status.verification() == null));
     }
 
-    private static Instant time(BackupRun run) {
+    private static Instant endTime(BackupRun run) {
         Failure failure = run.getStatus().failure();
         return failure != null
                 ? failure.time()

@@ -38,7 +38,7 @@ class AccessPolicyTest {
             """;
 
     /** May make backups of the team, but see no Secrets. */
-    private static final String APPRENTICE = """
+    private static final String BACKUP_CREATOR_RBAC = """
             apiVersion: rbac.authorization.k8s.io/v1
             kind: Role
             metadata: {name: backups, namespace: a}
@@ -52,7 +52,7 @@ class AccessPolicyTest {
             """;
 
     /** May create rolebindings. */
-    private static final String KEEPER = """
+    private static final String BINDING_CREATOR_RBAC = """
             apiVersion: rbac.authorization.k8s.io/v1
             kind: Role
             metadata: {name: keeper, namespace: a}
@@ -66,7 +66,7 @@ class AccessPolicyTest {
             """;
 
     /** May read everything and create Backups, but run nothing. */
-    private static final String READER = """
+    private static final String READER_RBAC = """
             apiVersion: rbac.authorization.k8s.io/v1
             kind: ClusterRole
             metadata: {name: reader}
@@ -91,14 +91,14 @@ class AccessPolicyTest {
         server.create(server.admin(), TEAM.formatted("a", "alice"));
         server.create(server.admin(), TEAM.formatted("b", "bob"));
         names(24).forEach(name -> server.create(server.admin(), TEAM.formatted(name, "alice")));
-        server.create(server.admin(), APPRENTICE);
-        server.create(server.admin(), KEEPER);
-        server.create(server.admin(), READER);
+        server.create(server.admin(), BACKUP_CREATOR_RBAC);
+        server.create(server.admin(), BINDING_CREATOR_RBAC);
+        server.create(server.admin(), READER_RBAC);
         server.create(server.admin(), TEAM.formatted("e", "erin"));
         server.create(server.admin(), Manifests.ofAccess(BackupOperators.class));
         alice = server.client("alice");
         carl = server.client("carl");
-        awaitRules();
+        awaitPoliciesActive();
     }
 
     @AfterAll
@@ -109,7 +109,7 @@ class AccessPolicyTest {
     }
 
     /** Policies hold a moment after they were made. */
-    private static void awaitRules() {
+    private static void awaitPoliciesActive() {
         for (String spec :
                 new String[] {"Backup {source: b}", "Restore {backup: b/x}", "BackupLocation {s3: {bucket: b}}"}) {
             String[] kindAndSpec = spec.split("(?= )", 2);
@@ -180,7 +180,7 @@ class AccessPolicyTest {
             BackupLocation | {gcs: {bucket: abc}}                                                    | own credentials
             BackupLocation | {directory: {path: x}, encryption: {kms: {endpoint: 'unix:///a'}}}      | own credentials
             """)
-    void letsATeamReachItsOwnNamespaceOnly(String kind, String spec, @Nullable String rejection) {
+    void restrictsATeamToItsOwnNamespace(String kind, String spec, @Nullable String rejection) {
         if (rejection == null) {
             assertThat(rejection(alice, kind, spec)).isEmpty();
         } else {
@@ -201,7 +201,7 @@ class AccessPolicyTest {
             {sources: [{cluster: true, namespaces: [e], volumes: {}}]}            | create pods
             {source: e, hooks: {pre: [{name: a, podSelector: {}, command: [a]}]}} | pods/exec
             """)
-    void readingEverythingAllowsPatternsButNeitherVolumesNorHooks(String spec, @Nullable String rejection) {
+    void clusterWideReadAccessAllowsPatternsButNotVolumesOrHooks(String spec, @Nullable String rejection) {
         try (KubernetesClient erin = server.client("erin")) {
             if (rejection == null) {
                 assertThat(rejection(erin, "Backup", spec)).isEmpty();

@@ -17,8 +17,8 @@ class BackupSchedulesTest {
     private static final Now NOW = Now.at("2026-12-20T12:34:56Z");
 
     /** One that was made in spring and runs every hour. */
-    private static ScheduleDecision due(Backup.@Nullable Status status) {
-        return BackupSchedules.due(hourly("2026-04-01T00:00:00Z", status), List.of(), NOW)
+    private static ScheduleDecision evaluateSchedule(Backup.@Nullable Status status) {
+        return BackupSchedules.evaluate(hourly("2026-04-01T00:00:00Z", status), List.of(), NOW)
                 .orElseThrow();
     }
 
@@ -33,9 +33,9 @@ class BackupSchedulesTest {
 
     @Test
     void aNewScheduleAppliesFromNow() {
-        ScheduleDecision first = due(new Backup.Status(null, null, null, 0, 0));
+        ScheduleDecision first = evaluateSchedule(new Backup.Status(null, null, null, 0, 0));
         assertThat(first.start()).isEmpty();
-        assertThat(first.missed()).isZero();
+        assertThat(first.missedCount()).isZero();
         assertThat(first.lastScheduleTime()).isEqualTo(NOW.instant());
     }
 
@@ -45,21 +45,22 @@ class BackupSchedulesTest {
         Backup backup = hourly("2026-12-20T13:00:30Z", null);
         for (String time : List.of("2026-12-20T12:58:30Z", "2026-12-20T13:00:00Z", "2026-12-20T13:59:59Z")) {
             ScheduleDecision scheduleDecision =
-                    BackupSchedules.due(backup, List.of(), Now.at(time)).orElseThrow();
+                    BackupSchedules.evaluate(backup, List.of(), Now.at(time)).orElseThrow();
             assertThat(scheduleDecision.start()).as(time).isEmpty();
-            assertThat(scheduleDecision.missed()).as(time).isZero();
+            assertThat(scheduleDecision.missedCount()).as(time).isZero();
             assertThat(BackupSchedules.lastHandledTime(backup, scheduleDecision))
                     .as(time)
                     .isEmpty();
         }
-        assertThat(BackupSchedules.due(backup, List.of(), Now.at("2026-12-20T14:00:00Z"))
+        assertThat(BackupSchedules.evaluate(backup, List.of(), Now.at("2026-12-20T14:00:00Z"))
                         .flatMap(ScheduleDecision::start))
                 .contains(Instant.parse("2026-12-20T14:00:00Z"));
     }
 
     @Test
     void catchesUpOnRunsDueBeforeTheFirstReconcile() {
-        assertThat(due(null).start()).contains(NOON);
-        assertThat(due(new Backup.Status(null, null, NOON, 0, 0)).start()).contains(NOON);
+        assertThat(evaluateSchedule(null).start()).contains(NOON);
+        assertThat(evaluateSchedule(new Backup.Status(null, null, NOON, 0, 0)).start())
+                .contains(NOON);
     }
 }

@@ -29,7 +29,7 @@ class ClusterIdentityTest {
     }
 
     @Test
-    void aClusterThatIsBehindItsOwnRunsGetsANewIdOnce() {
+    void aRolledBackClusterGetsANewIdOnce() {
         try (TestServer server = new TestServer()) {
             ClusterClient api = ClusterClient.of(server.admin(), Duration.ofSeconds(30));
             ClusterIdentity identity = new ClusterIdentity(api, "default");

@@ -67,7 +67,7 @@ class CrashTest {
 
     private static final int CRASHES = Integer.getInteger("davit.backup.crashes", 10);
     private static final int ENTRIES = 12;
-    private static final Duration QUARTER = Duration.ofMinutes(15);
+    private static final Duration QUARTER_HOUR = Duration.ofMinutes(15);
 
     @TempDir
     private static Path folder;
@@ -86,53 +86,53 @@ class CrashTest {
 
     /** After so many requests nothing gets through any more, as if the process had gone. */
     private static final class CrashPoint {
-        private final AtomicInteger left;
+        private final AtomicInteger remainingRequests;
 
         CrashPoint(int requests) {
-            this.left = new AtomicInteger(requests);
+            this.remainingRequests = new AtomicInteger(requests);
         }
 
-        void use() {
-            if (left.getAndDecrement() <= 0) {
+        void countRequest() {
+            if (remainingRequests.getAndDecrement() <= 0) {
                 throw new IllegalStateException("this operator has ended");
             }
         }
 
         boolean hasCrashed() {
-            return left.get() <= 0;
+            return remainingRequests.get() <= 0;
         }
     }
 
     private record MortalPlace(BlobStore place, CrashPoint life) implements BlobStore {
         @Override
         public boolean create(String name, byte[] content) {
-            life.use();
+            life.countRequest();
             boolean created = place.create(name, content);
-            life.use(); // the answer may be lost, too
+            life.countRequest(); // the answer may be lost, too
             return created;
         }
 
         @Override
         public byte[] read(String name) {
-            life.use();
+            life.countRequest();
             return place.read(name);
         }
 
         @Override
         public byte[] read(String name, long from, int length) {
-            life.use();
+            life.countRequest();
             return place.read(name, from, length);
         }
 
         @Override
         public List<BlobInfo> list(String prefix) {
-            life.use();
+            life.countRequest();
             return place.list(prefix);
         }
 
         @Override
         public void delete(String name) {
-            life.use();
+            life.countRequest();
             place.delete(name);
         }
 
@@ -142,10 +142,10 @@ class CrashTest {
         }
     }
 
-    private record MortalRequests(CrashPoint crashPoint) implements Interceptor {
+    private record CrashingInterceptor(CrashPoint crashPoint) implements Interceptor {
         @Override
         public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
-            crashPoint.use();
+            crashPoint.countRequest();
         }
     }
 
@@ -207,7 +207,8 @@ class CrashTest {
             OperatorClock clock,
             Duration timeout) {
         KubernetesJson json = new KubernetesJson();
-        KubernetesClient client = ClientVariant.of(server.client("admin"), "crash", new MortalRequests(crashPoint));
+        KubernetesClient client =
+                ClientVariant.of(server.client("admin"), "crash", new CrashingInterceptor(crashPoint));
         BackupOperators operators = BackupOperators.of(
                 client,
                 ClusterClient.of(client, timeout),
@@ -262,7 +263,7 @@ class CrashTest {
         for (int i = 0; i < CRASHES; i++) {
             CrashPoint crashPoint = new CrashPoint(20 + random.nextInt(120));
             try (OperatorCluster operator = operator(crashPoint, clock, Duration.ofSeconds(2))) {
-                clock.advance(QUARTER);
+                clock.advance(QUARTER_HOUR);
                 operator.start();
                 for (int wait = 0; wait < 100 && !crashPoint.hasCrashed() && !operator.isIdle(); wait++) {
                     Thread.sleep(10);
@@ -270,17 +271,17 @@ class CrashTest {
             } catch (RuntimeException endedWhileItStarted) {
                 continue;
             }
-            assertGreenOnesAreGood(clock);
+            assertVerifiedRunsAreRestorable(clock);
         }
-        assertGreenOnesAreGood(clock);
+        assertVerifiedRunsAreRestorable(clock);
         try (OperatorCluster operator = operator(new CrashPoint(Integer.MAX_VALUE), clock, Duration.ofSeconds(30))) {
             operator.start();
             for (int i = 0; i < 6; i++) {
-                clock.advance(QUARTER);
+                clock.advance(QUARTER_HOUR);
                 awaitIdle(operator);
             }
         }
-        assertGreenOnesAreGood(clock);
+        assertVerifiedRunsAreRestorable(clock);
         assertThat(runs())
                 .filteredOn(run -> !RunStatus.isVerified(run))
                 .allSatisfy(run -> assertThat(run.getStatus().failure())
@@ -296,11 +297,11 @@ class CrashTest {
             repository.collectGarbage(Duration.ZERO);
             repository.collectGarbage(Duration.ZERO);
         }
-        assertGreenOnesAreGood(clock);
+        assertVerifiedRunsAreRestorable(clock);
     }
 
     @Test
-    void failsARunThatKeepsStoppingTheOperator() {
+    void failsARunThatRepeatedlyCrashesTheOperator() {
         List<String> cleaned = new CopyOnWriteArrayList<>();
         AtomicInteger started = new AtomicInteger();
         BackupEngine endless = new FakeCapture() {
@@ -354,7 +355,7 @@ class CrashTest {
                                     30,
                                     TimeUnit.SECONDS);
                     Await.atMost(Duration.ofSeconds(30)).until(() -> started.get() == Math.min(attempts + 1, 3));
-                    crashPoint.left.set(0);
+                    crashPoint.remainingRequests.set(0);
                 }
             }
         }
@@ -373,7 +374,7 @@ class CrashTest {
     }
 
     /** Whoever reads that a run is verified can restore it. */
-    private static void assertGreenOnesAreGood(Clock clock) throws IOException {
+    private static void assertVerifiedRunsAreRestorable(Clock clock) throws IOException {
         if (!Files.exists(folder.resolve("key"))) {
             return;
         }

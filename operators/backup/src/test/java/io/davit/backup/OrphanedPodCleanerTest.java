@@ -36,7 +36,7 @@ class OrphanedPodCleanerTest {
                             spec: {containers: [{name: commands, image: mover}]}
                             """.formatted(name, requester)));
 
-            leftovers.delete();
+            leftovers.cleanUp();
 
             assertThat(client.pods().list().getItems())
                     .extracting(pod -> pod.getMetadata().getName())

@@ -66,7 +66,7 @@ class RestoreHookAccessTest {
 
     private static boolean canExec(KubernetesClient user) {
         return new AccessChecker(user)
-                .has(new ResourceAttributesBuilder()
+                .isAllowed(new ResourceAttributesBuilder()
                         .withNamespace("default")
                         .withVerb("create")
                         .withResource("pods")

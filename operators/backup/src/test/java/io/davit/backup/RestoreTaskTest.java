@@ -31,7 +31,7 @@ class RestoreTaskTest {
     }
 
     @Test
-    void neverForgetsWhichCommandsHaveRun() {
+    void preservesCompletedCommandsAcrossAttempts() {
         Restore.Status before = status(List.of(new Change("secrets/shop/a", "Created", null), DATABASE));
         Change skipped = new Change(DATABASE.object(), "Skipped", "it is in use");
         Change failed = new Change(DATABASE.object(), "Failed", "no disk");

@@ -174,7 +174,7 @@ class RunDeletionTaskTest {
     }
 
     private Run run(String name) {
-        return RunFixtures.verify(repository, cluster, SERIES, name);
+        return RunFixtures.writeVerifiedRun(repository, cluster, SERIES, name);
     }
 
     @Test
@@ -198,7 +198,7 @@ class RunDeletionTaskTest {
     }
 
     @Test
-    void sparesANewRunWithTheNameOfTheOneThatItDeleted() {
+    void doesNotDeleteANewRunWithTheSameName() {
         BackupRunDeletion request = request("run: reused, allowLastVerified: true");
         request.setStatus(new BackupRunDeletion.Status(Instant.EPOCH, null, null, null));
         Run reused = run("reused");
@@ -210,9 +210,9 @@ class RunDeletionTaskTest {
     @Test
     void concurrentRequestsLeaveTheLastCompleteRun() {
         ObjectNode partial = Json.object();
-        partial.putObject(Run.MISSING).put("widgets.example.com", "unavailable");
-        RunFixtures.verify(repository, cluster, SERIES, "partial", partial);
-        RunFixtures.verify(repository, "west", SERIES, "foreign");
+        partial.putObject(Run.MISSING_KEY).put("widgets.example.com", "unavailable");
+        RunFixtures.writeVerifiedRun(repository, cluster, SERIES, "partial", partial);
+        RunFixtures.writeVerifiedRun(repository, "west", SERIES, "foreign");
         List<BackupRunDeletion> requests = Stream.of("a", "b", "c")
                 .map(name -> request("run: " + run(name).id().name()))
                 .toList();
@@ -253,7 +253,7 @@ class RunDeletionTaskTest {
         ObjectNode metadata = Json.object();
         metadata.putObject("run").put("uid", backupRun.getMetadata().getUid());
         metadata.putArray("snapshots").add("disk");
-        Run busy = RunFixtures.verify(repository, cluster, SERIES, "busy", metadata);
+        Run busy = RunFixtures.writeVerifiedRun(repository, cluster, SERIES, "busy", metadata);
         BackupRunDeletion request = request("run: busy, allowLastVerified: true");
         Map<String, Instant> completed = Map.of("completionTime", Instant.EPOCH);
 

@@ -15,15 +15,17 @@ public final class RunFixtures {
 
     private RunFixtures() {}
 
-    public static Run verify(Repository repository, String cluster, String series, String name) {
-        return verify(repository, cluster, series, name, Json.object());
+    public static Run writeVerifiedRun(Repository repository, String cluster, String series, String name) {
+        return writeVerifiedRun(repository, cluster, series, name, Json.object());
     }
 
-    public static Run verify(Repository repository, String cluster, String series, String name, ObjectNode metadata) {
-        try (RunWriter writer = repository.usedBy(_ -> new Origin(cluster, 0)).begin(new RunId(series, name))) {
+    public static Run writeVerifiedRun(
+            Repository repository, String cluster, String series, String name, ObjectNode metadata) {
+        try (RunWriter writer =
+                repository.forCluster(_ -> new Origin(cluster, 0)).begin(new RunId(series, name))) {
             writer.add("data", name.getBytes(StandardCharsets.UTF_8));
             Run run = writer.commit(metadata);
-            repository.add(run.id(), new Verification(run.completed(), true, 1, "intact"));
+            repository.recordVerification(run.id(), new Verification(run.completed(), true, 1, "intact"));
             return repository.run(run.id()).orElseThrow();
         }
     }

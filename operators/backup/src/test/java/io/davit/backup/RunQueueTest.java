@@ -10,7 +10,7 @@ class RunQueueTest {
     private Instant now = Instant.EPOCH;
     private final RunQueue queue = new RunQueue(2, () -> now);
 
-    private RunQueue.Ticket started(String namespace) {
+    private RunQueue.Ticket startRun(String namespace) {
         RunQueue.Ticket turn = queue.enqueue(namespace, false);
         assertThat(turn.tryStart()).isTrue();
         return turn;
@@ -18,8 +18,8 @@ class RunQueueTest {
 
     @Test
     void schedulesNamespacesRoundRobin() {
-        RunQueue.Ticket first = started("shop");
-        started("shop");
+        RunQueue.Ticket first = startRun("shop");
+        startRun("shop");
         RunQueue.Ticket third = queue.enqueue("shop", false);
         RunQueue.Ticket other = queue.enqueue("mail", false);
         assertThat(other.tryStart()).isFalse();
@@ -33,8 +33,8 @@ class RunQueueTest {
     @Test
     void theHungRunsOfOneNamespaceBlockNoOther() {
         for (int i = 0; i < 4; i++) {
-            started("shop");
-            now = now.plus(RunQueue.STALLED_AFTER);
+            startRun("shop");
+            now = now.plus(RunQueue.STALL_TIMEOUT);
         }
 
         assertThat(queue.enqueue("shop", false).tryStart()).isFalse();
@@ -43,17 +43,17 @@ class RunQueueTest {
 
     @Test
     void progressingOrVerifyingRunsKeepTheirSlots() throws InterruptedException {
-        RunQueue.Ticket copying = started("shop");
-        started("shop").awaitVerification();
-        now = now.plus(RunQueue.STALLED_AFTER);
+        RunQueue.Ticket copying = startRun("shop");
+        startRun("shop").awaitVerification();
+        now = now.plus(RunQueue.STALL_TIMEOUT);
         copying.recordProgress();
 
         assertThat(queue.enqueue("mail", false).tryStart()).isFalse();
     }
 
     @Test
-    void anExclusiveRunWorksAlone() {
-        RunQueue.Ticket first = started("shop");
+    void anExclusiveRunBlocksOtherRuns() {
+        RunQueue.Ticket first = startRun("shop");
         RunQueue.Ticket exclusive = queue.enqueue("mail", true);
         assertThat(exclusive.tryStart()).isFalse();
 

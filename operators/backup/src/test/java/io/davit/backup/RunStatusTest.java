@@ -23,10 +23,10 @@ class RunStatusTest {
         BackupRun files = run(new BackupRun.Status("written", END, END, null, null, null, null, null, null, null));
         BackupRun early = run(RunStatus.of("copies"));
 
-        assertThat(RunStatus.verify(files.getStatus()).getReason()).isEqualTo("Files");
-        assertThat(RunStatus.verify(early.getStatus()).getReason()).isEqualTo("Progressing");
-        assertThat(RunStatus.isGood(files)).isTrue();
-        assertThat(RunStatus.isGood(early)).isFalse();
+        assertThat(RunStatus.verifiedCondition(files.getStatus()).getReason()).isEqualTo("Files");
+        assertThat(RunStatus.verifiedCondition(early.getStatus()).getReason()).isEqualTo("Progressing");
+        assertThat(RunStatus.isSuccessful(files)).isTrue();
+        assertThat(RunStatus.isSuccessful(early)).isFalse();
         assertThat(UnstoredRunCleaner.of(List.of(files, early), END.plus(Duration.ofDays(6))))
                 .isEmpty();
         assertThat(UnstoredRunCleaner.of(List.of(files, early), END.plus(Duration.ofDays(8))))

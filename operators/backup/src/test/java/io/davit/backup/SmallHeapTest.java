@@ -88,7 +88,7 @@ final class SmallHeapTest {
                     .withOauthToken("admin")
                     .build();
             RunId id = new RunId("default/nightly", "first");
-            try (KubernetesClient client = Connections.to(config, json).build();
+            try (KubernetesClient client = Connections.connect(config, json).build();
                     Repository repository = Repository.open(
                             new FileBlobStore(Path.of(arguments[1])),
                             KeyEncryptionKey.of(KeyEncryptionKey.random()),

@@ -36,14 +36,14 @@ class UnavailableResourceTest {
               - {name: v2, served: true, storage: false, schema: {openAPIV3Schema: {type: object}}}
               conversion: %s
             """;
-    private static final String DEAD = """
+    private static final String UNREACHABLE_CONVERSION = """
             {strategy: Webhook, webhook: {conversionReviewVersions: [v1], clientConfig: {service: {name: absent, namespace: default}}}}""";
     private static final String BOATS = "/apis/example.com/v2/namespaces/default/boats";
 
     private final KubernetesJson json = new KubernetesJson();
 
     @Test
-    void backsUpAndRestoresEverythingElse() {
+    void backsUpAndRestoresAllAvailableResources() {
         try (TestServer server = new TestServer()) {
             KubernetesClient client = server.admin();
             client.getConfiguration().setRequestRetryBackoffLimit(4);
@@ -61,20 +61,22 @@ class UnavailableResourceTest {
                     metadata: {name: prices}
                     """);
             InMemoryRun complete = backUp(client, api);
-            client.resource(CRD.formatted(DEAD)).serverSideApply();
+            client.resource(CRD.formatted(UNREACHABLE_CONVERSION)).serverSideApply();
             await().until(() -> !canList(api));
 
             InMemoryRun partial = backUp(client, api);
 
             assertThat(complete.run().isPartial()).isFalse();
             assertThat(partial.paths()).contains("objects/core/v1/configmaps/default/prices");
-            isReportedAsPartial(partial);
+            assertReportedAsPartial(partial);
 
             client.configMaps().withName("prices").delete();
             ClusterRestorer clusterRestorer = new ClusterRestorer(client, api);
             Restore.Status status = clusterRestorer.restore(restore(true), complete, any -> {});
             assertThat(status.created()).isOne();
-            assertThat(RestoreTask.failures(status)).startsWith("1 of").contains("boats.example.com/default/vasa");
+            assertThat(RestoreTask.failureSummary(status))
+                    .startsWith("1 of")
+                    .contains("boats.example.com/default/vasa");
 
             // The webhook recovers while the restore runs, as it does when it is part of the backup.
             status = clusterRestorer.restore(restore(false), complete, step -> {
@@ -93,20 +95,20 @@ class UnavailableResourceTest {
         }
     }
 
-    private void isReportedAsPartial(InMemoryRun partial) {
+    private void assertReportedAsPartial(InMemoryRun partial) {
         Run run = partial.run();
         BackupRun.Status status = RunStatus.of(new Run(
                 run.id(),
                 run.started(),
                 run.completed(),
-                run.entries(),
+                run.entryCount(),
                 run.bytes(),
                 run.storedBytes(),
                 run.metadata(),
                 Optional.of(new BackupVerifier().verify(partial))));
         assertThat(status.progress()).isEqualTo("verified, partial: missing boats.example.com");
-        assertThat(RunStatus.verify(status).getReason()).isEqualTo("Partial");
-        assertThat(RunStatus.verify(status).getMessage()).contains("missing boats.example.com");
+        assertThat(RunStatus.verifiedCondition(status).getReason()).isEqualTo("Partial");
+        assertThat(RunStatus.verifiedCondition(status).getMessage()).contains("missing boats.example.com");
 
         SimpleMeterRegistry meters = new SimpleMeterRegistry();
         BackupRun resource = json.serialization().unmarshal("""
@@ -135,7 +137,7 @@ class UnavailableResourceTest {
     private static InMemoryRun backUp(KubernetesClient client, ClusterClient api) {
         InMemoryRun run = new InMemoryRun();
         run.commit(new Capture(client, api)
-                .copy(BackupFixtures.of(BackupFixtures.namespace("default")), run, any -> {})
+                .captureStandalone(BackupFixtures.of(BackupFixtures.namespace("default")), run, any -> {})
                 .metadata());
         return run;
     }

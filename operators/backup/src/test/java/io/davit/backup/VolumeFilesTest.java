@@ -134,7 +134,7 @@ class VolumeFilesTest {
     private InMemoryRun backUp(Backup.Source... sources) {
         InMemoryRun run = new InMemoryRun();
         run.commit(new Capture(client, api)
-                .copy(BackupFixtures.of(sources), run, any -> {})
+                .captureStandalone(BackupFixtures.of(sources), run, any -> {})
                 .metadata());
         return run;
     }

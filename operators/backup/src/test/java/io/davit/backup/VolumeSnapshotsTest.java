@@ -40,12 +40,12 @@ class VolumeSnapshotsTest {
     private static final String GROUP = "/apis/snapshot.storage.k8s.io/v1";
     private static final Instant TOMORROW = Instant.now().plus(Duration.ofDays(1));
     private static final String JSON = "application/json";
-    private static final String MERGE = "application/merge-patch+json";
+    private static final String MERGE_PATCH = "application/merge-patch+json";
 
     @RegisterExtension
     static final DavitExtension davit = DavitExtension.builder().build();
 
-    private static void define(ClusterClient api, String kind, String scope) {
+    private static void createCrd(ClusterClient api, String kind, String scope) {
         String plural = kind.toLowerCase(java.util.Locale.ROOT) + (kind.endsWith("s") ? "es" : "s");
         send(api, "POST", "/apis/apiextensions.k8s.io/v1/customresourcedefinitions", JSON, """
                 {"metadata":{"name":"%1$s.snapshot.storage.k8s.io","annotations":{"api-approved.kubernetes.io":"unapproved, a test"}},
@@ -64,7 +64,7 @@ class VolumeSnapshotsTest {
     }
 
     /** Makes the first snapshot that is asked for. */
-    private static void serve(ClusterClient api) {
+    private static void completeFirstSnapshot(ClusterClient api) {
         for (int i = 0; i < 600; i++) {
             JsonNode asked = read(api, GROUP + "/volumesnapshots").path("items").path(0);
             if (!asked.isMissingNode()) {
@@ -72,7 +72,7 @@ class VolumeSnapshotsTest {
                         {"apiVersion":"snapshot.storage.k8s.io/v1","kind":"VolumeSnapshotContent","metadata":{"name":"made"},
                          "spec":{"driver":"disks.example.com","deletionPolicy":"Delete","volumeSnapshotRef":{"namespace":"shop","name":"a"}},"status":{"snapshotHandle":"snap-7"}}""");
                 String name = asked.path("metadata").path("name").asText();
-                send(api, "PATCH", GROUP + "/namespaces/shop/volumesnapshots/" + name, MERGE, """
+                send(api, "PATCH", GROUP + "/namespaces/shop/volumesnapshots/" + name, MERGE_PATCH, """
                         {"status":{"readyToUse":true,"restoreSize":"2Gi","boundVolumeSnapshotContentName":"made"}}""");
                 return;
             }
@@ -85,7 +85,7 @@ class VolumeSnapshotsTest {
     private static Restore.Status restore(
             ClusterRestorer restorer, ClusterClient api, InMemoryRun run, String namespace, String status) {
         CompletableFuture<Restore.Status> result = CompletableFuture.supplyAsync(
-                () -> restorer.restore(into(namespace), run, _ -> {}), Thread::startVirtualThread);
+                () -> restorer.restore(restoreInto(namespace), run, _ -> {}), Thread::startVirtualThread);
         updateImportedSnapshot(api, namespace, status, result);
         return result.join();
     }
@@ -96,7 +96,7 @@ class VolumeSnapshotsTest {
         String name = Await.atMost(Duration.ofMinutes(1))
                 .until(() -> read(api, snapshots).at("/items/0/metadata/name").asText(), found -> !found.isEmpty());
         assertThat(result).isNotDone();
-        send(api, "PATCH", snapshots + "/" + name, MERGE, "{\"status\":" + status + "}");
+        send(api, "PATCH", snapshots + "/" + name, MERGE_PATCH, "{\"status\":" + status + "}");
     }
 
     /** This cluster has no VolumeSnapshotContent of the run, as if another cluster had taken the snapshot. */
@@ -104,7 +104,9 @@ class VolumeSnapshotsTest {
         List<String> progress = new CopyOnWriteArrayList<>();
         CompletableFuture<Restore.Status> result = CompletableFuture.supplyAsync(
                 () -> restorer.restore(
-                        into("moved", List.of()), run, status -> progress.add(String.valueOf(status.progress()))),
+                        restoreInto("moved", List.of()),
+                        run,
+                        status -> progress.add(String.valueOf(status.progress()))),
                 Thread::startVirtualThread);
         updateImportedSnapshot(api, "moved", "{\"readyToUse\":true}", result);
         Await.atMost(Duration.ofMinutes(1))
@@ -116,17 +118,17 @@ class VolumeSnapshotsTest {
                 api,
                 "PATCH",
                 "/api/v1/namespaces/moved/persistentvolumeclaims/files/status",
-                MERGE,
+                MERGE_PATCH,
                 "{\"status\":{\"phase\":\"Bound\"}}");
 
         assertThat(result.join().failed()).isZero();
     }
 
-    private static Restore into(String namespace) {
-        return into(namespace, List.of("shop"));
+    private static Restore restoreInto(String namespace) {
+        return restoreInto(namespace, List.of("shop"));
     }
 
-    private static Restore into(String namespace, List<String> selected) {
+    private static Restore restoreInto(String namespace, List<String> selected) {
         Restore restore = new Restore();
         restore.setMetadata(new ObjectMetaBuilder().withName("copy").build());
         restore.setSpec(new Restore.Spec(
@@ -146,19 +148,19 @@ class VolumeSnapshotsTest {
     }
 
     /** The run is never completed. */
-    private static void leaveAfterACrash(ClusterClient api, Capture capture, Backup backup) {
-        CompletableFuture<Void> driver = CompletableFuture.runAsync(() -> serve(api));
+    private static void captureWithoutCommit(ClusterClient api, Capture capture, Backup backup) {
+        CompletableFuture<Void> driver = CompletableFuture.runAsync(() -> completeFirstSnapshot(api));
         InMemoryRun lost = new InMemoryRun();
-        capture.copy(backup, lost, any -> {});
+        capture.captureStandalone(backup, lost, any -> {});
         driver.join();
         assertThat(UncommittedSnapshots.runs(api, "shop/nightly", Instant.EPOCH))
                 .isEmpty();
         assertThat(UncommittedSnapshots.runs(api, "shop/nightly", TOMORROW)).containsExactly(lost.id());
 
-        UncommittedSnapshots.settle(api, new RunId("shop/nightly", "other"), Optional.empty());
+        UncommittedSnapshots.commitOrDelete(api, new RunId("shop/nightly", "other"), Optional.empty());
         assertThat(read(api, GROUP + "/volumesnapshotcontents").path("items")).hasSize(1);
 
-        UncommittedSnapshots.settle(api, lost.id(), Optional.empty());
+        UncommittedSnapshots.commitOrDelete(api, lost.id(), Optional.empty());
         assertThat(read(api, GROUP + "/volumesnapshotcontents").path("items")).isEmpty();
     }
 
@@ -166,11 +168,11 @@ class VolumeSnapshotsTest {
     void aSnapshotOutlivesItsPvcAndIsDeletedWithItsRun() {
         KubernetesJson json = new KubernetesJson();
         try (KubernetesClient client =
-                Connections.to(davit.running().config("admin"), json).build()) {
+                Connections.connect(davit.running().config("admin"), json).build()) {
             ClusterClient api = ClusterClient.of(client, Duration.ofMinutes(1));
-            define(api, "VolumeSnapshot", "Namespaced");
-            define(api, "VolumeSnapshotContent", "Cluster");
-            define(api, "VolumeSnapshotClass", "Cluster");
+            createCrd(api, "VolumeSnapshot", "Namespaced");
+            createCrd(api, "VolumeSnapshotContent", "Cluster");
+            createCrd(api, "VolumeSnapshotClass", "Cluster");
             send(api, "POST", "/api/v1/namespaces", JSON, "{\"metadata\":{\"name\":\"shop\"}}");
             send(api, "POST", "/apis/storage.k8s.io/v1/storageclasses", JSON, """
                     {"metadata":{"name":"disks"},"provisioner":"disks.example.com"}""");
@@ -181,29 +183,29 @@ class VolumeSnapshotsTest {
                     {"apiVersion":"snapshot.storage.k8s.io/v1","kind":"VolumeSnapshotClass",
                      "metadata":{"name":"fast"},"driver":"disks.example.com","deletionPolicy":"Delete"}""");
             Capture capture = new Capture(client, api);
-            CompletableFuture<Void> first = CompletableFuture.runAsync(() -> serve(api));
+            CompletableFuture<Void> first = CompletableFuture.runAsync(() -> completeFirstSnapshot(api));
             Backup incomplete = BackupFixtures.of(
                     BackupFixtures.volume("shop", "files"),
                     BackupFixtures.command(new Backup.Command(
                             "none", "shop", new LabelSelector(), null, null, null, List.of("true"), null)));
-            assertThatThrownBy(() -> capture.copy(incomplete, new InMemoryRun(), any -> {}))
+            assertThatThrownBy(() -> capture.captureStandalone(incomplete, new InMemoryRun(), any -> {}))
                     .hasMessageContaining("no pod in namespace shop");
             first.join();
             assertThat(read(api, GROUP + "/volumesnapshotcontents").path("items"))
                     .isEmpty();
-            assertThatThrownBy(() -> capture.copy(
+            assertThatThrownBy(() -> capture.captureStandalone(
                             BackupFixtures.of(BackupFixtures.volume("shop", "none")), new InMemoryRun(), any -> {}))
                     .hasMessageContaining("PersistentVolumeClaim shop/none does not exist");
             Backup backup = BackupFixtures.of(BackupFixtures.namespace("shop"), BackupFixtures.volume("shop", "files"));
             backup.getMetadata().setNamespace("shop");
-            leaveAfterACrash(api, capture, backup);
+            captureWithoutCommit(api, capture, backup);
             InMemoryRun run = new InMemoryRun();
 
-            CompletableFuture<Void> driver = CompletableFuture.runAsync(() -> serve(api));
-            CaptureResult captureResult = capture.copy(backup, run, any -> {});
+            CompletableFuture<Void> driver = CompletableFuture.runAsync(() -> completeFirstSnapshot(api));
+            CaptureResult captureResult = capture.captureStandalone(backup, run, any -> {});
             driver.join();
             run.commit(captureResult.metadata());
-            UncommittedSnapshots.settle(api, run.id(), Optional.of(run.run()));
+            UncommittedSnapshots.commitOrDelete(api, run.id(), Optional.of(run.run()));
             assertThat(UncommittedSnapshots.runs(api, "shop/nightly", TOMORROW)).isEmpty();
 
             assertThat(read(api, GROUP + "/volumesnapshots").path("items")).isEmpty();
@@ -238,22 +240,24 @@ class VolumeSnapshotsTest {
             String claim = "/api/v1/namespaces/again/persistentvolumeclaims/files";
             assertThat(read(api, claim).at("/spec/resources/requests/storage").asText())
                     .isEqualTo("2Gi");
-            assertThat(SnapshotRestorer.isAwaited(api, "made")).isTrue();
-            send(api, "PATCH", claim + "/status", MERGE, "{\"status\":{\"phase\":\"Bound\"}}");
-            assertThat(SnapshotRestorer.isAwaited(api, "made")).isFalse();
+            assertThat(SnapshotRestorer.hasPendingPvc(api, "made")).isTrue();
+            send(api, "PATCH", claim + "/status", MERGE_PATCH, "{\"status\":{\"phase\":\"Bound\"}}");
+            assertThat(SnapshotRestorer.hasPendingPvc(api, "made")).isFalse();
 
-            send(api, "PATCH", GROUP + "/volumesnapshotcontents/made", MERGE, """
+            send(api, "PATCH", GROUP + "/volumesnapshotcontents/made", MERGE_PATCH, """
                     {"metadata":{"labels":{"davit.io/backup-snapshot":"victim"}},
                      "spec":{"volumeSnapshotRef":{"namespace":"victim"}}}""");
-            assertThat(clusterRestorer.restore(into("third"), run, any -> {}).changes())
+            assertThat(clusterRestorer
+                            .restore(restoreInto("third"), run, any -> {})
+                            .changes())
                     .filteredOn(change -> change.action().equals("Failed"))
                     .singleElement()
                     .satisfies(change -> assertThat(change.detail()).contains("its volume snapshot is not registered"));
-            Capture.release(api, run.run());
-            send(api, "PATCH", GROUP + "/volumesnapshotcontents/made", MERGE, """
+            Capture.deleteSnapshots(api, run.run());
+            send(api, "PATCH", GROUP + "/volumesnapshotcontents/made", MERGE_PATCH, """
                     {"metadata":{"labels":{"davit.io/backup-snapshot":"shop"}}}""");
 
-            Capture.release(api, run.run());
+            Capture.deleteSnapshots(api, run.run());
 
             assertThatThrownBy(() -> read(api, GROUP + "/volumesnapshotcontents/made"))
                     .isInstanceOf(KubernetesClientException.class)

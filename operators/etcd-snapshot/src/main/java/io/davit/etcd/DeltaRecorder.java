@@ -95,10 +95,10 @@ final class DeltaRecorder {
                 return needsSnapshot(null, "change recording needs a verified snapshot");
             }
             SnapshotMetadata snapshot = SnapshotMetadata.of(newest.get());
-            ChangeLog changeLog = EtcdSnapshotRepository.chain(repository, newest.get());
-            try (MemberClient member = factory.member(
+            ChangeLog changeLog = EtcdSnapshotRepository.changeLog(repository, newest.get());
+            try (MemberClient member = factory.firstHealthyMember(
                     namespace, Objects.requireNonNull(schedule.getSpec().etcd()))) {
-                return member.status().clusterId() == snapshot.cluster()
+                return member.status().clusterId() == snapshot.clusterId()
                         ? recordChanges(schedule, settings, member, changeLog, snapshot.revision(), progress)
                         : needsSnapshot(
                                 snapshot.revision(),

@@ -30,11 +30,11 @@ final class EtcdClientFactory {
     }
 
     /** Returns the first member that responds and has caught up with its cluster. */
-    MemberClient member(String namespace, EtcdConnection etcd) {
+    MemberClient firstHealthyMember(String namespace, EtcdConnection etcd) {
         List<MemberClient> members = members(namespace, etcd);
         List<EtcdException> problems = new ArrayList<>();
         Optional<MemberClient> client =
-                members.stream().filter(member -> catchesUp(member, problems)).findFirst();
+                members.stream().filter(member -> tryCatchUp(member, problems)).findFirst();
         members.stream()
                 .filter(member -> client.isEmpty() || member != client.get())
                 .forEach(MemberClient::close);
@@ -47,7 +47,7 @@ final class EtcdClientFactory {
                         .collect(Collectors.joining("; ", "no etcd member is available: ", ""))));
     }
 
-    private static boolean catchesUp(MemberClient member, List<EtcdException> problems) {
+    private static boolean tryCatchUp(MemberClient member, List<EtcdException> problems) {
         try {
             member.catchUp();
             return true;
@@ -68,7 +68,7 @@ final class EtcdClientFactory {
                 : null;
         List<MemberClient> members = new ArrayList<>();
         try {
-            etcd.endpoints().forEach(endpoint -> members.add(MemberClient.at(endpoint, tls, user)));
+            etcd.endpoints().forEach(endpoint -> members.add(MemberClient.forEndpoint(endpoint, tls, user)));
             return members;
         } catch (EtcdException e) {
             members.forEach(MemberClient::close);

@@ -30,7 +30,7 @@ public final class EtcdMaintenanceController {
     private final InstantSource clock;
 
     /** The UIDs of the resources whose etcd was full at the last maintenance. */
-    private final Set<String> full = ConcurrentHashMap.newKeySet();
+    private final Set<String> fullClusterUids = ConcurrentHashMap.newKeySet();
 
     EtcdMaintenanceController(EtcdClientFactory factory, InstantSource clock) {
         this.factory = factory;
@@ -52,10 +52,10 @@ public final class EtcdMaintenanceController {
                             members,
                             floor,
                             spec.endNoSpace(),
-                            full.contains(maintenance.getMetadata().getUid()),
+                            fullClusterUids.contains(maintenance.getMetadata().getUid()),
                             action -> progress.report(new EtcdMaintenance.Status(action, null, last)))
                     .run();
-            rejectFull(maintenance, result);
+            failIfFull(maintenance, result);
             return new EtcdMaintenance.Status(
                     "healthy",
                     result.members().stream()
@@ -69,13 +69,13 @@ public final class EtcdMaintenanceController {
         }
     }
 
-    private void rejectFull(EtcdMaintenance maintenance, MaintenanceTask.Result result) {
+    private void failIfFull(EtcdMaintenance maintenance, MaintenanceTask.Result result) {
         String uid = maintenance.getMetadata().getUid();
         if (!result.isFull()) {
-            full.remove(uid);
+            fullClusterUids.remove(uid);
             return;
         }
-        full.add(uid);
+        fullClusterUids.add(uid);
         throw new FailureCause(
                         "QuotaTooSmall",
                         "etcd has reached its quota, and nearly all of its database is in use: raise --quota-backend-bytes, or delete objects",

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** The metrics of the etcd snapshot operator. */
 final class EtcdMetrics {
 
-    private static final String NAME = "davit.etcd.";
+    private static final String METRIC_PREFIX = "davit.etcd.";
     private static final List<String> RESULTS = List.of("verified", "different", "failed");
 
     /**
@@ -37,7 +37,7 @@ final class EtcdMetrics {
     EtcdMetrics(MeterRegistry registry, InstantSource clock) {
         this.registry = registry;
         this.clock = clock;
-        Gauge.builder(NAME + "snapshot.operator", () -> 1)
+        Gauge.builder(METRIC_PREFIX + "snapshot.operator", () -> 1)
                 .description("Always 1 while the etcd snapshot operator is running")
                 .register(registry);
     }
@@ -46,17 +46,17 @@ final class EtcdMetrics {
     private static final class ScheduleGauges {
         private volatile Instant lastSeen = Instant.EPOCH;
         private volatile @Nullable Instant lastVerified;
-        private volatile @Nullable Instant due;
+        private volatile @Nullable Instant dueTime;
         private volatile @Nullable Instant lastRecorded;
     }
 
-    void show(EtcdSnapshotSchedule schedule, EtcdSnapshotSchedule.Status status) {
+    void updateGauges(EtcdSnapshotSchedule schedule, EtcdSnapshotSchedule.Status status) {
         ScheduleGauges gauges = gaugesFor(schedule);
         gauges.lastSeen = clock.instant();
         gauges.lastVerified = status.lastVerifiedTime() == null
                 ? Instant.parse(schedule.getMetadata().getCreationTimestamp())
                 : status.lastVerifiedTime();
-        gauges.due = status.lastScheduleTime();
+        gauges.dueTime = status.lastScheduleTime();
         if (!schedule.getSpec().keepChanges() || schedule.getSpec().etcd() == null) {
             gauges.lastRecorded = null;
         } else if (gauges.lastRecorded == null) {
@@ -77,10 +77,15 @@ final class EtcdMetrics {
         ScheduleGauges gauges = new ScheduleGauges();
         Tags tags = tags(schedule.getNamespace(), schedule.getName());
         // Register the counters at zero, because Prometheus sees no increase in a counter that starts at 1.
-        RESULTS.forEach(result -> snapshots(tags, result));
-        age("verified.age", "Time since the newest verified snapshot started", tags, gauges, each -> each.lastVerified);
-        age("due.age", "Time since a snapshot was last due", tags, gauges, each -> each.due);
-        age(
+        RESULTS.forEach(result -> snapshotCounter(tags, result));
+        registerAgeGauge(
+                "verified.age",
+                "Time since the newest verified snapshot started",
+                tags,
+                gauges,
+                each -> each.lastVerified);
+        registerAgeGauge("due.age", "Time since a snapshot was last due", tags, gauges, each -> each.dueTime);
+        registerAgeGauge(
                 "changes.age",
                 "Time since all etcd changes were last known to be recorded; newer changes would be lost",
                 tags,
@@ -89,13 +94,13 @@ final class EtcdMetrics {
         return gauges;
     }
 
-    private void age(
+    private void registerAgeGauge(
             String name,
             String description,
             Tags tags,
             ScheduleGauges gauges,
             Function<ScheduleGauges, @Nullable Instant> since) {
-        Gauge.builder(NAME + name, gauges, each -> {
+        Gauge.builder(METRIC_PREFIX + name, gauges, each -> {
                     Instant time = since.apply(each);
                     return time == null || each.lastSeen.plus(STALE_AFTER).isBefore(clock.instant())
                             ? Double.NaN
@@ -111,9 +116,9 @@ final class EtcdMetrics {
     void recordFinished(EtcdSnapshot snapshot, EtcdSnapshot.Status status) {
         LocalObjectReference schedule = snapshot.getSpec().scheduleRef();
         Tags tags = tags(snapshot.getMetadata().getNamespace(), schedule == null ? "" : schedule.getName());
-        snapshots(tags, result(status)).increment();
+        snapshotCounter(tags, result(status)).increment();
         if (status.startTime() != null && status.completionTime() != null) {
-            Timer.builder(NAME + "snapshot.duration")
+            Timer.builder(METRIC_PREFIX + "snapshot.duration")
                     .description("Duration of snapshots")
                     .tags(tags)
                     .register(registry)
@@ -121,8 +126,8 @@ final class EtcdMetrics {
         }
     }
 
-    private Counter snapshots(Tags tags, String result) {
-        return Counter.builder(NAME + "snapshots")
+    private Counter snapshotCounter(Tags tags, String result) {
+        return Counter.builder(METRIC_PREFIX + "snapshots")
                 .description("Finished snapshots, by result")
                 .tags(tags.and("result", result))
                 .register(registry);

@@ -40,12 +40,13 @@ public final class EtcdRestoreController {
 
     @Task
     EtcdRestore.Status restore(EtcdRestore restore, TaskContext<EtcdRestore.Status> task) {
-        EtcdRestore.Status result = restore.getSpec().etcd() == null ? rebuilt(restore, task) : replaceMember(restore);
+        EtcdRestore.Status result =
+                restore.getSpec().etcd() == null ? recoverQuorum(restore, task) : replaceMember(restore);
         history.record(restore, result);
         return result;
     }
 
-    private EtcdRestore.Status rebuilt(EtcdRestore restore, TaskContext<EtcdRestore.Status> task) {
+    private EtcdRestore.Status recoverQuorum(EtcdRestore restore, TaskContext<EtcdRestore.Status> task) {
         try {
             return new TaskRetries<>(task, clock).run(restore, () -> {
                 Optional<EtcdRestore.Status> previous = history.find(restore, now());

@@ -25,7 +25,7 @@ import java.util.Optional;
 @RbacRule(
         apiGroups = "coordination.k8s.io",
         resources = "leases",
-        resourceNames = ClusterIdentity.LEASE,
+        resourceNames = ClusterIdentity.LEASE_NAME,
         verbs = {"get", "update"},
         allNamespaces = true)
 @RbacRule(apiGroups = "coordination.k8s.io", resources = "leases", verbs = "create", allNamespaces = true)
@@ -48,7 +48,7 @@ public final class EtcdSnapshotController {
 
     @Ready
     boolean completed(EtcdSnapshot snapshot, EtcdSnapshot.Status take) {
-        Condition verified = SnapshotStatus.verify(take);
+        Condition verified = SnapshotStatus.verifiedCondition(take);
         if (verified.getStatus().equals("False")) {
             throw new Stalled(verified.getReason(), verified.getMessage());
         }
@@ -60,7 +60,7 @@ public final class EtcdSnapshotController {
             EtcdSnapshot snapshot, EtcdSnapshot.Status take, Progress<EtcdSnapshot.Status> background)
             throws InterruptedException {
         snapshot.setStatus(take);
-        return snapshotTask.recheck(snapshot);
+        return snapshotTask.refreshStatus(snapshot);
     }
 
     @Reported
@@ -76,7 +76,7 @@ public final class EtcdSnapshotController {
     @Reported
     Condition verified(
             EtcdSnapshot snapshot, TaskState<EtcdSnapshot.Status> take, Optional<EtcdSnapshot.Status> recheck) {
-        return SnapshotStatus.verify(
+        return SnapshotStatus.verifiedCondition(
                 SnapshotStatus.aborted(take).or(() -> recheck).or(take::status).orElse(null));
     }
 }

@@ -57,12 +57,12 @@ public final class EtcdSnapshotScheduleController {
     private static final Duration RESYNC_PERIOD = Duration.ofHours(1);
 
     private final DeltaRecorder deltaRecorder;
-    private final SnapshotRetention expiry;
+    private final SnapshotRetention retention;
     private final EtcdMetrics meters;
 
-    EtcdSnapshotScheduleController(DeltaRecorder deltaRecorder, SnapshotRetention expiry, EtcdMetrics meters) {
+    EtcdSnapshotScheduleController(DeltaRecorder deltaRecorder, SnapshotRetention retention, EtcdMetrics meters) {
         this.deltaRecorder = deltaRecorder;
-        this.expiry = expiry;
+        this.retention = retention;
         this.meters = meters;
     }
 
@@ -107,7 +107,7 @@ public final class EtcdSnapshotScheduleController {
             DeltaRecorder.Settings settings,
             Progress<RecorderStatus> progress)
             throws InterruptedException {
-        return keepsChanges(schedule)
+        return recordsChanges(schedule)
                 ? deltaRecorder.recordChanges(schedule, settings, progress::report)
                 : new RecorderStatus(null, null, "change recording is disabled");
     }
@@ -117,9 +117,9 @@ public final class EtcdSnapshotScheduleController {
     Optional<EtcdSnapshot> next(
             EtcdSnapshotSchedule schedule, List<EtcdSnapshot> snapshots, Optional<RecorderStatus> changes, Now now) {
         List<EtcdSnapshot> owned = snapshotsOf(schedule, snapshots);
-        Optional<Instant> due = due(schedule, owned, now).start();
+        Optional<Instant> due = evaluateSchedule(schedule, owned, now).start();
         return due.or(() -> requiredSnapshotTime(schedule, owned, changes))
-                .or(() -> first(schedule, owned))
+                .or(() -> initialSnapshotTime(schedule, owned))
                 .map(time -> {
                     EtcdSnapshotSchedule.Spec spec = schedule.getSpec();
                     EtcdSnapshot snapshot = new EtcdSnapshot();
@@ -145,14 +145,14 @@ public final class EtcdSnapshotScheduleController {
     }
 
     /** Returns the time of the initial snapshot of the embedded store, which has no change recording to request one. */
-    private static Optional<Instant> first(EtcdSnapshotSchedule schedule, List<EtcdSnapshot> snapshots) {
+    private static Optional<Instant> initialSnapshotTime(EtcdSnapshotSchedule schedule, List<EtcdSnapshot> snapshots) {
         boolean missing =
                 schedule.getSpec().etcd() == null && !schedule.getSpec().suspend() && snapshots.isEmpty();
         return missing ? Optional.of(creationTime(schedule)) : Optional.empty();
     }
 
     /** Returns whether the schedule records changes, which is possible only for etcd. */
-    private static boolean keepsChanges(EtcdSnapshotSchedule schedule) {
+    private static boolean recordsChanges(EtcdSnapshotSchedule schedule) {
         return schedule.getSpec().keepChanges() && schedule.getSpec().etcd() != null;
     }
 
@@ -167,7 +167,7 @@ public final class EtcdSnapshotScheduleController {
     @External(keep = true, every = "1h")
     RunOwnership.Notice retention(EtcdSnapshotSchedule schedule, Progress<RunOwnership.Notice> progress) {
         try {
-            return expiry.applyRetention(schedule);
+            return retention.applyRetention(schedule);
         } catch (RepositoryException | BackupException e) {
             throw FailureCause.of(e).retry(schedule);
         }
@@ -186,7 +186,7 @@ public final class EtcdSnapshotScheduleController {
         }
         snapshotsOf(schedule, snapshots).stream()
                 .filter(SnapshotStatus::isFinished)
-                .max(Comparator.comparing(SnapshotStatus::started))
+                .max(Comparator.comparing(SnapshotStatus::startTime))
                 .filter(last -> !SnapshotStatus.isVerified(last))
                 .ifPresent(last -> {
                     throw new Waiting(
@@ -194,7 +194,7 @@ public final class EtcdSnapshotScheduleController {
                                     "EtcdSnapshot %s failed: %s"
                                             .formatted(
                                                     name(last),
-                                                    SnapshotStatus.verify(last.getStatus())
+                                                    SnapshotStatus.verifiedCondition(last.getStatus())
                                                             .getMessage()))
                             .retryAfter(RESYNC_PERIOD);
                 });
@@ -206,10 +206,10 @@ public final class EtcdSnapshotScheduleController {
         List<EtcdSnapshot> owned = snapshotsOf(schedule, snapshots);
         EtcdSnapshotSchedule.Status before = schedule.getStatus();
         // A snapshot that could not be created is still due: its time counts as handled only once it exists.
-        Optional<ScheduleDecision> due = Optional.of(due(schedule, owned, now))
+        Optional<ScheduleDecision> due = Optional.of(evaluateSchedule(schedule, owned, now))
                 .filter(each -> each.start().isEmpty());
         EtcdSnapshotSchedule.Status status = new EtcdSnapshotSchedule.Status(
-                lastVerified(before, owned),
+                lastVerifiedTime(before, owned),
                 due.map(ScheduleDecision::lastScheduleTime)
                         .filter(last -> !last.equals(creationTime(schedule)))
                         .orElse(before == null ? null : before.lastScheduleTime()),
@@ -223,15 +223,15 @@ public final class EtcdSnapshotScheduleController {
                                 .orElse(null),
                 changes.map(RecorderStatus::revision).orElse(before == null ? null : before.restorableRevision()),
                 (before == null ? 0 : before.missedSnapshots())
-                        + due.map(ScheduleDecision::missed).orElse(0L));
-        meters.show(schedule, status);
+                        + due.map(ScheduleDecision::missedCount).orElse(0L));
+        meters.updateGauges(schedule, status);
         return status;
     }
 
     /** Reports whether every change up to now can be restored, and not only the snapshots. */
     @Reported
     Optional<Condition> changesKept(EtcdSnapshotSchedule schedule, Optional<RecorderStatus> changes) {
-        return changes.filter(_ -> keepsChanges(schedule))
+        return changes.filter(_ -> recordsChanges(schedule))
                 .map(recorderStatus -> new ConditionBuilder()
                         .withType("ChangesKept")
                         .withStatus(recorderStatus.snapshotNeededSince() == null ? "True" : "False")
@@ -240,11 +240,11 @@ public final class EtcdSnapshotScheduleController {
                         .build());
     }
 
-    private static @Nullable Instant lastVerified(
+    private static @Nullable Instant lastVerifiedTime(
             EtcdSnapshotSchedule.@Nullable Status before, List<EtcdSnapshot> snapshots) {
         return Stream.concat(
                         Stream.ofNullable(before).map(EtcdSnapshotSchedule.Status::lastVerifiedTime),
-                        snapshots.stream().filter(SnapshotStatus::isVerified).map(SnapshotStatus::started))
+                        snapshots.stream().filter(SnapshotStatus::isVerified).map(SnapshotStatus::startTime))
                 .filter(Objects::nonNull)
                 .max(Comparator.naturalOrder())
                 .orElse(null);
@@ -255,7 +255,8 @@ public final class EtcdSnapshotScheduleController {
     }
 
     /** Evaluates the schedule as for Backups, allowing one snapshot at a time. */
-    private static ScheduleDecision due(EtcdSnapshotSchedule schedule, List<EtcdSnapshot> snapshots, Now now) {
+    private static ScheduleDecision evaluateSchedule(
+            EtcdSnapshotSchedule schedule, List<EtcdSnapshot> snapshots, Now now) {
         EtcdSnapshotSchedule.Status before = schedule.getStatus();
         return ScheduleDecision.of(
                 new ScheduleDecision.Rules(schedule.getSpec().suspend(), ConcurrencyPolicy.Forbid, null),

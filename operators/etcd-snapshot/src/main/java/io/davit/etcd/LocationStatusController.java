@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
 @RbacRule(apiGroups = "davit.io", resources = "backuplocations/status", verbs = "patch")
 public final class LocationStatusController implements ResourceController {
 
-    private static final String MANAGER = "davit-etcd-snapshot";
-    private static final String BACKUP_MANAGER = "backuplocations.davit.io";
+    private static final String FIELD_MANAGER = "davit-etcd-snapshot";
+    private static final String BACKUP_FIELD_MANAGER = "backuplocations.davit.io";
 
     /** How long a backup operator has to observe a new generation. */
     private static final Duration GRACE_PERIOD = Duration.ofSeconds(5);
@@ -80,7 +80,7 @@ public final class LocationStatusController implements ResourceController {
         Optional<BackupLocation> backupLocation = api.get(BackupLocation.class, namespace, name);
         if (backupLocation.isEmpty() || isReportedByBackupOperator(api, backupLocation.get())) {
             checks.remove(key);
-            backupLocation.ifPresent(location -> release(api, location, MANAGER));
+            backupLocation.ifPresent(location -> releaseStatusFields(api, location, FIELD_MANAGER));
             return Optional.empty();
         }
         ObjectMeta meta = backupLocation.get().getMetadata();
@@ -88,7 +88,7 @@ public final class LocationStatusController implements ResourceController {
         if (next == null || !next.isFor(meta)) {
             next = NextCheck.of(meta, clock.instant().plus(GRACE_PERIOD));
         } else if (!clock.instant().isBefore(next.time())) {
-            boolean ready = check(api, release(api, backupLocation.get(), BACKUP_MANAGER));
+            boolean ready = check(api, releaseStatusFields(api, backupLocation.get(), BACKUP_FIELD_MANAGER));
             next = NextCheck.of(meta, clock.instant().plus(ready ? INTERVAL : RETRY_INTERVAL));
         }
         checks.put(key, next);
@@ -103,7 +103,7 @@ public final class LocationStatusController implements ResourceController {
         } catch (RuntimeException e) {
             unready = FailureCause.of(e).retry(location);
         }
-        api.reportStatus(location, status, unready, MANAGER, clock.instant());
+        api.reportStatus(location, status, unready, FIELD_MANAGER, clock.instant());
         return unready == null;
     }
 
@@ -111,7 +111,7 @@ public final class LocationStatusController implements ResourceController {
         return Objects.equals(
                         StandardStatus.of(location).observedGeneration(),
                         location.getMetadata().getGeneration())
-                && statusFields(api, location, BACKUP_MANAGER).has("f:observedGeneration");
+                && statusFields(api, location, BACKUP_FIELD_MANAGER).has("f:observedGeneration");
     }
 
     private static JsonNode statusFields(ClusterClient api, BackupLocation location, String manager) {
@@ -128,7 +128,7 @@ public final class LocationStatusController implements ResourceController {
      * Removes the status fields that only this field manager owns, which server-side apply by the other manager would
      * never remove. Keeps {@code observedGeneration}, because the API server rejects an apply that empties the status.
      */
-    private static BackupLocation release(ClusterClient api, BackupLocation location, String manager) {
+    private static BackupLocation releaseStatusFields(ClusterClient api, BackupLocation location, String manager) {
         if (!statusFields(api, location, manager).has("f:conditions")) {
             return location;
         }

@@ -41,10 +41,11 @@ final class MemberReplacement {
     String replace(EtcdRestore restore) throws IOException {
         EtcdConnection etcd = Objects.requireNonNull(restore.getSpec().etcd());
         EtcdRestore.Member desired = restore.getSpec().members().getFirst();
-        try (MemberClient others = factory.member(restore.getMetadata().getNamespace(), etcd)) {
+        try (MemberClient others =
+                factory.firstHealthyMember(restore.getMetadata().getNamespace(), etcd)) {
             List<MemberInfo> members = others.members();
             Optional<MemberInfo> learner = members.stream()
-                    .filter(member -> member.learner() && sameUrls(member, desired))
+                    .filter(member -> member.learner() && hasSamePeerUrls(member, desired))
                     .findFirst();
             if (learner.isPresent()) {
                 return promote(others, learner.get(), desired);
@@ -58,7 +59,7 @@ final class MemberReplacement {
             // Keep the lost member until then, because it may come back.
             if (members.stream()
                     .anyMatch(member -> member.learner() && !member.name().equals(desired.name()))) {
-                throw otherLearner();
+                throw otherLearnerExists();
             }
             if (desired.claimName() == null) {
                 old.ifPresent(others::remove);
@@ -66,20 +67,20 @@ final class MemberReplacement {
                 try (MemberVolume volume = MemberVolume.open(client, mover, restore, desired)) {
                     // Only a retry of the step below may clear it again.
                     if (old.isPresent() || !volume.isRestored(0)) {
-                        volume.rejectRepetition();
+                        volume.rejectIfAlreadyRestored();
                     }
                     old.ifPresent(others::remove);
                     volume.clear();
                     volume.markRestored(0);
                 }
             }
-            throw others.addLearner(desired.peerURLs()) ? notStarted(desired) : otherLearner();
+            throw others.addLearner(desired.peerURLs()) ? notStarted(desired) : otherLearnerExists();
         } catch (EtcdException e) {
             throw SnapshotTask.translate(e);
         }
     }
 
-    private static boolean sameUrls(MemberInfo member, EtcdRestore.Member desired) {
+    private static boolean hasSamePeerUrls(MemberInfo member, EtcdRestore.Member desired) {
         return new HashSet<>(member.peerUrls()).equals(new HashSet<>(desired.peerURLs()));
     }
 
@@ -93,7 +94,7 @@ final class MemberReplacement {
         return desired.name() + " has caught up and is a voting member";
     }
 
-    private static Waiting otherLearner() {
+    private static Waiting otherLearnerExists() {
         return new Waiting(
                         "OtherLearner",
                         "etcd allows one learner at a time, and already has another: start that member, or remove it with "
@@ -118,13 +119,13 @@ final class MemberReplacement {
         List<MemberClient> ways = factory.members(
                 restore.getMetadata().getNamespace(), new EtcdConnection(member.clientUrls(), etcd.secretRef()));
         try {
-            return ways.stream().anyMatch(memberClient -> isAt(memberClient, member));
+            return ways.stream().anyMatch(memberClient -> isSameMember(memberClient, member));
         } finally {
             ways.forEach(MemberClient::close);
         }
     }
 
-    private static boolean isAt(MemberClient memberClient, MemberInfo member) {
+    private static boolean isSameMember(MemberClient memberClient, MemberInfo member) {
         try {
             return memberClient.status().memberId() == member.id();
         } catch (EtcdException e) {

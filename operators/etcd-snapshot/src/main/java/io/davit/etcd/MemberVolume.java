@@ -32,14 +32,14 @@ import java.util.stream.Stream;
 final class MemberVolume implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
-    private static final String MARK = ".davit-restore-";
-    private static final String DONE = ".davit-restored-";
+    private static final String STARTED_MARKER_PREFIX = ".davit-restore-";
+    private static final String DONE_MARKER_PREFIX = ".davit-restored-";
 
     /**
      * Gives the data to the volume's owner, because etcd may run as another user, and denies access to everyone else,
      * because it contains every Secret.
      */
-    private static final String FINISH = """
+    private static final String FIX_PERMISSIONS_SCRIPT = """
             if command -v chown > /dev/null; then
               chmod -R go-rwx member
               chown -R "$(stat -c %u:%g .)" member
@@ -50,8 +50,8 @@ final class MemberVolume implements AutoCloseable {
     private final HelperPod pod;
     private final String directory;
     private final String claim;
-    private final String mark;
-    private final String done;
+    private final String startedMarker;
+    private final String doneMarker;
     private final String uid;
 
     private MemberVolume(KubernetesClient client, HelperPod pod, String directory, String claim, EtcdRestore restore) {
@@ -60,8 +60,8 @@ final class MemberVolume implements AutoCloseable {
         this.directory = directory;
         this.claim = claim;
         this.uid = restore.getMetadata().getUid();
-        this.mark = MARK + uid;
-        this.done = DONE + RestoreHistory.fingerprint(restore);
+        this.startedMarker = STARTED_MARKER_PREFIX + uid;
+        this.doneMarker = DONE_MARKER_PREFIX + RestoreHistory.fingerprint(restore);
     }
 
     /**
@@ -73,7 +73,7 @@ final class MemberVolume implements AutoCloseable {
             throws IOException {
         String namespace = restore.getMetadata().getNamespace();
         String claim = Objects.requireNonNull(member.claimName());
-        new AccessChecker(client).requireCommands(namespace);
+        new AccessChecker(client).requireExecPermission(namespace);
         ExecPods pods = new ExecPods(client, restore.getMetadata().getUid() + "/" + claim, null, mover);
         pods.deleteLeftovers(namespace);
         pods.findPodUsing(namespace, claim)
@@ -87,7 +87,7 @@ final class MemberVolume implements AutoCloseable {
         String image = restore.getSpec().image();
         Pod desired = HelperPodSpecs.withVolume(namespace, mover.imageFor(image, image), claim, false, null);
         HelperPod pod = pods.start(desired, TIMEOUT);
-        String directory = HelperPodSpecs.FILES + (member.directory() == null ? "" : "/" + member.directory());
+        String directory = HelperPodSpecs.MOUNT_PATH + (member.directory() == null ? "" : "/" + member.directory());
         MemberVolume volume = new MemberVolume(client, pod, directory, claim, restore);
         try {
             volume.prepare(restore.getSpec().overwrite());
@@ -99,7 +99,7 @@ final class MemberVolume implements AutoCloseable {
     }
 
     private void prepare(boolean overwrite) throws IOException {
-        String found = run("if [ -e member ] && [ ! -e " + mark + " ]; then echo used; fi");
+        String found = run("if [ -e member ] && [ ! -e " + startedMarker + " ]; then echo used; fi");
         if (!found.isBlank() && !overwrite) {
             throw new EtcdException(
                     Reason.NotEmpty,
@@ -110,28 +110,28 @@ final class MemberVolume implements AutoCloseable {
 
     /** Returns whether this EtcdRestore object has already restored the member. */
     boolean isRestored(long revision) throws IOException {
-        return exists(done(revision));
+        return exists(doneMarker(revision));
     }
 
     /**
      * @throws EtcdException with the reason {@code AlreadyRestored} if an EtcdRestore with this name and spec has
      *     already restored the member
      */
-    void rejectRepetition() throws IOException {
-        if (exists(done)) {
+    void rejectIfAlreadyRestored() throws IOException {
+        if (exists(doneMarker)) {
             throw new EtcdException(
                     Reason.AlreadyRestored,
                     "an EtcdRestore with this name and spec has already restored PVC %s; %s"
-                            .formatted(claim, RestoreHistory.ADVICE));
+                            .formatted(claim, RestoreHistory.RESTORE_AGAIN_HINT));
         }
     }
 
     void markRestored(long revision) throws IOException {
-        run("touch " + done(revision) + " && touch " + done + " && sync");
+        run("touch " + doneMarker(revision) + " && touch " + doneMarker + " && sync");
     }
 
-    private String done(long revision) {
-        return done + "-" + uid + "-" + revision;
+    private String doneMarker(long revision) {
+        return doneMarker + "-" + uid + "-" + revision;
     }
 
     private boolean exists(String file) throws IOException {
@@ -145,7 +145,7 @@ final class MemberVolume implements AutoCloseable {
 
     /** Replaces the volume's contents with a member's data directory. */
     void write(Path data) throws IOException {
-        run("rm -f " + MARK + "* && touch " + mark + " && rm -rf member");
+        run("rm -f " + STARTED_MARKER_PREFIX + "* && touch " + startedMarker + " && rm -rf member");
         try (Stream<Path> found = Files.walk(data)) {
             for (Path file : found.filter(Files::isRegularFile).toList()) {
                 Path name = data.relativize(file);
@@ -153,7 +153,7 @@ final class MemberVolume implements AutoCloseable {
                 copy(file, name.toString());
             }
         }
-        run(FINISH);
+        run(FIX_PERMISSIONS_SCRIPT);
     }
 
     /**

@@ -64,9 +64,9 @@ final class QuorumRecovery {
     EtcdRestore.Status rebuild(EtcdRestore restore, Checkpoint checkpoint) throws IOException, InterruptedException {
         EtcdRestore.Spec spec = restore.getSpec();
         EtcdRestore.Status before = restore.getStatus();
-        InitialCluster cluster = cluster(restore);
+        InitialCluster cluster = initialCluster(restore);
         try (Repository repository = locations.open(restore.getMetadata().getNamespace(), spec.locationRef())) {
-            RecoveryPoint point = point(repository, restore);
+            RecoveryPoint point = recoveryPoint(repository, restore);
             EtcdSnapshotRepository snapshotRepository = new EtcdSnapshotRepository(repository, scratch, clock);
             List<String> done = new ArrayList<>(members(before));
             for (EtcdRestore.Member member : spec.members()) {
@@ -98,7 +98,7 @@ final class QuorumRecovery {
             if (volume.isRestored(point.revision())) {
                 return;
             }
-            volume.rejectRepetition();
+            volume.rejectIfAlreadyRestored();
             // Prevent the changes from being merged concurrently.
             permit.acquire();
             try {
@@ -107,7 +107,7 @@ final class QuorumRecovery {
                         Optional.of(point.revision()),
                         cluster,
                         member.name(),
-                        DataDirectoryWriter.DEFAULT_RAISE,
+                        DataDirectoryWriter.DEFAULT_REVISION_BUMP,
                         volume::write);
             } finally {
                 permit.release();
@@ -124,7 +124,7 @@ final class QuorumRecovery {
      * Returns the initial cluster. It differs for each EtcdRestore, so that members of different restores never
      * communicate.
      */
-    private static InitialCluster cluster(EtcdRestore restore) {
+    private static InitialCluster initialCluster(EtcdRestore restore) {
         try {
             return InitialCluster.of(
                     restore.getSpec().members().stream()
@@ -140,7 +140,8 @@ final class QuorumRecovery {
      * Returns the recovery point. Once the restore has started, this is the one in the status, because all members must
      * get the same.
      */
-    private RecoveryPoint point(Repository repository, EtcdRestore restore) throws IOException, InterruptedException {
+    private RecoveryPoint recoveryPoint(Repository repository, EtcdRestore restore)
+            throws IOException, InterruptedException {
         EtcdRestore.Spec spec = restore.getSpec();
         EtcdRestore.Status before = restore.getStatus();
         String namespace = restore.getMetadata().getNamespace();

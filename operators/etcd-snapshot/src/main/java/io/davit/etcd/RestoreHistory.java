@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  */
 final class RestoreHistory {
 
-    static final String ADVICE = "to restore again, create an EtcdRestore with another name";
+    static final String RESTORE_AGAIN_HINT = "to restore again, create an EtcdRestore with another name";
 
     private static final Logger LOG = LoggerFactory.getLogger(RestoreHistory.class);
 
@@ -67,14 +67,15 @@ final class RestoreHistory {
     /** Returns the status to report if an EtcdRestore with this name and spec has finished before. */
     Optional<EtcdRestore.Status> find(EtcdRestore restore, Instant now) throws IOException {
         try (Repository repository = open(restore).orElse(null)) {
-            if (repository == null || journal(repository, restore).numbers().isEmpty()) {
+            if (repository == null
+                    || journal(repository, restore).recordNumbers().isEmpty()) {
                 return Optional.empty();
             }
             Result result = json.readValue(journal(repository, restore).read(0), Result.class);
             return Optional.of(
                     result.uid().equals(restore.getMetadata().getUid())
                             ? result.status()
-                            : repeated(result.status(), now));
+                            : duplicateStatus(result.status(), now));
         }
     }
 
@@ -82,19 +83,19 @@ final class RestoreHistory {
      * Returns the status of a repeated restore. It is never a success, so that a user who recreated the object on
      * purpose does not assume that the members were restored.
      */
-    private static EtcdRestore.Status repeated(EtcdRestore.Status first, Instant now) {
+    private static EtcdRestore.Status duplicateStatus(EtcdRestore.Status first, Instant now) {
         Failure previous = first.failure();
         Failure failure = previous == null
                 ? new Failure(
                         now,
                         Reason.AlreadyRestored.name(),
                         "an EtcdRestore with this name and spec completed at %s; %s"
-                                .formatted(first.completionTime(), ADVICE))
+                                .formatted(first.completionTime(), RESTORE_AGAIN_HINT))
                 : new Failure(
                         previous.time(),
                         previous.reason(),
                         "an EtcdRestore with this name and spec failed at %s (%s); %s"
-                                .formatted(previous.time(), previous.message(), ADVICE));
+                                .formatted(previous.time(), previous.message(), RESTORE_AGAIN_HINT));
         return new EtcdRestore.Status("not run again: " + failure.message(), null, null, null, null, failure);
     }
 
@@ -104,7 +105,8 @@ final class RestoreHistory {
      */
     void record(EtcdRestore restore, EtcdRestore.Status status) {
         try (Repository repository = open(restore).orElse(null)) {
-            if (repository != null && journal(repository, restore).numbers().isEmpty()) {
+            if (repository != null
+                    && journal(repository, restore).recordNumbers().isEmpty()) {
                 Result result =
                         new Result(Objects.requireNonNull(restore.getMetadata().getUid()), status);
                 journal(repository, restore).add(0, json.writeValueAsBytes(result));

@@ -52,7 +52,7 @@ final class SnapshotRetention {
      * call deletes the data.
      */
     RunOwnership.Notice applyRetention(EtcdSnapshotSchedule schedule) {
-        forgetFailures(schedule);
+        deleteOldFailedSnapshots(schedule);
         Instant now = clock.instant();
         String namespace = schedule.getMetadata().getNamespace();
         String series =
@@ -73,8 +73,8 @@ final class SnapshotRetention {
                     run -> objects.contains(SnapshotMetadata.of(run).objectUid()));
             List<Run> copies = ownership.owned();
             List<Run> expired =
-                    new RetentionPolicy(schedule.getSpec().retention(), null, ZoneOffset.UTC).expired(copies, now);
-            forgetChanges(repository, withoutSharedChanges(ownership), expired);
+                    new RetentionPolicy(schedule.getSpec().retention(), null, ZoneOffset.UTC).expiredRuns(copies, now);
+            deleteOldChanges(repository, withoutSharedChanges(ownership), expired);
             for (Run run : expired) {
                 api.list(EtcdSnapshot.class, namespace)
                         .filter(snapshot -> SnapshotMetadata.of(run)
@@ -106,7 +106,7 @@ final class SnapshotRetention {
     private void mergeChanges(Repository repository, List<Run> copies) {
         if (!copies.isEmpty() && permit.tryAcquire()) {
             try {
-                EtcdSnapshotRepository.chain(repository, copies.getFirst()).merge();
+                EtcdSnapshotRepository.changeLog(repository, copies.getFirst()).merge();
             } finally {
                 permit.release();
             }
@@ -117,19 +117,19 @@ final class SnapshotRetention {
      * Deletes old changes, but keeps enough to reach the present from the previous snapshot, in case the newest is
      * corrupt. A history is deleted with its last snapshot.
      */
-    private static void forgetChanges(Repository repository, List<Run> copies, List<Run> expired) {
+    private static void deleteOldChanges(Repository repository, List<Run> copies, List<Run> expired) {
         copies.stream()
                 .collect(Collectors.groupingBy(run -> SnapshotMetadata.of(run).history()))
                 .values()
                 .stream()
                 .filter(expired::containsAll)
-                .forEach(finished -> EtcdSnapshotRepository.chain(repository, finished.getFirst())
+                .forEach(finished -> EtcdSnapshotRepository.changeLog(repository, finished.getFirst())
                         .delete());
         copies.stream()
                 .filter(Run::isVerified)
                 .skip(1)
                 .findFirst()
-                .ifPresent(run -> EtcdSnapshotRepository.chain(repository, run)
+                .ifPresent(run -> EtcdSnapshotRepository.changeLog(repository, run)
                         .deleteBefore(SnapshotMetadata.of(run).revision()));
     }
 
@@ -137,7 +137,7 @@ final class SnapshotRetention {
      * Deletes old failed EtcdSnapshots, which have no stored data for retention to act on. The newest are kept for
      * troubleshooting.
      */
-    private void forgetFailures(EtcdSnapshotSchedule schedule) {
+    private void deleteOldFailedSnapshots(EtcdSnapshotSchedule schedule) {
         api.list(EtcdSnapshot.class, schedule.getMetadata().getNamespace())
                 .filter(snapshot -> snapshot.getSpec().scheduleRef() != null
                         && snapshot.getSpec()
@@ -146,7 +146,7 @@ final class SnapshotRetention {
                                 .equals(schedule.getMetadata().getName())
                         && snapshot.getStatus() != null
                         && snapshot.getStatus().failure() != null)
-                .sorted(Comparator.comparing(SnapshotStatus::started).reversed())
+                .sorted(Comparator.comparing(SnapshotStatus::startTime).reversed())
                 .skip(FAILED_HISTORY_LIMIT)
                 .forEach(api::delete);
     }

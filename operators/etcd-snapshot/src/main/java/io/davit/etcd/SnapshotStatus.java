@@ -45,7 +45,7 @@ final class SnapshotStatus {
         return new BackupRun.Verification(
                 verification.time().truncatedTo(ChronoUnit.SECONDS),
                 verification.passed(),
-                verification.compared(),
+                verification.comparedCount(),
                 verification.message());
     }
 
@@ -70,7 +70,9 @@ final class SnapshotStatus {
     /** Returns the status of a task that failed without returning one, for example because it was cancelled. */
     static Optional<Status> aborted(TaskState<Status> task) {
         return task.failure()
-                .filter(_ -> verify(task.status().orElse(null)).getStatus().equals("Unknown"))
+                .filter(_ -> verifiedCondition(task.status().orElse(null))
+                        .getStatus()
+                        .equals("Unknown"))
                 .map(cause -> failed(new Failure(cause.time(), cause.reason(), cause.message())));
     }
 
@@ -97,13 +99,13 @@ final class SnapshotStatus {
                 && status.verification().passed();
     }
 
-    static Instant started(EtcdSnapshot snapshot) {
+    static Instant startTime(EtcdSnapshot snapshot) {
         Instant started =
                 snapshot.getStatus() == null ? null : snapshot.getStatus().startTime();
         return started == null ? Instant.parse(snapshot.getMetadata().getCreationTimestamp()) : started;
     }
 
-    static Condition verify(@Nullable Status status) {
+    static Condition verifiedCondition(@Nullable Status status) {
         Failure failure = status == null ? null : status.failure();
         if (failure != null) {
             return condition("False", failure.reason(), failure.message());

@@ -47,7 +47,7 @@ final class SnapshotTask {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotTask.class);
 
-    private static final String QUEUED = "waiting for other snapshots";
+    private static final String QUEUED_MESSAGE = "waiting for other snapshots";
 
     /** How long a verification is valid. Files can become corrupt long after they were written. */
     private static final Duration VERIFICATION_TTL = Duration.ofDays(7);
@@ -108,7 +108,7 @@ final class SnapshotTask {
      * Returns the current status of a completed snapshot. A failure to check it does not change the status, and the
      * check is repeated later.
      */
-    EtcdSnapshot.Status recheck(EtcdSnapshot snapshot) throws InterruptedException {
+    EtcdSnapshot.Status refreshStatus(EtcdSnapshot snapshot) throws InterruptedException {
         permit.acquire();
         try {
             return takeNow(snapshot, _ -> {})
@@ -121,7 +121,7 @@ final class SnapshotTask {
                     snapshot.getMetadata().getName(),
                     FailureCause.describe(e));
 
-            return e instanceof CopyDeletedException
+            return e instanceof SnapshotDeletedException
                     ? SnapshotStatus.lost(snapshot.getStatus(), clock.instant(), String.valueOf(e.getMessage()))
                     : snapshot.getStatus();
         } finally {
@@ -132,7 +132,7 @@ final class SnapshotTask {
     private EtcdSnapshot.Status takeExclusively(EtcdSnapshot snapshot, TaskContext<EtcdSnapshot.Status> task)
             throws Exception {
         if (!permit.tryAcquire()) {
-            task.report(SnapshotStatus.of(QUEUED));
+            task.report(SnapshotStatus.of(QUEUED_MESSAGE));
             task.queued(() -> {
                 permit.acquire();
                 return permit;
@@ -150,13 +150,14 @@ final class SnapshotTask {
         try (Repository repository = locations.open(
                 snapshot.getMetadata().getNamespace(), snapshot.getSpec().locationRef())) {
             EtcdSnapshotRepository snapshotRepository = new EtcdSnapshotRepository(repository, scratch, clock);
-            Run run = copy(snapshot, repository, snapshotRepository, progress);
-            if (!isProven(run)) {
+            Run run = findOrTakeSnapshot(snapshot, repository, snapshotRepository, progress);
+            if (!hasCurrentVerification(run)) {
                 progress.accept(SnapshotStatus.of(run));
-                if (SnapshotMetadata.of(run).isOfStore()) {
-                    repository.add(run.id(), stores(repository).verify(run));
+                if (SnapshotMetadata.of(run).isFromEmbeddedStore()) {
+                    repository.recordVerification(
+                            run.id(), embeddedRepository(repository).verify(run));
                 } else {
-                    repository.add(run.id(), snapshotRepository.verify(run));
+                    repository.recordVerification(run.id(), snapshotRepository.verify(run));
                     verifyChanges(repository, snapshotRepository, run);
                 }
                 run = repository.run(run.id()).orElse(run);
@@ -171,7 +172,7 @@ final class SnapshotTask {
         }
     }
 
-    private EmbeddedSnapshotRepository stores(Repository repository) {
+    private EmbeddedSnapshotRepository embeddedRepository(Repository repository) {
         if (store == null) {
             throw new Stalled(
                     "NoStore", "spec.etcd is required: only davit up has an embedded store to take snapshots of");
@@ -193,24 +194,25 @@ final class SnapshotTask {
                         && SnapshotMetadata.of(run).revision() < revision)
                 .findFirst();
         if (previous.isPresent()
-                && EtcdSnapshotRepository.chain(repository, storedRun)
-                                .after(SnapshotMetadata.of(previous.get()).revision(), revision)
+                && EtcdSnapshotRepository.changeLog(repository, storedRun)
+                                .changesAfter(
+                                        SnapshotMetadata.of(previous.get()).revision(), revision)
                                 .lastRevision()
                         == revision) {
             Verification verification = snapshotRepository.verifyChanges(previous.get(), storedRun);
             if (!verification.passed()) {
-                settle(
+                diagnoseMismatch(
                         repository,
                         snapshotRepository,
                         previous.get(),
-                        EtcdSnapshotRepository.chain(repository, storedRun),
+                        EtcdSnapshotRepository.changeLog(repository, storedRun),
                         verification);
             }
         }
     }
 
     /** Determines whether the changes are wrong or their base snapshot has become corrupt. */
-    private static void settle(
+    private static void diagnoseMismatch(
             Repository repository,
             EtcdSnapshotRepository snapshotRepository,
             Run previous,
@@ -225,7 +227,7 @@ final class SnapshotTask {
                     verification.message());
             changeLog.close();
         } else {
-            repository.add(previous.id(), standalone);
+            repository.recordVerification(previous.id(), standalone);
         }
     }
 
@@ -234,7 +236,7 @@ final class SnapshotTask {
                 ? new FailureCause(
                         e.reason().name(),
                         String.valueOf(e.getMessage()),
-                        e.reason().passes())
+                        e.reason().retryable())
                 : FailureCause.of(thrown);
     }
 
@@ -256,14 +258,14 @@ final class SnapshotTask {
         return translate(e);
     }
 
-    private boolean isProven(Run run) {
+    private boolean hasCurrentVerification(Run run) {
         Optional<Verification> test = run.verification();
         return test.isPresent()
                 && (!test.get().passed()
                         || test.get().time().plus(VERIFICATION_TTL).isAfter(clock.instant()));
     }
 
-    private Run copy(
+    private Run findOrTakeSnapshot(
             EtcdSnapshot snapshot,
             Repository repository,
             EtcdSnapshotRepository snapshotRepository,
@@ -281,16 +283,16 @@ final class SnapshotTask {
                 throw new RepositoryException(
                         Reason.Exists, "snapshot %s belongs to another EtcdSnapshot with this name".formatted(id));
             }
-            throw new CopyDeletedException("snapshot %s was deleted from its location".formatted(id));
+            throw new SnapshotDeletedException("snapshot %s was deleted from its location".formatted(id));
         }
         EtcdConnection etcd = snapshot.getSpec().etcd();
         if (found.isEmpty() && etcd == null) {
-            return stores(repository)
+            return embeddedRepository(repository)
                     .take(id, snapshot.getMetadata().getUid(), action -> progress.accept(SnapshotStatus.of(action)));
         }
         if (found.isEmpty()) {
             try (MemberClient member =
-                    factory.member(snapshot.getMetadata().getNamespace(), Objects.requireNonNull(etcd))) {
+                    factory.firstHealthyMember(snapshot.getMetadata().getNamespace(), Objects.requireNonNull(etcd))) {
                 return snapshotRepository.take(
                         member,
                         id,
@@ -302,11 +304,11 @@ final class SnapshotTask {
     }
 
     /** Thrown when the location is readable but no longer contains the snapshot. */
-    private static final class CopyDeletedException extends RuntimeException {
+    private static final class SnapshotDeletedException extends RuntimeException {
 
         private static final long serialVersionUID = 1;
 
-        CopyDeletedException(String message) {
+        SnapshotDeletedException(String message) {
             super(message);
         }
     }

@@ -147,7 +147,7 @@ class AccessPolicyTest {
     }
 
     @Test
-    void theOperatorMakesTheSnapshotsOfASchedule() {
+    void theOperatorMayCreateScheduledSnapshots() {
         assertThat(rejection(
                         "operator", "EtcdSnapshot", "{endpoints: ['https://127.0.0.1:1'], secretRef: {name: etcd}}"))
                 .isEmpty();

@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
 public final class AccessChecker {
 
     /** The built-in ClusterRole that allows managing pods, including {@code pods/exec}. */
-    public static final String EDIT = "edit";
+    public static final String EDIT_ROLE = "edit";
 
     /** The built-in ClusterRole that has all permissions. */
-    public static final String ALL = "cluster-admin";
+    public static final String CLUSTER_ADMIN_ROLE = "cluster-admin";
 
     private static final String ANY = "*";
-    private static final String ACCOUNT = "system:serviceaccount:";
+    private static final String SERVICE_ACCOUNT_PREFIX = "system:serviceaccount:";
 
     private final KubernetesClient client;
 
@@ -35,8 +35,8 @@ public final class AccessChecker {
     /**
      * @param namespace null for cluster scope
      */
-    public boolean hasAll(@Nullable String namespace) {
-        return has(new ResourceAttributesBuilder()
+    public boolean hasAllPermissions(@Nullable String namespace) {
+        return isAllowed(new ResourceAttributesBuilder()
                 .withNamespace(namespace)
                 .withVerb(ANY)
                 .withGroup(ANY)
@@ -44,7 +44,7 @@ public final class AccessChecker {
                 .build());
     }
 
-    public boolean has(ResourceAttributes request) {
+    public boolean isAllowed(ResourceAttributes request) {
         return client.authorization()
                 .v1()
                 .selfSubjectAccessReview()
@@ -58,18 +58,18 @@ public final class AccessChecker {
     }
 
     /** Checks that the operator may run commands in the pods of a namespace. */
-    public void requireCommands(String namespace) {
-        if (isMissing(namespace)) {
+    public void requireExecPermission(String namespace) {
+        if (isNamespaceMissing(namespace)) {
             throw new BackupException("NamespaceNotFound", "namespace " + namespace + " does not exist");
         }
-        if (!has(new ResourceAttributesBuilder()
+        if (!isAllowed(new ResourceAttributesBuilder()
                 .withNamespace(namespace)
                 .withVerb("create")
                 .withGroup("")
                 .withResource("pods")
                 .withSubresource("exec")
                 .build())) {
-            throw forbidden("run commands in pods of namespace " + namespace, EDIT, namespace);
+            throw forbidden("run commands in pods of namespace " + namespace, EDIT_ROLE, namespace);
         }
     }
 
@@ -81,9 +81,10 @@ public final class AccessChecker {
      * @param namespace null for cluster scope
      */
     public BackupException forbidden(String description, String role, @Nullable String namespace) {
-        String user = user();
-        String[] account =
-                user.startsWith(ACCOUNT) ? user.substring(ACCOUNT.length()).split(":", 2) : new String[0];
+        String user = currentUser();
+        String[] account = user.startsWith(SERVICE_ACCOUNT_PREFIX)
+                ? user.substring(SERVICE_ACCOUNT_PREFIX.length()).split(":", 2)
+                : new String[0];
         String who = account.length == 2 ? "--serviceaccount=" + account[0] + ":" + account[1] : "--user=" + user;
         return new BackupException(
                 "NotAllowed",
@@ -91,7 +92,7 @@ public final class AccessChecker {
                         .formatted(
                                 user,
                                 description,
-                                namespace != null && isMissing(namespace)
+                                namespace != null && isNamespaceMissing(namespace)
                                         ? "kubectl create namespace " + namespace + " && "
                                         : "",
                                 namespace == null ? "clusterrolebinding" : "rolebinding",
@@ -102,8 +103,8 @@ public final class AccessChecker {
     }
 
     /** Returns whether the namespace does not exist; false if the operator is not allowed to check. */
-    private boolean isMissing(String namespace) {
-        return has(new ResourceAttributesBuilder()
+    private boolean isNamespaceMissing(String namespace) {
+        return isAllowed(new ResourceAttributesBuilder()
                         .withVerb("get")
                         .withGroup("")
                         .withResource("namespaces")
@@ -112,7 +113,7 @@ public final class AccessChecker {
                 && client.namespaces().withName(namespace).get() == null;
     }
 
-    private String user() {
+    private String currentUser() {
         try {
             return client.authentication()
                     .v1()

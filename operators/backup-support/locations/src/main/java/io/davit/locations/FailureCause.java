@@ -21,7 +21,7 @@ public record FailureCause(String reason, String message, boolean passes) {
 
     private static final Logger LOG = LoggerFactory.getLogger(FailureCause.class);
 
-    private static final Set<String> PASSING = Set.of(
+    private static final Set<String> RETRYABLE_REASONS = Set.of(
             "CommandFailed",
             Disruptions.REASON,
             "Interrupted",
@@ -32,15 +32,15 @@ public record FailureCause(String reason, String message, boolean passes) {
             "StillDeleting");
 
     /** The retryable status codes other than server errors: a conflict and an expired continue token. */
-    private static final Set<Integer> PASSING_CODES = Set.of(409, 410);
+    private static final Set<Integer> RETRYABLE_CODES = Set.of(409, 410);
 
     public static FailureCause of(Exception thrown) {
         String message = describe(thrown);
         return switch (thrown) {
             case RepositoryException repository ->
-                new FailureCause(repository.reason().name(), message, passes(repository.reason()));
+                new FailureCause(repository.reason().name(), message, isRetryable(repository.reason()));
             case BackupException backup ->
-                new FailureCause(backup.reason(), message, PASSING.contains(backup.reason()));
+                new FailureCause(backup.reason(), message, RETRYABLE_REASONS.contains(backup.reason()));
             case Waiting waiting -> new FailureCause(waiting.reason(), message, true);
             case Stalled stalled -> new FailureCause(stalled.reason(), message, false);
             case KubernetesClientException rejection ->
@@ -49,7 +49,7 @@ public record FailureCause(String reason, String message, boolean passes) {
                         message,
                         rejection.getCode() < 400
                                 || rejection.getCode() >= 429
-                                || PASSING_CODES.contains(rejection.getCode())
+                                || RETRYABLE_CODES.contains(rejection.getCode())
                                 || isRbacDenial(rejection));
             default -> new FailureCause("Failed", thrown.getClass().getSimpleName() + ": " + message, true);
         };
@@ -101,7 +101,7 @@ public record FailureCause(String reason, String message, boolean passes) {
         return failure.getCode() == 403 && describe(failure).matches("(?s).* cannot \\w+ (resource|path) \".*");
     }
 
-    private static boolean passes(RepositoryException.Reason reason) {
+    private static boolean isRetryable(RepositoryException.Reason reason) {
         return switch (reason) {
             case NoSpace, Unavailable, Abandoned -> true;
             case WrongKey, Damaged, Missing, Exists, Ambiguous, Denied -> false;

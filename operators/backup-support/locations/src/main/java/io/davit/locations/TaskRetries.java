@@ -21,23 +21,23 @@ public final class TaskRetries<S> {
     private static final Duration MAX_BACKOFF = Duration.ofMinutes(5);
 
     /** An attempt that makes progress for this long shows that earlier failures have passed. */
-    private static final Duration RECOVERED_AFTER = Duration.ofMinutes(10);
+    private static final Duration RECOVERY_THRESHOLD = Duration.ofMinutes(10);
 
     private final TaskContext<S> task;
     private final InstantSource clock;
-    private final Instant started;
-    private volatile @Nullable S recovered;
+    private final Instant startTime;
+    private volatile @Nullable S recoveredStatus;
 
     public TaskRetries(TaskContext<S> task, InstantSource clock) {
         this.task = task;
         this.clock = clock;
-        this.started = clock.instant();
+        this.startTime = clock.instant();
     }
 
     public void report(S status) {
         task.report(status);
-        if (clock.instant().isAfter(started.plus(RECOVERED_AFTER))) {
-            recovered = status;
+        if (clock.instant().isAfter(startTime.plus(RECOVERY_THRESHOLD))) {
+            recoveredStatus = status;
         }
     }
 
@@ -45,7 +45,7 @@ public final class TaskRetries<S> {
     public void checkpoint(S status) {
         try {
             task.checkpoint(status);
-            recovered = null;
+            recoveredStatus = null;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new Waiting("Interrupted", "interrupted while storing the status");
@@ -67,7 +67,7 @@ public final class TaskRetries<S> {
                 // The task was canceled, or the operator is stopping, so the work itself has not failed.
                 throw new Waiting("Interrupted", cause.message());
             }
-            Optional.ofNullable(recovered).ifPresent(this::checkpoint);
+            Optional.ofNullable(recoveredStatus).ifPresent(this::checkpoint);
             Duration failing = task.waitingSince()
                     .map(since -> Duration.between(since, clock.instant()))
                     .orElse(Duration.ZERO);

@@ -25,7 +25,7 @@ class FailureCauseTest {
     }
 
     @Test
-    void namesTheCauseOfARequestWithoutResponse() {
+    void reportsTheCauseOfAConnectionFailure() {
         assertThat(FailureCause.describe(
                         new KubernetesClientException("Operation failed.", new ConnectException("Connection refused"))))
                 .isEqualTo("Operation failed. Connection refused");

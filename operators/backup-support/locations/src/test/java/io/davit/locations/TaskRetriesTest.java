@@ -28,7 +28,7 @@ class TaskRetriesTest implements TaskContext<String> {
     }
 
     @Test
-    void retriesTheFirstFailureOfOldWork() {
+    void retriesTheFirstFailureOfALongRunningTask() {
         assertThatThrownBy(() -> failAfter(Duration.ZERO)).isInstanceOf(Waiting.class);
     }
 
@@ -42,7 +42,7 @@ class TaskRetriesTest implements TaskContext<String> {
     }
 
     @Test
-    void interruptedWorkHasNotFailed() {
+    void anInterruptionIsNotAFailure() {
         waitingSince = Optional.of(Instant.EPOCH);
         Thread.currentThread().interrupt();
         try {

@@ -47,7 +47,7 @@ public final class Journal {
         return blobStore.create(file, derivedKeys.seal(file, Zstd.compress(record, COMPRESSION_LEVEL)));
     }
 
-    public NavigableSet<Long> numbers() {
+    public NavigableSet<Long> recordNumbers() {
         NavigableSet<Long> numbers = new TreeSet<>();
         for (BlobInfo file : blobStore.list(prefix)) {
             numbers.add(HexFormat.fromHexDigitsToLong(
@@ -70,10 +70,10 @@ public final class Journal {
      * blob store's concurrency.
      */
     public Stream<Optional<byte[]>> read(Collection<Long> numbers) {
-        return Parallel.stream(blobStore.requests(), numbers, this::readable);
+        return Parallel.stream(blobStore.concurrency(), numbers, this::tryRead);
     }
 
-    private Optional<byte[]> readable(long number) {
+    private Optional<byte[]> tryRead(long number) {
         try {
             return Optional.of(read(number));
         } catch (RepositoryException e) {
@@ -85,7 +85,7 @@ public final class Journal {
     }
 
     public void delete(Collection<Long> numbers) {
-        Parallel.map(blobStore.requests(), List.copyOf(numbers), number -> {
+        Parallel.map(blobStore.concurrency(), List.copyOf(numbers), number -> {
             blobStore.delete(file(number));
             return number;
         });

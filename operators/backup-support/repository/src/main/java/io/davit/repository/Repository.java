@@ -44,7 +44,7 @@ import java.util.function.Predicate;
 public final class Repository implements AutoCloseable {
 
     private static final Duration GRACE_PERIOD = Duration.ofDays(1);
-    private static final String PROBES = "probe/";
+    private static final String PROBE_PREFIX = "probe/";
 
     private final BlobStore blobStore;
     private final InstantSource clock;
@@ -81,7 +81,7 @@ public final class Repository implements AutoCloseable {
     public static Repository open(BlobStore blobStore, KeyEncryptionKey key, InstantSource clock) {
         KeyFiles keys = new KeyFiles(blobStore);
         if (!keys.exist()) {
-            keys.first(key);
+            keys.initialize(key);
         }
         return new Repository(blobStore, key, clock);
     }
@@ -100,11 +100,11 @@ public final class Repository implements AutoCloseable {
      *
      * @param identity identifies the cluster, given the existing runs of a series; called only when needed
      */
-    public Repository usedBy(Function<List<Run>, Origin> identity) {
+    public Repository forCluster(Function<List<Run>, Origin> identity) {
         return new Repository(this, identity);
     }
 
-    /** Returns the ID of the cluster that {@linkplain #usedBy uses} the repository, given the runs of a series. */
+    /** Returns the ID of the cluster that {@linkplain #forCluster uses} the repository, given the runs of a series. */
     public Optional<String> cluster(List<Run> runs) {
         return identity.map(each -> each.apply(runs).cluster());
     }
@@ -133,12 +133,12 @@ public final class Repository implements AutoCloseable {
 
     /** Returns the committed runs of a series, newest first. */
     public List<Run> runs(String series) {
-        return catalog.list(names.ofSeries(series)).runs();
+        return catalog.list(names.seriesPrefix(series)).runs();
     }
 
     /**
      * Returns the committed runs of a series, newest first, omitting those that record a cluster other than {@linkplain
-     * #usedBy this one}.
+     * #forCluster this one}.
      */
     public List<Run> localRuns(String series) {
         List<Run> runs = runs(series);
@@ -157,12 +157,13 @@ public final class Repository implements AutoCloseable {
      * @throws RepositoryException if the cluster is ambiguous, or a run that may be newer is corrupt or lost
      */
     public Optional<Run> newestVerified(String series, Consumer<String> warnings) {
-        List<Run> all = runsWithUntested(series);
+        List<Run> all = readableRuns(series);
         ClusterChoice choice = ClusterChoice.of(all, cluster(all));
         List<Run> runs =
                 all.stream().filter(run -> choice.includes(run.cluster())).toList();
         Optional<Run> newest = runs.stream().filter(Run::isVerified).findFirst();
-        catalog.damageAfter(names.ofSeries(series), newest.map(Run::started).orElse(Instant.MIN))
+        catalog.findCorruptionAfter(
+                        names.seriesPrefix(series), newest.map(Run::started).orElse(Instant.MIN))
                 .ifPresent(damage -> {
                     String alternative = newest.map(
                                     run -> ". To restore the older " + run.id().name() + ", specify it by name")
@@ -173,13 +174,14 @@ public final class Repository implements AutoCloseable {
                                     .formatted(series, damage.getMessage(), alternative),
                             damage);
                 });
-        newest.ifPresent(run ->
-                runs.stream().takeWhile(newer -> !newer.equals(run)).forEach(newer -> skip(newer, run, warnings)));
+        newest.ifPresent(run -> runs.stream()
+                .takeWhile(newer -> !newer.equals(run))
+                .forEach(newer -> reportSkippedRun(newer, run, warnings)));
         return newest;
     }
 
     /** Runs that record no cluster have a single verification file, so its loss looks like a run that was never verified. */
-    private void skip(Run newer, Run selected, Consumer<String> warnings) {
+    private void reportSkippedRun(Run newer, Run selected, Consumer<String> warnings) {
         String name = newer.id().name();
         if (newer.verification().isEmpty() && newer.cluster().isEmpty()) {
             throw new RepositoryException(
@@ -189,7 +191,7 @@ public final class Repository implements AutoCloseable {
                             .formatted(
                                     name,
                                     blobStore,
-                                    slot(newer.id()).verifications(),
+                                    slot(newer.id()).verificationPrefix(),
                                     name,
                                     selected.id().name()));
         }
@@ -203,14 +205,14 @@ public final class Repository implements AutoCloseable {
     /** Returns the matching run with this ID, or with a {@linkplain RunId#qualified qualified} form of it. */
     public Optional<Run> run(RunId id, Predicate<Run> matches) {
         return run(id).filter(matches)
-                .or(() -> runsWithUntested(id.series()).stream()
+                .or(() -> readableRuns(id.series()).stream()
                         .filter(run -> run.id().unqualified().equals(id) && matches.test(run))
                         .findFirst());
     }
 
     /** Returns the ID under which a run that a user names is stored. If several clusters used the name, this cluster's run wins. */
     public RunId resolve(RunId id) {
-        List<Run> runs = runsWithUntested(id.series());
+        List<Run> runs = readableRuns(id.series());
         List<RunId> matching = runs.stream()
                 .map(Run::id)
                 .filter(each -> each.unqualified().equals(id))
@@ -221,18 +223,18 @@ public final class Repository implements AutoCloseable {
     }
 
     /** Returns the runs of all series, including as unverified those whose verification record alone is corrupt. */
-    public List<Run> runsWithUntested() {
+    public List<Run> readableRuns() {
         return catalog.list("").readable();
     }
 
-    /** Like {@link #runsWithUntested()}, for one series. */
-    public List<Run> runsWithUntested(String series) {
-        return catalog.list(names.ofSeries(series)).readable();
+    /** Like {@link #readableRuns()}, for one series. */
+    public List<Run> readableRuns(String series) {
+        return catalog.list(names.seriesPrefix(series)).readable();
     }
 
     /** Returns an error for each corrupt manifest and verification record of a series. */
-    public List<RepositoryException> unreadableRuns(String series) {
-        return catalog.list(names.ofSeries(series)).problems();
+    public List<RepositoryException> unreadableRunErrors(String series) {
+        return catalog.list(names.seriesPrefix(series)).problems();
     }
 
     /** Returns a run. If only its verification record is corrupt, it counts as unverified. */
@@ -248,17 +250,19 @@ public final class Repository implements AutoCloseable {
     public RunReader read(RunId id) {
         Manifest manifest = catalog.manifest(slot(id));
         return new DefaultRunReader(
-                manifest.run(), new IndexReader(new BlockReader(blobStore, derivedKeys), manifest.list()), volumes());
+                manifest.run(),
+                new IndexReader(new BlockReader(blobStore, derivedKeys), manifest.indexRoot()),
+                volumes());
     }
 
     /** Records the result of verifying a run. */
-    public void add(RunId id, Verification verification) {
-        catalog.add(slot(id), verification);
+    public void recordVerification(RunId id, Verification verification) {
+        catalog.recordVerification(slot(id), verification);
     }
 
     /** Returns the journal that is stored alongside the runs of a series. */
     public Journal journal(String series) {
-        return new Journal(blobStore, derivedKeys, names.ofSeries(series));
+        return new Journal(blobStore, derivedKeys, names.seriesPrefix(series));
     }
 
     /**
@@ -272,8 +276,8 @@ public final class Repository implements AutoCloseable {
     /** Deletes a run if it exists, even a corrupt one. Its data is reclaimed by {@link #collectGarbage}. */
     public void delete(RunId id) {
         for (RunSlot slot : catalog.slots(names.of(id))) {
-            blobStore.delete(slot.manifest());
-            blobStore.list(slot.verifications()).forEach(file -> blobStore.delete(file.name()));
+            blobStore.delete(slot.manifestFile());
+            blobStore.list(slot.verificationPrefix()).forEach(file -> blobStore.delete(file.name()));
         }
     }
 
@@ -338,13 +342,14 @@ public final class Repository implements AutoCloseable {
 
     /** Like {@link #invalidateDamagedRuns()}, for one series. */
     public void invalidateDamagedRuns(String series) {
-        invalidate(names.ofSeries(series));
+        invalidate(names.seriesPrefix(series));
     }
 
     private void invalidate(String prefix) {
         new IntegrityCheck(blobStore, catalog, volumes()).lostPacks(prefix).forEach((slot, damage) -> {
             if (catalog.list(slot.name()).runs().stream().anyMatch(Run::isVerified)) {
-                catalog.add(slot, new Verification(clock.instant(), false, 0, String.valueOf(damage.getMessage())));
+                catalog.recordVerification(
+                        slot, new Verification(clock.instant(), false, 0, String.valueOf(damage.getMessage())));
             }
         });
     }
@@ -355,17 +360,17 @@ public final class Repository implements AutoCloseable {
      * @return false if the store denies deletes
      */
     public boolean probe() {
-        if (!blobStore.list(PROBES).stream().allMatch(file -> blobStore.deleteIfAllowed(file.name()))) {
+        if (!blobStore.list(PROBE_PREFIX).stream().allMatch(file -> blobStore.deleteIfAllowed(file.name()))) {
             return false;
         }
-        String probe = PROBES + UUID.randomUUID();
+        String probe = PROBE_PREFIX + UUID.randomUUID();
         blobStore.create(probe, new byte[1]);
         return blobStore.deleteIfAllowed(probe);
     }
 
     /** Returns whether the store denies deleting the run. Tries its writer's marker, which a committed run does not need. */
     public boolean isLocked(RunId id) {
-        return !catalog.slots(names.of(id)).stream().allMatch(slot -> blobStore.deleteIfAllowed(slot.mark()));
+        return !catalog.slots(names.of(id)).stream().allMatch(slot -> blobStore.deleteIfAllowed(slot.markerFile()));
     }
 
     /** Returns the total size of the blob store's contents. */
@@ -394,10 +399,10 @@ public final class Repository implements AutoCloseable {
     }
 
     private RunSlot slot(RunId id) {
-        return catalog.slots(names.of(id)).stream().findFirst().orElseThrow(() -> missing(id));
+        return catalog.slots(names.of(id)).stream().findFirst().orElseThrow(() -> runNotFound(id));
     }
 
-    private static RepositoryException missing(RunId id) {
+    private static RepositoryException runNotFound(RunId id) {
         return new RepositoryException(
                 Reason.Missing, "run " + id + " not found in the location; see davit backup list");
     }

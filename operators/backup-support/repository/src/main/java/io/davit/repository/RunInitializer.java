@@ -72,21 +72,21 @@ final class RunInitializer {
         qualified.ifPresent(each -> fence(each, null, origin));
         return tryToBegin(id, origin)
                 .or(() -> qualified.flatMap(each -> tryToBegin(each, origin)))
-                .orElseThrow(() -> exists(id));
+                .orElseThrow(() -> alreadyExists(id));
     }
 
     /** Returns empty if another cluster has written, or is writing, a run with this ID. */
     private Optional<RunWriter> tryToBegin(RunId id, Optional<Origin> origin) {
         long writer = ThreadLocalRandom.current().nextLong();
         RunSlot slot = names.of(id, writer);
-        WriterMarker mark = WriterMarker.leave(blobStore, slot, pseudonym(origin), clock);
+        WriterMarker mark = WriterMarker.create(blobStore, slot, pseudonym(origin), clock);
         try {
             if (!fence(id, slot, origin)) {
                 WriterMarker.remove(blobStore, slot);
                 return Optional.empty();
             }
             ChunkIndex chunkIndex = new ChunkIndex();
-            Map<PackId, PackUsage> packs = find(id, chunkIndex);
+            Map<PackId, PackUsage> packs = indexPreviousRuns(id, chunkIndex);
             PackWriter packWriter = new PackWriter(blobStore, derivedKeys, writer, chunkIndex, packs);
             return Optional.of(new DefaultRunWriter(
                     blobStore,
@@ -122,14 +122,14 @@ final class RunInitializer {
      */
     private boolean fence(RunId id, @Nullable RunSlot ownSlot, Optional<Origin> origin) {
         boolean free = true;
-        for (BlobInfo mark : blobStore.list(RunSlot.MARKS + names.of(id))) {
+        for (BlobInfo mark : blobStore.list(RunSlot.MARKERS + names.of(id))) {
             RunSlot other = RunSlot.of(mark.name());
             if (other.equals(ownSlot)) {
                 continue;
             }
             if (WriterMarker.belongsToOtherCluster(blobStore, other, pseudonym(origin))) {
                 free = false;
-            } else if (blobStore.create(other.manifest(), RunSlot.ABANDONED)) {
+            } else if (blobStore.create(other.manifestFile(), RunSlot.ABANDONED)) {
                 WriterMarker.remove(blobStore, other);
             }
         }
@@ -141,12 +141,12 @@ final class RunInitializer {
                         .flatMap(run -> run.cluster().stream())
                         .anyMatch(cluster -> !cluster.equals(origin.get().cluster()));
         if (!foreign) {
-            throw exists(id);
+            throw alreadyExists(id);
         }
         return false;
     }
 
-    private static RepositoryException exists(RunId id) {
+    private static RepositoryException alreadyExists(RunId id) {
         return new RepositoryException(
                 Reason.Exists, "run " + id + " already exists in the location; choose another name");
     }
@@ -155,12 +155,12 @@ final class RunInitializer {
      * Indexes the chunks of the newest run in each of the owner's series. Deduplicating against other owners would
      * reveal their contents.
      */
-    private Map<PackId, PackUsage> find(RunId id, ChunkIndex chunkIndex) {
-        Map<String, Long> good = goodPacks();
+    private Map<PackId, PackUsage> indexPreviousRuns(RunId id, ChunkIndex chunkIndex) {
+        Map<String, Long> good = reusablePacks();
         Map<PackId, PackUsage> packs = new HashMap<>();
         Set<String> series = new HashSet<>();
         List<Run> runs =
-                new ArrayList<>(catalog.list(names.ofOwner(id.series())).runs());
+                new ArrayList<>(catalog.list(names.ownerPrefix(id.series())).runs());
         // The run's own series is the most similar, so the others must not fill the index first.
         runs.sort(Comparator.comparing(run -> !run.id().series().equals(id.series())));
         for (Run run : runs) {
@@ -172,17 +172,19 @@ final class RunInitializer {
     }
 
     /** Returns the sizes of the packs that new runs may reuse. Must be called before any manifest is read. */
-    private Map<String, Long> goodPacks() {
+    private Map<String, Long> reusablePacks() {
         Predicate<String> isMarkedForDeletion = markedForDeletion();
-        Map<String, Long> good = IntegrityCheck.sizes(blobStore);
+        Map<String, Long> good = IntegrityCheck.packSizes(blobStore);
         good.keySet().removeIf(isMarkedForDeletion);
-        blobStore.list(BlockReader.DAMAGED).forEach(file -> good.remove(BlockReader.damagedPack(file.name())));
+        blobStore
+                .list(BlockReader.CORRUPT_MARKER_FOLDER)
+                .forEach(file -> good.remove(BlockReader.packOfMarker(file.name())));
         return good;
     }
 
     private Predicate<String> markedForDeletion() {
         Collection<UnreferencedPacks> all =
-                UnreferencedPacks.all(blobStore, documents).values();
+                UnreferencedPacks.readAll(blobStore, documents).values();
         return file ->
                 all.stream().anyMatch(each -> each.isUnknown() || each.packs().contains(file));
     }
@@ -197,13 +199,14 @@ final class RunInitializer {
                         .removeIf(each -> !each.getValue().isWorthReusing()
                                 || !Objects.equals(
                                         good.get(each.getKey().file()),
-                                        each.getValue().stored()));
+                                        each.getValue().storedBytes()));
                 packs.putAll(fit);
-                new IndexReader(new BlockReader(blobStore, derivedKeys), manifest.list()).visit((hash, location) -> {
-                    if (fit.containsKey(location.pack())) {
-                        chunkIndex.add(hash, location);
-                    }
-                });
+                new IndexReader(new BlockReader(blobStore, derivedKeys), manifest.indexRoot())
+                        .visit((hash, location) -> {
+                            if (fit.containsKey(location.pack())) {
+                                chunkIndex.add(hash, location);
+                            }
+                        });
             }
         } catch (RepositoryException e) {
             if (e.reason() != Reason.Damaged && e.reason() != Reason.Missing) {

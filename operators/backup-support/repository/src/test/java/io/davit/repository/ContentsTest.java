@@ -40,20 +40,20 @@ class ContentsTest {
     }
 
     /** Stores a content in small chunks, and lists them. */
-    private byte[] cut(byte[] content, int size) {
+    private byte[] storeInChunks(byte[] content, int size) {
         ListWriter list = new ListWriter();
         for (int from = 0; from < content.length; from += size) {
             byte[] chunk = Arrays.copyOfRange(content, from, Math.min(content.length, from + size));
-            list.hash(ContentHash.of(chunk, chunk.length)).location(store(chunk));
+            list.writeHash(ContentHash.of(chunk, chunk.length)).writeLocation(store(chunk));
         }
         return list.drain();
     }
 
     /** The list of such a content is cut, too, in the middle of its records. */
     @Test
-    void visitsAllChunksOfAContentOfManyGigabytes() throws IOException {
+    void visitsAllChunksOfAMultiGigabyteEntry() throws IOException {
         byte[] content = "as if it were many gigabytes".getBytes(UTF_8);
-        ChunkLocation top = store(cut(cut(content, 3), 50));
+        ChunkLocation top = store(storeInChunks(storeInChunks(content, 3), 50));
         IndexEntry large = new IndexEntry(
                 "large", content.length, ContentHash.of(content, content.length), 2, new PendingChunk(top));
         IndexWriter.Root list = new IndexWriter(packWriter).write(List.of(large).iterator());

@@ -71,7 +71,7 @@ class DamageTest {
         }
     }
 
-    private void flip(String file) {
+    private void flipBit(String file) {
         blobStore.files.computeIfPresent(file, (_, content) -> {
             byte[] flipped = content.clone();
             flipped[flipped.length / 2] ^= 1;
@@ -79,7 +79,7 @@ class DamageTest {
         });
     }
 
-    private void cut(String file) {
+    private void truncate(String file) {
         blobStore.files.computeIfPresent(file, (_, content) -> Arrays.copyOf(content, content.length - 1));
     }
 
@@ -92,7 +92,7 @@ class DamageTest {
 
     @Test
     void reportsAFlippedBitAndKeepsOtherRunsIntact() {
-        flip(firstPack);
+        flipBit(firstPack);
         assertFails(() -> read(MONDAY), Reason.Damaged, firstPack, "take a new backup");
         assertThat(read(TUESDAY)).containsExactly("four", "three");
     }
@@ -113,7 +113,7 @@ class DamageTest {
 
     @Test
     void newRunsDoNotReuseCorruptData() {
-        flip(firstPack);
+        flipBit(firstPack);
         assertFails(() -> read(MONDAY), Reason.Damaged, firstPack);
         repository.delete(TUESDAY);
         write(WEDNESDAY, "one", "two");
@@ -122,7 +122,7 @@ class DamageTest {
 
     @Test
     void detectsMissingAndTruncatedPacksWithoutReadingThem() {
-        cut(firstPack);
+        truncate(firstPack);
         assertThat(repository.problems())
                 .singleElement()
                 .satisfies(problem -> assertThat(problem).hasMessageContainingAll(firstPack, "shop/nightly/monday"));
@@ -139,7 +139,7 @@ class DamageTest {
 
     @Test
     void aDamagedManifestHidesNoOtherRun() {
-        cut(firstManifest);
+        truncate(firstManifest);
         Repository reopened = Repository.openExisting(blobStore, KEY, () -> now);
         assertThat(reopened.runs()).extracting(Run::id).containsExactly(TUESDAY);
         assertThat(reopened.problems())
@@ -156,11 +156,11 @@ class DamageTest {
     @ParameterizedTest
     @ValueSource(strings = {"keys/", RunSlot.VERIFICATIONS, UnreferencedPacks.FOLDER})
     void otherCorruptFilesAffectNeitherOldNorNewRuns(String folder) {
-        repository.add(MONDAY, new Verification(now, true, 2, "equal"));
+        repository.recordVerification(MONDAY, new Verification(now, true, 2, "equal"));
         write(WEDNESDAY, "five");
         repository.delete(WEDNESDAY);
         repository.collectGarbage();
-        flip(blobStore.list(folder).getFirst().name());
+        flipBit(blobStore.list(folder).getFirst().name());
 
         repository = Repository.open(blobStore, KEY, () -> now);
         assertThat(read(MONDAY)).containsExactly("one", "two");
@@ -174,26 +174,27 @@ class DamageTest {
 
     @Test
     void theLatestVerificationWins() {
-        repository.add(MONDAY, new Verification(now.plus(Duration.ofDays(900)), true, 2, "by a clock that was ahead"));
+        repository.recordVerification(
+                MONDAY, new Verification(now.plus(Duration.ofDays(900)), true, 2, "by a clock that was ahead"));
         assertThat(repository.run(MONDAY).orElseThrow().isVerified()).isTrue();
-        repository.add(MONDAY, new Verification(now, false, 2, "damaged"));
+        repository.recordVerification(MONDAY, new Verification(now, false, 2, "damaged"));
         assertThat(repository.run(MONDAY).orElseThrow().isVerified()).isFalse();
     }
 
     @Test
     void reportsACorruptVerificationUntilTheRunIsReverified() {
         Verification verification = new Verification(now, true, 2, "equal");
-        repository.add(MONDAY, verification);
+        repository.recordVerification(MONDAY, verification);
         String file = blobStore.list(RunSlot.VERIFICATIONS).getFirst().name();
-        flip(file);
+        flipBit(file);
         assertThat(repository.runs()).extracting(Run::id).containsExactly(TUESDAY);
         assertThat(repository.problems())
                 .singleElement()
                 .satisfies(problem -> assertThat(problem).hasMessageContaining(file));
-        assertThat(repository.runsWithUntested()).extracting(Run::id).containsExactly(TUESDAY, MONDAY);
+        assertThat(repository.readableRuns()).extracting(Run::id).containsExactly(TUESDAY, MONDAY);
         assertThat(repository.run(MONDAY).orElseThrow().verification()).isEmpty();
 
-        repository.add(MONDAY, verification);
+        repository.recordVerification(MONDAY, verification);
         assertThat(repository.runs()).extracting(Run::id).containsExactly(TUESDAY, MONDAY);
         assertThat(repository.problems()).isEmpty();
     }
@@ -260,7 +261,8 @@ class DamageTest {
 
     @Test
     void aRunIsNoLongerVerifiedOnceItsPackIsLost() {
-        Stream.of(MONDAY, TUESDAY).forEach(id -> repository.add(id, new Verification(now, true, 2, "intact")));
+        Stream.of(MONDAY, TUESDAY)
+                .forEach(id -> repository.recordVerification(id, new Verification(now, true, 2, "intact")));
         blobStore.delete(firstPack);
 
         repository.invalidateDamagedRuns("shop/nightly");

@@ -36,9 +36,9 @@ class JournalTest {
         journal.add(20, new byte[0]);
         repository.journal("shop/other").add(5, new byte[0]);
 
-        assertThat(journal.numbers()).containsExactly(20L, 300L);
+        assertThat(journal.recordNumbers()).containsExactly(20L, 300L);
         journal.delete(List.of(20L));
-        assertThat(journal.numbers()).containsExactly(300L);
+        assertThat(journal.recordNumbers()).containsExactly(300L);
     }
 
     @Test

@@ -58,7 +58,7 @@ class RandomDamageTest {
     @ParameterizedTest
     @MethodSource("seeds")
     @Tag("slow")
-    void aRestoreIsExactOrNamesTheDamage(long seed) {
+    void aRestoreIsExactOrReportsCorruption(long seed) {
         Random random = new Random(seed);
         RunId newest = writeRuns(random);
         Map<String, byte[]> intact = new TreeMap<>(blobStore.files);
@@ -68,7 +68,7 @@ class RandomDamageTest {
                 blobStore.files.clear();
                 blobStore.files.putAll(intact);
                 blobStore.files.remove(file.getKey());
-                damaged(file.getValue(), damage, random).ifPresent(bytes -> blobStore.files.put(file.getKey(), bytes));
+                corrupt(file.getValue(), damage, random).ifPresent(bytes -> blobStore.files.put(file.getKey(), bytes));
                 String description = damage + " " + file.getKey();
                 try {
                     Repository repository = open();
@@ -111,7 +111,7 @@ class RandomDamageTest {
         RunId next = write("next", Map.of("a", new byte[1]));
         open().collectGarbage();
         assertThat(open().newestVerified(SERIES, Assertions::fail).map(Run::id)).contains(next);
-        assertThat(blobStore.list(RunSlot.of(manifest).verifications())).isEmpty();
+        assertThat(blobStore.list(RunSlot.of(manifest).verificationPrefix())).isEmpty();
     }
 
     @Test
@@ -154,7 +154,7 @@ class RandomDamageTest {
             contents.forEach(writer::add);
             writer.commit(Json.object());
         }
-        repository.add(id, new Verification(now, true, contents.size(), "equal"));
+        repository.recordVerification(id, new Verification(now, true, contents.size(), "equal"));
         written.put(id, Map.copyOf(contents));
         return id;
     }
@@ -167,7 +167,7 @@ class RandomDamageTest {
         return contents;
     }
 
-    private static Optional<byte[]> damaged(byte[] intact, Damage damage, Random random) {
+    private static Optional<byte[]> corrupt(byte[] intact, Damage damage, Random random) {
         return switch (damage) {
             case REMOVE -> Optional.empty();
             case FLIP_BIT -> {

@@ -51,19 +51,19 @@ final class RepositoryBenchmark {
         try (Repository repository =
                 Repository.open(blobStore, KeyEncryptionKey.of(KeyEncryptionKey.random()), Instant::now)) {
             RepositoryBenchmark benchmark = new RepositoryBenchmark(count);
-            benchmark.days(repository, runs);
+            benchmark.measureDailyRuns(repository, runs);
         } finally {
             blobStore.list("").forEach(file -> blobStore.delete(file.name()));
         }
     }
 
-    private void days(Repository repository, int runs) {
+    private void measureDailyRuns(Repository repository, int runs) {
         long gzip = 0;
         long before = repository.storedBytes();
         for (int day = 1; day <= runs; day++) {
             String name = "day-" + day;
             Timed<Run> written = Timed.of(() -> write(repository, new RunId(SERIES, name)));
-            Timed<Long> zipped = Timed.of(this::gzip);
+            Timed<Long> zipped = Timed.of(this::gzippedSize);
             gzip += zipped.result;
             long size = repository.storedBytes();
             if (day == 1 || day == 2 || day == runs) {
@@ -71,7 +71,7 @@ final class RepositoryBenchmark {
                 System.out.printf(
                         "run %d: %,d objects, %,d bytes; +%,d stored, gzip %,d; written in %,d ms (%,.0f/s), read in %,d ms (%,.0f/s), gzip took %,d ms%n",
                         day,
-                        written.result.entries(),
+                        written.result.entryCount(),
                         written.result.bytes(),
                         size - before,
                         zipped.result,
@@ -115,7 +115,7 @@ final class RepositoryBenchmark {
         }
     }
 
-    private long gzip() {
+    private long gzippedSize() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (GZIPOutputStream zip = new GZIPOutputStream(bytes)) {
             for (String object : objects) {

@@ -69,7 +69,7 @@ class RepositoryTest {
     void aRunRoundTrips() {
         Run run = write(MONDAY, "one", "two", "");
 
-        assertThat(run.entries()).isEqualTo(3);
+        assertThat(run.entryCount()).isEqualTo(3);
         assertThat(run.bytes()).isEqualTo(6);
         assertThat(repository.runs()).containsExactly(run);
         assertThat(read(MONDAY, "objects/1")).isEqualTo("two");
@@ -111,7 +111,7 @@ class RepositoryTest {
         }
         Collections.sort(paths);
         try (RunReader reader = repository.read(MONDAY)) {
-            assertThat(reader.run().entries()).isEqualTo(paths.size());
+            assertThat(reader.run().entryCount()).isEqualTo(paths.size());
             assertThat(reader.entries().map(Entry::path)).isEqualTo(paths);
             assertThat(reader.entries().filter(entry -> entry.path().endsWith("77")))
                     .hasSizeGreaterThan(100)

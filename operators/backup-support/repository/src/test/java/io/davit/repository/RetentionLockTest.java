@@ -35,7 +35,7 @@ class RetentionLockTest {
             Repository.open(store, KeyEncryptionKey.of(KeyEncryptionKey.random()), InstantSource.system());
 
     @Test
-    void checksLeaveOneFileUntilTheLockEnds() {
+    void probesLeaveOneFileUntilTheLockExpires() {
         assertThat(List.of(repository.probe(), repository.probe(), repository.probe()))
                 .containsOnly(false);
         assertThat(store.list("probe/")).hasSize(1);
@@ -52,8 +52,8 @@ class RetentionLockTest {
             writer.add("data", new byte[1]);
             writer.commit(Json.object());
         }
-        repository.add(RUN, new Verification(Instant.EPOCH, false, 1, "damaged"));
-        repository.add(RUN, new Verification(Instant.EPOCH.plusSeconds(1), true, 1, "intact"));
+        repository.recordVerification(RUN, new Verification(Instant.EPOCH, false, 1, "damaged"));
+        repository.recordVerification(RUN, new Verification(Instant.EPOCH.plusSeconds(1), true, 1, "intact"));
 
         assertThat(repository.isLocked(RUN)).isTrue();
         locked = false;

@@ -28,11 +28,11 @@ class SharedLocationTest {
     private Instant now = Instant.EPOCH;
 
     /** Like the CLI and earlier releases, it has no cluster. */
-    private final Repository plain =
+    private final Repository withoutCluster =
             Repository.open(blobStore, KeyEncryptionKey.of(KeyEncryptionKey.random()), () -> now);
 
-    private final Repository west = plain.usedBy(_ -> new Origin("west", 1));
-    private final Repository east = plain.usedBy(_ -> new Origin("east", 1));
+    private final Repository west = withoutCluster.forCluster(_ -> new Origin("west", 1));
+    private final Repository east = withoutCluster.forCluster(_ -> new Origin("east", 1));
 
     private Run commit(Repository repository, String name) {
         now = now.plusSeconds(60);
@@ -42,7 +42,7 @@ class SharedLocationTest {
     }
 
     private void write(Repository repository, String name, boolean passed) {
-        repository.add(commit(repository, name).id(), new Verification(now, passed, 0, "compared"));
+        repository.recordVerification(commit(repository, name).id(), new Verification(now, passed, 0, "compared"));
     }
 
     private String newest(Repository repository) {
@@ -82,14 +82,14 @@ class SharedLocationTest {
     }
 
     @Test
-    void aRestoreUsesItsOwnClusterOrTheOnlyOneAndOtherwiseNamesTheChoices() {
+    void aRestorePrefersItsOwnClusterAndListsAmbiguousChoices() {
         write(west, "production", true);
         assertThat(newest(east)).isEqualTo("production");
 
         write(east, "rehearsal", true);
 
         assertThat(newest(west)).isEqualTo("production");
-        for (Repository third : List.of(plain, plain.usedBy(_ -> new Origin("north", 1)))) {
+        for (Repository third : List.of(withoutCluster, withoutCluster.forCluster(_ -> new Origin("north", 1)))) {
             assertThatThrownBy(() -> newest(third))
                     .hasMessageContainingAll("production (cluster west", "rehearsal (cluster east");
         }
@@ -98,19 +98,19 @@ class SharedLocationTest {
 
     @Test
     void runsWithoutAClusterArePredecessorsUnlessTheyContinue() {
-        write(plain, "before-upgrade", true);
+        write(withoutCluster, "before-upgrade", true);
         write(west, "after-upgrade", true);
-        assertThat(newest(plain)).isEqualTo("after-upgrade");
+        assertThat(newest(withoutCluster)).isEqualTo("after-upgrade");
 
-        write(plain, "not-upgraded", true);
-        assertThatThrownBy(() -> newest(plain)).hasMessageContaining("not-upgraded (cluster unknown");
+        write(withoutCluster, "not-upgraded", true);
+        assertThatThrownBy(() -> newest(withoutCluster)).hasMessageContaining("not-upgraded (cluster unknown");
     }
 
     @Test
     void aLostVerificationOfAnEarlierReleaseFailsTheRestore() {
-        write(plain, "monday", true);
+        write(withoutCluster, "monday", true);
         List<String> previous = List.copyOf(blobStore.files.keySet());
-        write(plain, "tuesday", true);
+        write(withoutCluster, "tuesday", true);
         blobStore.files.keySet().removeIf(file -> file.startsWith(RunSlot.VERIFICATIONS) && !previous.contains(file));
 
         assertThatThrownBy(() -> newest(west))

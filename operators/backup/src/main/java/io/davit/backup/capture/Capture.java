@@ -31,7 +31,7 @@ import tools.jackson.databind.JsonNode;
 public final class Capture {
 
     /** The metadata key of the VolumeSnapshotContents that a run references. */
-    static final String SNAPSHOTS = "snapshots";
+    static final String SNAPSHOTS_KEY = "snapshots";
 
     private final KubernetesClient client;
     private final ClusterClient api;
@@ -55,7 +55,7 @@ public final class Capture {
      *
      * @param progress receives a description of the current step
      */
-    public CaptureResult copy(Backup backup, RunWriter run, Consumer<String> progress) {
+    public CaptureResult captureStandalone(Backup backup, RunWriter run, Consumer<String> progress) {
         return capture(backup, run, CaptureContext.of(progress));
     }
 
@@ -68,14 +68,14 @@ public final class Capture {
     public CaptureResult capture(Backup backup, RunWriter run, CaptureContext context) {
         String homeNamespace = backup.getMetadata().getNamespace();
         List<Source> sources = sources(backup.getSpec());
-        rejectSameNames(sources, homeNamespace);
+        rejectDuplicateNames(sources, homeNamespace);
         Map<Source, NamespaceScope> scopes = new LinkedHashMap<>();
         sources.stream()
                 .filter(source -> source.volume() == null && source.command() == null)
                 .forEach(source -> scopes.put(
                         source, NamespaceScope.of(source, homeNamespace, () -> api.list(Namespace.class, null))));
         VolumeSelector selector = new VolumeSelector(api, homeNamespace);
-        CaptureResult result = new ObjectCapture(api).copy(scopes, run, context.progress(), selector::recordObject);
+        CaptureResult result = new ObjectCapture(api).capture(scopes, run, context.progress(), selector::recordObject);
         Consumer<String> warnings = warning -> RunWarnings.record(result.metadata(), warning);
         if (scopes.values().stream().anyMatch(NamespaceScope::isEmpty)) {
             warnings.accept("an item of spec.sources matches no namespace");
@@ -86,7 +86,7 @@ public final class Capture {
                 new VolumeCapture(client, api, data, snapshots, result.metadata(), context.progress())) {
             volumes.prepare(selector.select(sources, scopes));
             selector.missing().forEach(volumes::addMissing);
-            data.expectStreams(volumes.streams()
+            data.expectStreams(volumes.pendingStreamCount()
                     + sources.stream()
                             .filter(source -> source.command() != null)
                             .count());
@@ -125,7 +125,7 @@ public final class Capture {
     }
 
     /** Rejects duplicate command names, because a command's output is stored under its name. */
-    private static void rejectSameNames(List<Source> sources, String homeNamespace) {
+    private static void rejectDuplicateNames(List<Source> sources, String homeNamespace) {
         Set<String> names = new HashSet<>();
         for (Source source : sources) {
             Command command = source.command();
@@ -140,8 +140,8 @@ public final class Capture {
     }
 
     /** Deletes the volume snapshots of a run, which are outside the repository. Call this when the run is deleted. */
-    public static void release(ClusterClient api, Run run) {
-        release(api, run.metadata(), backupNamespace(run.id()));
+    public static void deleteSnapshots(ClusterClient api, Run run) {
+        deleteSnapshots(api, run.metadata(), backupNamespace(run.id()));
     }
 
     /** Returns the run's warnings, including those about volume files that were not backed up exactly. */
@@ -157,7 +157,7 @@ public final class Capture {
     /** Returns the names of the VolumeSnapshotContents that a run references. */
     public static Set<String> snapshots(Run run) {
         Set<String> names = new HashSet<>();
-        run.metadata().path(SNAPSHOTS).forEach(name -> names.add(name.asString()));
+        run.metadata().path(SNAPSHOTS_KEY).forEach(name -> names.add(name.asString()));
         return names;
     }
 
@@ -170,14 +170,14 @@ public final class Capture {
     public static void abort(
             ClusterClient api, CaptureResult captureResult, String homeNamespace, RuntimeException cause) {
         try {
-            release(api, captureResult.metadata(), homeNamespace);
+            deleteSnapshots(api, captureResult.metadata(), homeNamespace);
         } catch (RuntimeException e) {
             cause.addSuppressed(e);
         }
     }
 
-    private static void release(ClusterClient api, JsonNode metadata, String homeNamespace) {
-        for (JsonNode snapshot : metadata.path(SNAPSHOTS)) {
+    private static void deleteSnapshots(ClusterClient api, JsonNode metadata, String homeNamespace) {
+        for (JsonNode snapshot : metadata.path(SNAPSHOTS_KEY)) {
             CsiSnapshotter.release(api, snapshot.asString(), homeNamespace);
         }
     }

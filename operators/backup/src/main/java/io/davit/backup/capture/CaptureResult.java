@@ -14,10 +14,10 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param revision the cluster revision at which all objects were read; empty if there were several
  * @param skew the difference between the highest and the lowest revision
- * @param objects the number of objects
+ * @param objectCount the number of objects
  * @param metadata metadata for restore and verification, such as the object count per resource
  */
-public record CaptureResult(Optional<String> revision, long skew, long objects, ObjectNode metadata) {
+public record CaptureResult(Optional<String> revision, long skew, long objectCount, ObjectNode metadata) {
 
     /** Returns the result of a capture that has only application data. */
     static CaptureResult withoutObjects() {
@@ -37,14 +37,14 @@ public record CaptureResult(Optional<String> revision, long skew, long objects, 
         lists.stream()
                 .filter(list -> !list.revision().equals(revision))
                 .forEach(list -> metadata.withObject("/otherRevisions")
-                        .put(ObjectPath.resource(list.part().resource()), list.revision()));
+                        .put(ObjectPath.resource(list.request().resource()), list.revision()));
         extensions.stream()
                 .filter(counts::containsKey)
                 .sorted()
                 .forEach(extension -> metadata.withArray("/extensions").add(extension));
         LongSummaryStatistics revisions = lists.stream()
                 .filter(list ->
-                        !extensions.contains(ObjectPath.resource(list.part().resource())))
+                        !extensions.contains(ObjectPath.resource(list.request().resource())))
                 .map(ListResult::revision)
                 .filter(each -> each.matches("[0-9]{1,18}"))
                 .mapToLong(Long::parseLong)

@@ -36,7 +36,7 @@ final class ConsistentLister {
      * Status codes worth a retry at a new revision: no response, resource not found, revision expired, too many
      * requests.
      */
-    private static final Set<Integer> OUTDATED = Set.of(0, 404, GONE, 429);
+    private static final Set<Integer> RETRYABLE_CODES = Set.of(0, 404, GONE, 429);
 
     private final ClusterClient api;
     private final Spool spool;
@@ -49,11 +49,11 @@ final class ConsistentLister {
     }
 
     /** Signals that a list cannot be read at this revision but may be readable at a newer one. */
-    static final class Outdated extends RuntimeException {
+    static final class StaleRevisionException extends RuntimeException {
 
         private static final long serialVersionUID = 1;
 
-        Outdated(ListRequest part, Throwable cause) {
+        StaleRevisionException(ListRequest part, Throwable cause) {
             super(part + ": " + cause.getMessage(), cause);
         }
     }
@@ -72,7 +72,7 @@ final class ConsistentLister {
     }
 
     /**
-     * @param strict whether an expired revision throws {@link Outdated}; otherwise such lists are read at their own
+     * @param strict whether an expired revision throws {@link StaleRevisionException}; otherwise such lists are read at their own
      *     revision
      */
     List<ListResult> read(List<ListRequest> parts, String revision, boolean strict) {
@@ -90,16 +90,16 @@ final class ConsistentLister {
         }
         try {
             return Optional.of(
-                    pages(part, "resourceVersionMatch=Exact&resourceVersion=" + ListRequest.encode(revision)));
+                    readAllPages(part, "resourceVersionMatch=Exact&resourceVersion=" + ListRequest.encode(revision)));
         } catch (KubernetesClientException e) {
-            if (!strict || !(OUTDATED.contains(e.getCode()) || e.getCode() >= 500)) {
+            if (!strict || !(RETRYABLE_CODES.contains(e.getCode()) || e.getCode() >= 500)) {
                 return listAtOwnRevision(part);
             }
             if (ExtensionResources.isUnavailable(resource, e)
                     && listAtOwnRevision(part).isEmpty()) {
                 return Optional.empty();
             }
-            throw new Outdated(part, e);
+            throw new StaleRevisionException(part, e);
         }
     }
 
@@ -108,7 +108,7 @@ final class ConsistentLister {
         String resource = ObjectPath.resource(part.resource());
         for (int attempt = 1; ; attempt++) {
             try {
-                return Optional.of(pages(part, ""));
+                return Optional.of(readAllPages(part, ""));
             } catch (KubernetesClientException e) {
                 if (ExtensionResources.isUnavailable(resource, e)) {
                     missing.putIfAbsent(resource, new MissingResource(resource, String.valueOf(e.getMessage())));
@@ -125,7 +125,7 @@ final class ConsistentLister {
         }
     }
 
-    private ListResult pages(ListRequest part, String at) {
+    private ListResult readAllPages(ListRequest part, String at) {
         return new ListResult(part, SpooledList.read(api, part.resource(), part::url, at, spool));
     }
 }

@@ -18,7 +18,7 @@ final class CrdDiscoveryCheck {
     static boolean areServed(ListResult definitions, List<ApiResource> served) {
         Set<String> discovered = served.stream().map(ObjectPath::resource).collect(Collectors.toSet());
         Set<String> missing = new HashSet<>();
-        definitions.objects((path, json) -> {
+        definitions.forEachObject((path, json) -> {
             if (!discovered.contains(path.name()) && isServed(ObjectJson.read(path.toString(), json))) {
                 missing.add(path.name());
             }

@@ -25,8 +25,8 @@ import java.util.stream.StreamSupport;
 final class CsiSnapshotter {
 
     static final String JSON = "application/json";
-    static final String MERGE = "application/merge-patch+json";
-    private static final String DEFAULT = "snapshot.storage.kubernetes.io/is-default-class";
+    static final String MERGE_PATCH = "application/merge-patch+json";
+    private static final String DEFAULT_CLASS_ANNOTATION = "snapshot.storage.kubernetes.io/is-default-class";
     private static final int NOT_FOUND = 404;
 
     private final KubernetesClient client;
@@ -78,7 +78,7 @@ final class CsiSnapshotter {
         return snapshotClass
                 .path("metadata")
                 .path("annotations")
-                .path(DEFAULT)
+                .path(DEFAULT_CLASS_ANNOTATION)
                 .asText()
                 .equals("true");
     }
@@ -97,11 +97,11 @@ final class CsiSnapshotter {
         ObjectPath path = VolumeSnapshots.content(content);
         ObjectNode released = ObjectJson.object();
         released.withObject("/spec").put("deletionPolicy", "Delete");
-        toTheEnd(() -> {
+        sendUninterruptibly(() -> {
             JsonNode labels =
                     api.read(path.url(), JsonNode.class).path("metadata").path("labels");
             if (labels.path(VolumeSnapshots.LABEL).asText().equals(homeNamespace)) {
-                api.send("PATCH", path.url(), MERGE, released, JsonNode.class);
+                api.send("PATCH", path.url(), MERGE_PATCH, released, JsonNode.class);
                 delete(api, path);
             }
         });
@@ -110,20 +110,20 @@ final class CsiSnapshotter {
     /** Deletes a VolumeSnapshot, and the clone that it owns. */
     static void deleteWithClone(ClusterClient api, ObjectPath snapshot, String uid) {
         try {
-            toTheEnd(() -> VolumeClone.delete(api, snapshot, uid));
+            sendUninterruptibly(() -> VolumeClone.delete(api, snapshot, uid));
         } finally {
             delete(api, snapshot);
         }
     }
 
     private static void delete(ClusterClient api, ObjectPath path) {
-        toTheEnd(() -> api.send("DELETE", path.url(), JSON, null));
+        sendUninterruptibly(() -> api.send("DELETE", path.url(), JSON, null));
     }
 
     /**
      * Sends a request uninterruptibly and ignores a missing object. An interrupt would cancel it and leak the snapshot.
      */
-    static void toTheEnd(Runnable request) {
+    static void sendUninterruptibly(Runnable request) {
         boolean interrupted = Thread.interrupted();
         try {
             request.run();

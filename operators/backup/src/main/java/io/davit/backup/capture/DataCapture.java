@@ -96,7 +96,7 @@ final class DataCapture {
         DataPath path = new DataPath(DataPath.COMMANDS, namespace, command.name());
         String image = command.image();
         if (image == null) {
-            Pod pod = pods.ready(namespace, Objects.requireNonNull(command.podSelector()), Duration.ZERO);
+            Pod pod = pods.awaitReadyPod(namespace, Objects.requireNonNull(command.podSelector()), Duration.ZERO);
             stream(ExecPods.container(pod, command.container()), command.dump(), path, warnings);
         } else {
             List<io.fabric8.kubernetes.api.model.EnvVar> environment =
@@ -106,13 +106,13 @@ final class DataCapture {
                 stream(pod.container(), command.dump(), path, warnings);
             }
         }
-        entries.describe(path, api.toTree(command));
+        entries.addDescriptor(path, api.toTree(command));
         progress.finish(path);
     }
 
     /** Adds a volume whose data is in a snapshot. */
     void addSnapshot(SelectedVolume volume, ObjectNode snapshot) {
-        entries.describe(volume.path(), ((ObjectNode) api.toTree(volume.settings())).set("snapshot", snapshot));
+        entries.addDescriptor(volume.path(), ((ObjectNode) api.toTree(volume.settings())).set("snapshot", snapshot));
     }
 
     /** Reads the files of the volume itself. */
@@ -217,13 +217,13 @@ final class DataCapture {
         try {
             if (AcknowledgedCommand.isSupported(client, container)) {
                 try (AcknowledgedCommand running = AcknowledgedCommand.start(client, container, command)) {
-                    entries.addStream(path, meter.counting(running.output()));
+                    entries.addStream(path, meter.countingStream(running.output()));
                 }
             } else {
                 warnings.accept("%s: %s has no sh, so the output may be truncated; use an image with a shell"
                         .formatted(path, container));
                 try (RunningCommand running = RunningCommand.start(client, container, command, false)) {
-                    entries.addStream(path, meter.counting(running.output()));
+                    entries.addStream(path, meter.countingStream(running.output()));
                 }
             }
         } catch (IOException e) {

@@ -64,9 +64,9 @@ final class DataEntries {
     }
 
     /** Completes the data with its descriptor. */
-    void describe(DataPath path, JsonNode descriptor) {
+    void addDescriptor(DataPath path, JsonNode descriptor) {
         markIncomplete(path);
-        run.add(path.description(), ObjectJson.write(descriptor));
+        run.add(path.descriptor(), ObjectJson.write(descriptor));
         incomplete.remove(path);
     }
 }

@@ -11,43 +11,47 @@ final class DataProgress {
     private final TransferMeter meter;
 
     /** The bytes that each unfinished transfer has left; absent until its size is known. */
-    private final Map<DataPath, Long> remaining = new HashMap<>();
+    private final Map<DataPath, Long> remainingBytes = new HashMap<>();
 
-    private long unfinished;
+    private long pendingTransfers;
 
     DataProgress(TransferMeter meter) {
         this.meter = meter;
     }
 
     synchronized void expectTransfers(long count) {
-        unfinished = count;
+        pendingTransfers = count;
     }
 
     /** Returns whether a volume's size can contribute to the estimate. */
     synchronized boolean needsSize(int parallelism) {
-        return unfinished <= parallelism && meter.current().totalBytes() == null;
+        return pendingTransfers <= parallelism && meter.current().totalBytes() == null;
     }
 
     synchronized void setRemaining(DataPath path, long bytes) {
-        remaining.put(path, bytes);
-        estimate();
+        remainingBytes.put(path, bytes);
+        updateEstimate();
     }
 
     synchronized void add(DataPath path, long bytes) {
-        remaining.computeIfPresent(path, (_, left) -> Math.max(0, left - bytes));
+        remainingBytes.computeIfPresent(path, (_, left) -> Math.max(0, left - bytes));
         meter.add(bytes);
     }
 
     synchronized void finish(DataPath path) {
-        unfinished--;
-        remaining.remove(path);
-        estimate();
+        pendingTransfers--;
+        remainingBytes.remove(path);
+        updateEstimate();
     }
 
-    private void estimate() {
-        if (unfinished > 0 && remaining.size() >= unfinished && meter.current().totalBytes() == null) {
-            meter.expect(meter.current().bytesDone()
-                    + remaining.values().stream().mapToLong(Long::longValue).sum());
+    private void updateEstimate() {
+        if (pendingTransfers > 0
+                && remainingBytes.size() >= pendingTransfers
+                && meter.current().totalBytes() == null) {
+            meter.setExpectedBytes(meter.current().bytesDone()
+                    + remainingBytes.values().stream()
+                            .mapToLong(Long::longValue)
+                            .sum());
         }
     }
 }

@@ -31,7 +31,7 @@ final class DefaultExclusions {
             "storedruns.davit.io",
             "restores.davit.io");
 
-    private static final Map<String, String> LABELS = Map.of(
+    private static final Map<String, String> LABEL_SELECTORS = Map.of(
             "pods",
             "!" + ExecPods.HELPER_LABEL,
             "persistentvolumeclaims",
@@ -54,21 +54,21 @@ final class DefaultExclusions {
     private DefaultExclusions() {}
 
     /** @param resource such as {@code leases.coordination.k8s.io} */
-    static boolean isResource(String resource) {
+    static boolean excludesResource(String resource) {
         return RESOURCES.contains(resource);
     }
 
     /** Returns whether the API group serves only live metrics. */
-    static boolean isGroup(String group) {
+    static boolean excludesGroup(String group) {
         return group.equals("metrics.k8s.io") || group.endsWith(".metrics.k8s.io");
     }
 
     /** Returns the label selector for the objects to back up; empty for all. */
-    static String labels(String resource) {
-        return LABELS.getOrDefault(resource, "");
+    static String labelSelector(String resource) {
+        return LABEL_SELECTORS.getOrDefault(resource, "");
     }
 
-    static boolean isObject(ObjectPath object) {
+    static boolean excludesObject(ObjectPath object) {
         return OBJECTS.contains(object.toString())
                 || (object.plural().equals("configmaps") && object.name().equals("kube-root-ca.crt"));
     }

@@ -48,7 +48,7 @@ final class FileCopy {
     private final TransferPosition position;
     private Optional<VolumeWriter> writer = Optional.empty();
     private Optional<Restic.Result> uploaded = Optional.empty();
-    private Optional<String> writtenDatabase = Optional.empty();
+    private Optional<String> modifiedDatabase = Optional.empty();
     private @Nullable VolumeArchive archive;
 
     FileCopy(
@@ -75,7 +75,7 @@ final class FileCopy {
 
     /** Reads the files. After a disruption of restic, another call resumes the upload. */
     void read(VolumeFiles files, @Nullable PodUser user) throws IOException {
-        Tar tar = files.tar();
+        Tar tar = files.detectTar();
         LiveDatabases databases = mount == Mount.LIVE || mount == Mount.FROZEN ? files.watchDatabases(excluded) : null;
         if (databases != null && mount == Mount.LIVE) {
             databases.server().ifPresent(file -> {
@@ -91,15 +91,16 @@ final class FileCopy {
             warnings.addAll(uploaded.get().warnings());
         } else {
             writer.ifPresent(VolumeWriter::abandon);
-            warnings.addAll(files.archive(tar, excluded, data -> entries.addStream(path, position.counting(data))));
+            warnings.addAll(
+                    files.archive(tar, excluded, data -> entries.addStream(path, position.countingStream(data))));
         }
         if (databases != null) {
             // Unlike tar, restic does not notice that a file changes while it is read.
-            List<String> changes = uploaded.isPresent() ? databases.changes() : List.of();
+            List<String> changes = uploaded.isPresent() ? databases.modificationWarnings() : List.of();
             warnings.addAll(changes);
-            writtenDatabase = uploaded.isPresent() && changes.isEmpty() ? Optional.empty() : databases.findModified();
+            modifiedDatabase = uploaded.isPresent() && changes.isEmpty() ? Optional.empty() : databases.findModified();
         }
-        writtenDatabase.ifPresent(file -> warnings.add(
+        modifiedDatabase.ifPresent(file -> warnings.add(
                 "the database file %s was written while it was copied, and may be corrupt".formatted(file)));
         archive = new VolumeArchive(tar, image, user, warnings);
     }
@@ -119,10 +120,11 @@ final class FileCopy {
             }
         }
         VolumeArchive read = Objects.requireNonNull(archive);
-        entries.describe(path, ((ObjectNode) api.toTree(volume.settings())).set(VolumeArchive.FIELD, api.toTree(read)));
-        if (writtenDatabase.isPresent()) {
+        entries.addDescriptor(
+                path, ((ObjectNode) api.toTree(volume.settings())).set(VolumeArchive.FIELD, api.toTree(read)));
+        if (modifiedDatabase.isPresent()) {
             throw databaseInUse(
-                    "contains a database that was written while it was copied (%s)".formatted(writtenDatabase.get()));
+                    "contains a database that was written while it was copied (%s)".formatted(modifiedDatabase.get()));
         }
         return Stream.concat(transfer.warning().stream(), read.warnings().stream())
                 .map(warning -> path + ": " + warning)

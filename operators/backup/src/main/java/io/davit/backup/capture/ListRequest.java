@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * One list request.
  *
  * @param namespace null for all namespaces and for cluster-scoped resources
- * @param labels a label selector in query syntax; empty for all objects
+ * @param labelSelector a label selector in query syntax; empty for all objects
  * @param name the name of a single object; null for all
  * @param explicit whether the user requested this resource by name, which disables the default exclusions
  * @param scope the namespaces whose objects are kept from the response; null for all
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 record ListRequest(
         ApiResource resource,
         @Nullable String namespace,
-        String labels,
+        String labelSelector,
         @Nullable String name,
         boolean explicit,
         @Nullable NamespaceScope scope) {
@@ -33,7 +33,7 @@ record ListRequest(
     /** Returns whether an object of the response belongs in the backup. */
     boolean includes(ObjectPath object) {
         String owner = object.resource().equals(SourceSelector.NAMESPACES) ? object.name() : object.namespace();
-        return (explicit || !DefaultExclusions.isObject(object))
+        return (explicit || !DefaultExclusions.excludesObject(object))
                 && (scope == null || owner == null || scope.contains(owner));
     }
 
@@ -42,8 +42,8 @@ record ListRequest(
      */
     String url(String more) {
         List<String> query = new ArrayList<>();
-        if (!labels.isEmpty()) {
-            query.add("labelSelector=" + encode(labels));
+        if (!labelSelector.isEmpty()) {
+            query.add("labelSelector=" + encode(labelSelector));
         }
         if (name != null) {
             query.add("fieldSelector=" + encode("metadata.name=" + name));

@@ -4,14 +4,14 @@ import io.davit.backup.content.ObjectPage;
 import io.davit.backup.content.SpooledList;
 
 /** The result of a list request. */
-record ListResult(ListRequest part, SpooledList list) {
+record ListResult(ListRequest request, SpooledList list) {
 
     /** Returns the resource version of the list. */
     String revision() {
         return list.revision();
     }
 
-    void objects(ObjectPage.Visitor visitor) {
+    void forEachObject(ObjectPage.Visitor visitor) {
         list.forEach(visitor);
     }
 }

@@ -1,7 +1,7 @@
 package io.davit.backup.capture;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.davit.backup.capture.ConsistentLister.Outdated;
+import io.davit.backup.capture.ConsistentLister.StaleRevisionException;
 import io.davit.backup.content.MissingResources;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
@@ -45,20 +45,20 @@ final class ObjectCapture {
     }
 
     /**
-     * @param definitions the list of all CRDs
+     * @param crds the list of all CRDs
      */
     private record ListSnapshot(
             String revision,
             List<ListResult> lists,
-            Optional<ListResult> definitions,
-            Set<String> extensions,
+            Optional<ListResult> crds,
+            Set<String> aggregatedResources,
             List<MissingResource> missing) {}
 
     /**
      * @param scopes the sources of objects, with their namespaces
      * @param written receives the path of each object in the backup
      */
-    CaptureResult copy(
+    CaptureResult capture(
             Map<Source, NamespaceScope> scopes,
             RunWriter run,
             Consumer<String> progress,
@@ -90,9 +90,9 @@ final class ObjectCapture {
         }
         CaptureResult captureResult = CaptureResult.of(
                 snapshot.revision(),
-                Stream.concat(snapshot.lists().stream(), snapshot.definitions().stream())
+                Stream.concat(snapshot.lists().stream(), snapshot.crds().stream())
                         .toList(),
-                snapshot.extensions(),
+                snapshot.aggregatedResources(),
                 counts);
         snapshot.missing().forEach(missing -> MissingResources.record(captureResult.metadata(), missing));
         return captureResult;
@@ -117,17 +117,19 @@ final class ObjectCapture {
         progress.accept("reading %d lists at revision %s".formatted(parts.size(), revision));
         try {
             List<ListResult> lists = consistentLister.read(parts, revision, !last);
-            Optional<ListResult> definitions = definitions(consistentLister, sources, served, revision, !last);
+            Optional<ListResult> definitions = listCrds(consistentLister, sources, served, revision, !last);
             if (last || definitions.stream().allMatch(list -> CrdDiscoveryCheck.areServed(list, served))) {
                 rejectMissingNamespaces(lists);
                 List<MissingResource> missing = Stream.concat(
                                 sources.stream()
-                                        .flatMap(source -> SourceSelector.undiscovered(source, discovery).stream()),
+                                        .flatMap(
+                                                source -> SourceSelector.unavailableGroups(source, discovery).stream()),
                                 consistentLister.missing().stream())
                         .toList();
-                return Optional.of(new ListSnapshot(revision, lists, definitions, extensions(served), missing));
+                return Optional.of(
+                        new ListSnapshot(revision, lists, definitions, listAggregatedResources(served), missing));
             }
-        } catch (Outdated e) {
+        } catch (StaleRevisionException e) {
             progress.accept("starting over, because " + e.getMessage());
         }
         return Optional.empty();
@@ -142,7 +144,7 @@ final class ObjectCapture {
         }
     }
 
-    private static Optional<ListResult> definitions(
+    private static Optional<ListResult> listCrds(
             ConsistentLister consistentLister,
             List<Source> sources,
             List<ApiResource> served,
@@ -150,9 +152,9 @@ final class ObjectCapture {
             boolean strict) {
         boolean unwanted = sources.stream()
                 .allMatch(source ->
-                        !ResourceFilter.of(null, source.excludedResources()).contain(SourceSelector.DEFINITIONS));
+                        !ResourceFilter.of(null, source.excludedResources()).includes(SourceSelector.CRDS));
         return served.stream()
-                .filter(resource -> !unwanted && ObjectPath.resource(resource).equals(SourceSelector.DEFINITIONS))
+                .filter(resource -> !unwanted && ObjectPath.resource(resource).equals(SourceSelector.CRDS))
                 .findFirst()
                 .map(resource -> new ListRequest(resource, null, "", null, false))
                 .flatMap(part -> consistentLister.read(List.of(part), revision, strict).stream()
@@ -174,10 +176,10 @@ final class ObjectCapture {
 
     private static void rejectMissingNamespaces(List<ListResult> lists) {
         for (ListResult list : lists) {
-            String namespace = list.part().name();
+            String namespace = list.request().name();
             if (namespace != null) {
                 Set<String> found = new HashSet<>();
-                list.objects((path, json) -> {
+                list.forEachObject((path, json) -> {
                     if (!ObjectJson.read(path.toString(), json).path("metadata").has("deletionTimestamp")) {
                         found.add(path.name());
                     }
@@ -190,7 +192,7 @@ final class ObjectCapture {
     }
 
     /** Returns the resources of extension API servers, which have their own revisions. */
-    private Set<String> extensions(List<ApiResource> served) {
+    private Set<String> listAggregatedResources(List<ApiResource> served) {
         try {
             Set<String> versions = new HashSet<>();
             for (JsonNode service : api.read(API_SERVICES, JsonNode.class).path("items")) {
@@ -221,8 +223,8 @@ final class ObjectCapture {
         Map<String, Long> counts = new TreeMap<>();
         Set<String> written = new HashSet<>();
         for (ListResult list : snapshot.lists()) {
-            list.objects((path, json) -> {
-                if (list.part().includes(path) && written.add(path.path())) {
+            list.forEachObject((path, json) -> {
+                if (list.request().includes(path) && written.add(path.path())) {
                     listener.accept(path);
                     run.add(path.path(), json);
                     counts.merge(path.resource(), 1L, Long::sum);
@@ -233,8 +235,8 @@ final class ObjectCapture {
             });
         }
         Set<String> used = Set.copyOf(counts.keySet());
-        snapshot.definitions()
-                .ifPresent(definitions -> definitions.objects((path, json) -> {
+        snapshot.crds()
+                .ifPresent(definitions -> definitions.forEachObject((path, json) -> {
                     if (used.contains(path.name()) && written.add(path.path())) {
                         run.add(path.path(), json);
                         counts.merge(path.resource(), 1L, Long::sum);

@@ -31,15 +31,15 @@ final class PendingSnapshot implements AutoCloseable {
     private final Backup.Snapshots timeouts;
     private final String homeNamespace;
     private final RunId run;
-    private final long created = System.nanoTime();
-    private @Nullable String content;
+    private final long createdNanos = System.nanoTime();
+    private @Nullable String contentName;
     private boolean retained;
 
     /**
      * Creates the VolumeSnapshot.
      *
      * @param homeNamespace the namespace of the Backup; only runs of that namespace may release the snapshot
-     * @param run the run that owns the snapshot, which must be {@linkplain UncommittedSnapshots#settle settled} when the
+     * @param run the run that owns the snapshot, which must be {@linkplain UncommittedSnapshots#commitOrDelete settled} when the
      *     run completes
      */
     PendingSnapshot(
@@ -70,7 +70,7 @@ final class PendingSnapshot implements AutoCloseable {
     private static ObjectNode withMarkerLabel(String label, RunId run) {
         ObjectNode object = ObjectJson.object();
         object.withObject("/metadata/labels").put(VolumeSnapshots.LABEL, label);
-        object.withObject("/metadata/annotations").put(VolumeSnapshots.UNSETTLED, run.toString());
+        object.withObject("/metadata/annotations").put(VolumeSnapshots.UNCOMMITTED_ANNOTATION, run.toString());
         return object;
     }
 
@@ -86,7 +86,7 @@ final class PendingSnapshot implements AutoCloseable {
     void awaitTaken() {
         await(
                 "taken",
-                created,
+                createdNanos,
                 Duration.ofSeconds(timeouts.creationTimeoutSeconds()),
                 status -> status.hasNonNull("creationTime")
                         || status.path("readyToUse").asBoolean());
@@ -109,12 +109,12 @@ final class PendingSnapshot implements AutoCloseable {
             }
             JsonNode status = snapshot.path("status");
             String bound = status.path("boundVolumeSnapshotContentName").asText("");
-            if (content == null && !bound.isEmpty()) {
+            if (contentName == null && !bound.isEmpty()) {
                 // Whatever the class says, the snapshot must not outlive a run that does not retain it.
                 setDeletionPolicy(bound, "Delete");
-                content = bound;
+                contentName = bound;
             }
-            if (content != null && condition.test(status)) {
+            if (contentName != null && condition.test(status)) {
                 return status;
             }
             if (System.nanoTime() - since > timeout.toNanos()) {
@@ -140,13 +140,14 @@ final class PendingSnapshot implements AutoCloseable {
     private JsonNode setDeletionPolicy(String name, String policy) {
         ObjectNode patch = withMarkerLabel(homeNamespace, run);
         patch.withObject("/spec").put("deletionPolicy", policy);
-        return api.send("PATCH", VolumeSnapshots.content(name).url(), CsiSnapshotter.MERGE, patch, JsonNode.class);
+        return api.send(
+                "PATCH", VolumeSnapshots.content(name).url(), CsiSnapshotter.MERGE_PATCH, patch, JsonNode.class);
     }
 
     /** Keeps the VolumeSnapshotContent once it is ready, and returns the record needed to restore and release it. */
     ObjectNode retain() {
         String size = awaitReady().path("restoreSize").asText("0");
-        String name = Objects.requireNonNull(content);
+        String name = Objects.requireNonNull(contentName);
         JsonNode kept = setDeletionPolicy(name, "Retain");
         retained = true;
         ObjectNode record = ObjectJson.object();
@@ -164,8 +165,8 @@ final class PendingSnapshot implements AutoCloseable {
     @Override
     public void close() {
         CsiSnapshotter.deleteWithClone(api, path, uid);
-        if (content != null && !retained) {
-            CsiSnapshotter.release(api, content, homeNamespace);
+        if (contentName != null && !retained) {
+            CsiSnapshotter.release(api, contentName, homeNamespace);
         }
     }
 }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Translates a backup source into list requests. */
 final class SourceSelector {
 
-    static final String DEFINITIONS = "customresourcedefinitions.apiextensions.k8s.io";
+    static final String CRDS = "customresourcedefinitions.apiextensions.k8s.io";
     static final String NAMESPACES = "namespaces";
 
     private SourceSelector() {}
@@ -28,13 +28,13 @@ final class SourceSelector {
      */
     static List<ListRequest> of(Source source, NamespaceScope scope, List<ApiResource> served) {
         ResourceFilter names = ResourceFilter.of(source.resources(), source.excludedResources());
-        String labels = labels(source.selector());
+        String labels = formatSelector(source.selector());
         List<ListRequest> parts = new ArrayList<>();
         for (ApiResource resource : served) {
             String name = ObjectPath.resource(resource);
             boolean explicit = names.isExplicitlyIncluded(name);
             if (!resource.supports("list", "get")
-                    || names.not().stream().anyMatch(not -> ResourceFilter.matches(not, name))) {
+                    || names.excluded().stream().anyMatch(not -> ResourceFilter.matches(not, name))) {
                 continue;
             }
             if (!source.cluster() && name.equals(NAMESPACES)) {
@@ -45,8 +45,10 @@ final class SourceSelector {
                             .forEach(namespace -> parts.add(new ListRequest(resource, null, "", namespace, false)));
                 }
             } else if (explicit
-                    || (names.only().isEmpty() && resource.supports("create") && !DefaultExclusions.isResource(name))) {
-                String selected = explicit ? labels : joinSelectors(labels, DefaultExclusions.labels(name));
+                    || (names.included().isEmpty()
+                            && resource.supports("create")
+                            && !DefaultExclusions.excludesResource(name))) {
+                String selected = explicit ? labels : joinSelectors(labels, DefaultExclusions.labelSelector(name));
                 if (source.cluster() || (scope.isClusterWide() && resource.namespaced())) {
                     parts.add(new ListRequest(
                             resource, null, selected, null, explicit, scope.isAllNamespaces() ? null : scope));
@@ -61,16 +63,16 @@ final class SourceSelector {
     }
 
     /** Returns the source's API groups that cannot be discovered because their extension API server is unavailable. */
-    static List<MissingResource> undiscovered(Source source, ApiResources discovery) {
+    static List<MissingResource> unavailableGroups(Source source, ApiResources discovery) {
         ResourceFilter names = ResourceFilter.of(source.resources(), source.excludedResources());
         List<MissingResource> missing = new ArrayList<>();
         for (String version : discovery.failed().keySet()) {
             String group = group(version);
             boolean discovered =
                     discovery.resources().stream().anyMatch(each -> each.group().equals(group));
-            boolean desired = names.contain("*." + group)
-                    || names.only().stream().anyMatch(name -> isOfGroup(name, group) && names.contain(name));
-            if (!discovered && desired && !DefaultExclusions.isGroup(group)) {
+            boolean desired = names.includes("*." + group)
+                    || names.included().stream().anyMatch(name -> isInGroup(name, group) && names.includes(name));
+            if (!discovered && desired && !DefaultExclusions.excludesGroup(group)) {
                 missing.add(new MissingResource(
                         "*." + group, "%s cannot be discovered: check its APIService".formatted(version)));
             }
@@ -82,16 +84,16 @@ final class SourceSelector {
         return groupVersion.substring(0, groupVersion.indexOf('/'));
     }
 
-    private static boolean isOfGroup(String name, String group) {
+    private static boolean isInGroup(String name, String group) {
         return ResourceFilter.matches("*." + group, name);
     }
 
     /** Rejects unknown resources, except in API groups that cannot be discovered. */
     static void rejectUnknown(Source source, ApiResources discovery) {
-        List<String> unknown = ResourceFilter.of(source.resources(), null).only().stream()
+        List<String> unknown = ResourceFilter.of(source.resources(), null).included().stream()
                 .filter(name -> discovery.resources().stream()
                         .noneMatch(resource -> ResourceFilter.matches(name, ObjectPath.resource(resource))))
-                .filter(name -> undiscovered(source, discovery).stream()
+                .filter(name -> unavailableGroups(source, discovery).stream()
                         .noneMatch(missing -> ResourceFilter.matches(missing.resource(), name)))
                 .toList();
         if (!unknown.isEmpty()) {
@@ -102,7 +104,7 @@ final class SourceSelector {
         }
     }
 
-    private static String labels(@Nullable LabelSelector selector) {
+    private static String formatSelector(@Nullable LabelSelector selector) {
         return selector == null ? "" : LabelSelectors.format(selector);
     }
 

@@ -26,15 +26,15 @@ import org.slf4j.LoggerFactory;
 public final class UncommittedSnapshots {
 
     private static final Logger LOG = LoggerFactory.getLogger(UncommittedSnapshots.class);
-    private static final String MERGE = "application/merge-patch+json";
-    private static final String LABELLED = "?labelSelector=" + VolumeSnapshots.LABEL.replace("/", "%2F");
+    private static final String MERGE_PATCH = "application/merge-patch+json";
+    private static final String LABEL_QUERY = "?labelSelector=" + VolumeSnapshots.LABEL.replace("/", "%2F");
 
     private UncommittedSnapshots() {}
 
     /**
      * @param run the value of the annotation
      */
-    private record Unsettled(ObjectPath path, String uid, String run, Instant createdAt) {
+    private record UncommittedSnapshot(ObjectPath path, String uid, String run, Instant createdAt) {
 
         boolean isContent() {
             return path.namespace() == null;
@@ -47,13 +47,13 @@ public final class UncommittedSnapshots {
      *
      * @param copy empty if the run is not committed
      */
-    public static void settle(ClusterClient api, RunId id, Optional<Run> copy) {
+    public static void commitOrDelete(ClusterClient api, RunId id, Optional<Run> copy) {
         Set<String> required = copy.map(Capture::snapshots).orElse(Set.of());
-        all(api).filter(each -> each.run().equals(id.toString())).forEach(each -> {
+        listAll(api).filter(each -> each.run().equals(id.toString())).forEach(each -> {
             if (!each.isContent()) {
                 CsiSnapshotter.deleteWithClone(api, each.path(), each.uid());
             } else if (required.contains(each.path().name())) {
-                api.send("PATCH", each.path().url(), MERGE, withoutMark(), JsonNode.class);
+                api.send("PATCH", each.path().url(), MERGE_PATCH, removeAnnotationPatch(), JsonNode.class);
             } else {
                 CsiSnapshotter.release(api, each.path().name(), Capture.backupNamespace(id));
             }
@@ -81,39 +81,44 @@ public final class UncommittedSnapshots {
 
     /** Returns the runs of a series that have unsettled snapshots older than the given time. */
     public static Set<RunId> runs(ClusterClient api, String series, Instant before) {
-        return all(api).filter(each -> each.createdAt().isBefore(before))
-                .map(Unsettled::run)
+        return listAll(api)
+                .filter(each -> each.createdAt().isBefore(before))
+                .map(UncommittedSnapshot::run)
                 .filter(run -> run.startsWith(series + "/"))
                 .map(run -> new RunId(series, run.substring(series.length() + 1)))
                 .collect(Collectors.toSet());
     }
 
-    private static JsonNode withoutMark() {
+    private static JsonNode removeAnnotationPatch() {
         return ObjectJson.object()
                 .set(
                         "metadata",
                         ObjectJson.object()
-                                .set("annotations", ObjectJson.object().putNull(VolumeSnapshots.UNSETTLED)));
+                                .set(
+                                        "annotations",
+                                        ObjectJson.object().putNull(VolumeSnapshots.UNCOMMITTED_ANNOTATION)));
     }
 
-    private static Stream<Unsettled> all(ClusterClient api) {
+    private static Stream<UncommittedSnapshot> listAll(ClusterClient api) {
         return Stream.of(VolumeSnapshots.snapshots(), VolumeSnapshots.contents())
                 .flatMap(kind -> list(api, kind))
                 .filter(each -> !each.run().isEmpty());
     }
 
     /** Returns an empty stream if the cluster does not support volume snapshots. */
-    private static Stream<Unsettled> list(ClusterClient api, ObjectPath kind) {
+    private static Stream<UncommittedSnapshot> list(ClusterClient api, ObjectPath kind) {
         try {
-            JsonNode items = api.read(kind.listUrl() + LABELLED, JsonNode.class).path("items");
+            JsonNode items =
+                    api.read(kind.listUrl() + LABEL_QUERY, JsonNode.class).path("items");
             return StreamSupport.stream(items.spliterator(), false).map(item -> {
                 JsonNode metadata = item.path("metadata");
                 String namespace = metadata.path("namespace").asText();
-                return new Unsettled(
-                        kind.withName(metadata.path("name").asText()).in(namespace.isEmpty() ? null : namespace),
+                return new UncommittedSnapshot(
+                        kind.withName(metadata.path("name").asText())
+                                .withNamespace(namespace.isEmpty() ? null : namespace),
                         metadata.path("uid").asText(),
                         metadata.path("annotations")
-                                .path(VolumeSnapshots.UNSETTLED)
+                                .path(VolumeSnapshots.UNCOMMITTED_ANNOTATION)
                                 .asText(),
                         Instant.parse(metadata.path("creationTimestamp").asText()));
             });

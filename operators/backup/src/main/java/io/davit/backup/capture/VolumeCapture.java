@@ -71,7 +71,7 @@ final class VolumeCapture implements AutoCloseable {
     private final ObjectNode metadata;
     private final Consumer<String> progress;
     private final List<Task> tasks = new CopyOnWriteArrayList<>();
-    private final Set<String> permitted = new HashSet<>();
+    private final Set<String> permittedNamespaces = new HashSet<>();
     private @Nullable Set<String> classesWithUnclaimedVolumes;
     private final Backup.Snapshots snapshots;
     private final List<DataPath> copied = new CopyOnWriteArrayList<>();
@@ -138,20 +138,20 @@ final class VolumeCapture implements AutoCloseable {
                     volume
                             + " is a raw block volume: back up its data with a command, or with a VolumeSnapshotClass and method: Snapshot");
         }
-        if (!permitted.contains(volume.path().namespace())) {
-            accessChecker.requireCommands(volume.path().namespace());
-            permitted.add(volume.path().namespace());
+        if (!permittedNamespaces.contains(volume.path().namespace())) {
+            accessChecker.requireExecPermission(volume.path().namespace());
+            permittedNamespaces.add(volume.path().namespace());
         }
         if (task.method == VolumeMethod.SnapshotCopy) {
             if (classesWithUnclaimedVolumes == null) {
                 classesWithUnclaimedVolumes = VolumeClone.classesWithUnclaimedVolumes(api);
             }
-            VolumeClone.requirePossible(api, volume, classesWithUnclaimedVolumes);
+            VolumeClone.requireCloneable(api, volume, classesWithUnclaimedVolumes);
         }
     }
 
     /** Returns the number of volumes whose files remain to be copied. */
-    long streams() {
+    long pendingStreamCount() {
         return tasks.stream()
                 .filter(task -> task.method != VolumeMethod.Snapshot)
                 .count();
@@ -202,7 +202,7 @@ final class VolumeCapture implements AutoCloseable {
         if (task.method == VolumeMethod.Snapshot) {
             var record = snapshot.retain();
             synchronized (this) {
-                metadata.withArrayProperty(Capture.SNAPSHOTS)
+                metadata.withArrayProperty(Capture.SNAPSHOTS_KEY)
                         .add(record.path("content").asText());
             }
             data.addSnapshot(task.volume, record);
@@ -295,7 +295,7 @@ final class VolumeCapture implements AutoCloseable {
             try {
                 step.accept(task);
             } catch (BackupException | KubernetesClientException e) {
-                if (failsRun(task.volume, e)) {
+                if (isFatal(task.volume, e)) {
                     throw e;
                 }
                 addMissing(task.volume.path(), FailureCause.describe(e));
@@ -304,7 +304,7 @@ final class VolumeCapture implements AutoCloseable {
         }
     }
 
-    private boolean failsRun(SelectedVolume volume, RuntimeException failure) {
+    private boolean isFatal(SelectedVolume volume, RuntimeException failure) {
         FailureCause cause = FailureCause.of(failure);
         // A retry is better than a partial run if the API server is unavailable, or if a permission will be granted.
         boolean retry = failure instanceof KubernetesClientException

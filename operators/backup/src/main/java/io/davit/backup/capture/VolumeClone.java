@@ -100,7 +100,7 @@ final class VolumeClone {
      *
      * @param withUnclaimed see {@link #classesWithUnclaimedVolumes}
      */
-    static void requirePossible(ClusterClient api, SelectedVolume volume, Set<String> withUnclaimed) {
+    static void requireCloneable(ClusterClient api, SelectedVolume volume, Set<String> withUnclaimed) {
         String name = storageClass(volume);
         Optional<StorageClass> storageClass = api.get(StorageClass.class, null, name);
         String blocker;
@@ -136,7 +136,7 @@ final class VolumeClone {
                 .flatMap(volume -> api.get(PersistentVolume.class, null, volume))
                 .map(volume -> volume.getSpec().getNodeAffinity())
                 .map(VolumeNodeAffinity::getRequired)
-                .ifPresent(nodes -> PodPlacement.require(pod.getSpec(), nodes.getNodeSelectorTerms()));
+                .ifPresent(nodes -> PodPlacement.addRequiredTerms(pod.getSpec(), nodes.getNodeSelectorTerms()));
         return pod;
     }
 

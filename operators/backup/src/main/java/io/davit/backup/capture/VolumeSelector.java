@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class VolumeSelector {
 
     /** The annotation that excludes a PVC from discovery. */
-    static final String EXCLUDE = "davit.io/exclude-volume-data";
+    static final String EXCLUDE_ANNOTATION = "davit.io/exclude-volume-data";
 
     private final ClusterClient api;
     private final String homeNamespace;
@@ -115,7 +115,7 @@ final class VolumeSelector {
                             Objects.requireNonNullElse(volumes.method(), VolumeMethod.SnapshotCopy),
                             volumes.cloneStorageClassName(),
                             volumes.excludedPaths());
-                    Optional<String> exclusion = exclusion(claim, volumes);
+                    Optional<String> exclusion = exclusionReason(claim, volumes);
                     Optional<String> reason = exclusion.or(() -> skipReason(claim, source));
                     if (reason.isEmpty()) {
                         add(new SelectedVolume(
@@ -137,13 +137,13 @@ final class VolumeSelector {
                 .filter(pod -> pod.getSpec().getNodeName() != null
                         && !ExecPods.isHelperPod(pod)
                         && matches(source.selector(), pod))
-                .flatMap(ExecPods::claims)
+                .flatMap(ExecPods::claimNames)
                 .collect(Collectors.toSet());
     }
 
-    private static Optional<String> exclusion(PersistentVolumeClaim claim, Volumes volumes) {
-        if ("true".equals(claim.getMetadata().getAnnotations().get(EXCLUDE))) {
-            return Optional.of("it has the annotation " + EXCLUDE);
+    private static Optional<String> exclusionReason(PersistentVolumeClaim claim, Volumes volumes) {
+        if ("true".equals(claim.getMetadata().getAnnotations().get(EXCLUDE_ANNOTATION))) {
+            return Optional.of("it has the annotation " + EXCLUDE_ANNOTATION);
         }
         if (!matches(volumes.selector(), claim)) {
             return Optional.of("it does not match volumes.selector");
@@ -153,7 +153,8 @@ final class VolumeSelector {
 
     private static Optional<String> skipReason(PersistentVolumeClaim claim, Source source) {
         if (!matches(source.selector(), claim)) {
-            return Optional.of("it does not match the source's selector: label it, or annotate it with " + EXCLUDE);
+            return Optional.of(
+                    "it does not match the source's selector: label it, or annotate it with " + EXCLUDE_ANNOTATION);
         }
         if (claim.isMarkedForDeletion()) {
             return Optional.of("it is being deleted");

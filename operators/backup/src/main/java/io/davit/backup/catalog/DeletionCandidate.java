@@ -20,7 +20,7 @@ public record DeletionCandidate(RunId id, Optional<Run> run, List<Run> otherRuns
 
     /** Finds the run with exactly this ID. Unlike a restore, it never substitutes a run with a cluster suffix. */
     public static Optional<DeletionCandidate> find(Repository repository, RunId id) {
-        List<Run> otherRuns = repository.runsWithUntested(id.series()).stream()
+        List<Run> otherRuns = repository.readableRuns(id.series()).stream()
                 .filter(run -> !run.id().equals(id))
                 .toList();
         try {

@@ -34,7 +34,7 @@ public final class StoredRunSynchronizer {
     private static final Logger LOG = LoggerFactory.getLogger(StoredRunSynchronizer.class);
 
     /** The maximum number of StoredRuns of a location. */
-    private static final int LIMIT = 1000;
+    private static final int MAX_STORED_RUNS = 1000;
 
     private final ClusterClient api;
     private final LocationResolver locations;
@@ -56,7 +56,7 @@ public final class StoredRunSynchronizer {
         }
         try (Repository repository = locations.open(
                 location.getMetadata().getNamespace(), new LocalObjectReference(Resources.name(location)))) {
-            return synchronize(location, repository::runsWithUntested, _ -> true);
+            return synchronize(location, repository::readableRuns, _ -> true);
         }
     }
 
@@ -72,8 +72,7 @@ public final class StoredRunSynchronizer {
             return;
         }
         try {
-            synchronize(
-                    locations.find(namespace, reference), () -> repository.runsWithUntested(series), series::equals);
+            synchronize(locations.find(namespace, reference), () -> repository.readableRuns(series), series::equals);
         } catch (RuntimeException e) {
             LOG.debug("Could not update the StoredRuns of Backup {}", series, e);
         }
@@ -85,26 +84,26 @@ public final class StoredRunSynchronizer {
         return lock.call(Resources.describe(location), () -> {
             List<StoredRun.Spec> runs = new ArrayList<>(StoredRuns.describe(Resources.name(location), stored.get()));
             try {
-                List<StoredRun> live = live(location);
+                List<StoredRun> live = listExisting(location);
                 live.stream()
                         .map(StoredRun::getSpec)
                         .filter(run -> !covered.test(run.backup()))
                         .forEach(runs::add);
-                write(location, StoredRuns.select(runs, LIMIT), live);
+                write(location, StoredRuns.select(runs, MAX_STORED_RUNS), live);
             } catch (KubernetesClientException e) {
                 FailureCause cause = FailureCause.of(e);
-                return unlisted(cause.reason(), "Cannot update the StoredRuns: " + cause.message());
+                return unlistedRunsCondition(cause.reason(), "Cannot update the StoredRuns: " + cause.message());
             }
-            return runs.size() <= LIMIT
+            return runs.size() <= MAX_STORED_RUNS
                     ? Optional.empty()
-                    : unlisted(
+                    : unlistedRunsCondition(
                             "TooManyRuns",
                             "Only the newest %d of %d runs have a StoredRun; davit backup list shows all"
-                                    .formatted(LIMIT, runs.size()));
+                                    .formatted(MAX_STORED_RUNS, runs.size()));
         });
     }
 
-    private List<StoredRun> live(BackupLocation location) {
+    private List<StoredRun> listExisting(BackupLocation location) {
         LocalObjectReference reference = new LocalObjectReference(Resources.name(location));
         return api.list(StoredRun.class, location.getMetadata().getNamespace())
                 .filter(each -> each.getSpec() != null
@@ -114,7 +113,7 @@ public final class StoredRunSynchronizer {
 
     private void write(BackupLocation location, List<StoredRun.Spec> runs, List<StoredRun> live) {
         Map<String, StoredRun> missing = new LinkedHashMap<>();
-        runs.forEach(run -> missing.put(StoredRuns.name(run), StoredRuns.object(location, run)));
+        runs.forEach(run -> missing.put(StoredRuns.name(run), StoredRuns.toStoredRun(location, run)));
         for (StoredRun existing : live) {
             StoredRun desired = missing.remove(Resources.name(existing));
             if (desired == null) {
@@ -150,7 +149,7 @@ public final class StoredRunSynchronizer {
         }
     }
 
-    private static Optional<Condition> unlisted(String reason, String message) {
+    private static Optional<Condition> unlistedRunsCondition(String reason, String message) {
         return Optional.of(new ConditionBuilder()
                 .withType("UnlistedRuns")
                 .withStatus("True")

@@ -18,10 +18,10 @@ import java.util.regex.Pattern;
 final class StoredRuns {
 
     /** The series of a Backup. Those of etcd snapshots do not match. */
-    private static final Pattern BACKUP = Pattern.compile("[a-z0-9][-a-z0-9]*/[a-z0-9][-a-z0-9.]*");
+    private static final Pattern BACKUP_SERIES = Pattern.compile("[a-z0-9][-a-z0-9]*/[a-z0-9][-a-z0-9.]*");
 
     private static final Pattern LABEL_VALUE = Pattern.compile("[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?");
-    private static final int MAX_PREFIX = 200;
+    private static final int MAX_PREFIX_LENGTH = 200;
 
     private static final Comparator<StoredRun.Spec> NEWEST_FIRST = Comparator.comparing(StoredRun.Spec::startTime)
             .thenComparing(StoredRun.Spec::backup)
@@ -33,7 +33,7 @@ final class StoredRuns {
     /** Describes the runs of Backups. Messages are omitted, because they can quote the backed-up objects. */
     static List<StoredRun.Spec> describe(String location, List<Run> runs) {
         return runs.stream()
-                .filter(run -> BACKUP.matcher(run.id().series()).matches())
+                .filter(run -> BACKUP_SERIES.matcher(run.id().series()).matches())
                 .map(run -> new StoredRun.Spec(
                         run.id().series(),
                         run.id().name(),
@@ -64,7 +64,7 @@ final class StoredRuns {
                 .toList();
     }
 
-    static StoredRun object(BackupLocation location, StoredRun.Spec run) {
+    static StoredRun toStoredRun(BackupLocation location, StoredRun.Spec run) {
         String[] backup = run.backup().split("/", 2);
         Map<String, String> labels = new HashMap<>(Map.of(
                 "davit.io/backup-location", location.getMetadata().getName(),
@@ -94,7 +94,7 @@ final class StoredRuns {
         String hash = UUID.nameUUIDFromBytes(id.getBytes(StandardCharsets.UTF_8))
                 .toString()
                 .substring(0, 8);
-        String prefix = run.run().substring(0, Math.min(run.run().length(), MAX_PREFIX));
+        String prefix = run.run().substring(0, Math.min(run.run().length(), MAX_PREFIX_LENGTH));
         return (prefix.replaceAll("[^a-z0-9]", "-") + "-" + hash).replaceFirst("^-+", "");
     }
 

@@ -15,7 +15,7 @@ public record DataPath(String kind, String namespace, String name) {
     public static final String VOLUMES = "volumes";
     public static final String COMMANDS = "commands";
 
-    private static final String DESCRIPTION = "how.json";
+    private static final String DESCRIPTOR = "how.json";
     private static final String CONTENT = "data";
     private static final String TREE = "tree";
 
@@ -23,7 +23,7 @@ public record DataPath(String kind, String namespace, String name) {
     public static Optional<DataPath> parse(String path) {
         String[] parts = path.split("/", -1);
         boolean described = parts.length == 4
-                && parts[3].equals(DESCRIPTION)
+                && parts[3].equals(DESCRIPTOR)
                 && (parts[0].equals(VOLUMES) || parts[0].equals(COMMANDS));
         return described ? Optional.of(new DataPath(parts[0], parts[1], parts[2])) : Optional.empty();
     }
@@ -33,8 +33,8 @@ public record DataPath(String kind, String namespace, String name) {
     }
 
     /** Returns the path of the descriptor, which holds the source as specified in the Backup. */
-    public String description() {
-        return this + "/" + DESCRIPTION;
+    public String descriptor() {
+        return this + "/" + DESCRIPTOR;
     }
 
     /** Returns the path of the data: a tar archive of a volume, or the output of a command. */
@@ -50,12 +50,12 @@ public record DataPath(String kind, String namespace, String name) {
     /** Parses the path of a {@linkplain #tree tree}; empty for any other path. */
     public static Optional<DataPath> parseTree(String path) {
         return path.endsWith("/" + TREE)
-                ? parse(path.substring(0, path.length() - TREE.length()) + DESCRIPTION)
+                ? parse(path.substring(0, path.length() - TREE.length()) + DESCRIPTOR)
                 : Optional.empty();
     }
 
     /** Returns the restic snapshot of this volume, if the run has one. */
-    public Optional<StoredVolume> storedIn(Run run) {
+    public Optional<StoredVolume> findStoredVolume(Run run) {
         return run.volumes().stream()
                 .filter(volume -> kind.equals(VOLUMES) && volume.name().equals(qualifiedName()))
                 .findFirst();

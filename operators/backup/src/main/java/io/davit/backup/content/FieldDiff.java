@@ -11,7 +11,7 @@ public final class FieldDiff {
 
     private static final int MAX_DIFFERENCES = 5;
     private static final int MAX_LENGTH = 40;
-    private static final int MAX_DETAILED = 20;
+    private static final int MAX_DETAILED_DIFFERENCES = 20;
     private static final int MAX_DETAILED_LENGTH = 160;
 
     private final boolean secret;
@@ -48,7 +48,7 @@ public final class FieldDiff {
     }
 
     /** Returns the changed values one by one, also within added and removed maps and lists, and counts the rest. */
-    public static List<String> detailed(JsonNode backup, JsonNode changed, boolean secret) {
+    public static List<String> detailedDiff(JsonNode backup, JsonNode changed, boolean secret) {
         FieldDiff fieldDiff = new FieldDiff(secret, false, true);
         fieldDiff.compare("", backup, changed);
         if (fieldDiff.omitted > 0) {
@@ -63,14 +63,14 @@ public final class FieldDiff {
                 || (ignoreAdditions && isUnset(backup))) {
             return;
         }
-        if ((backup.isObject() && existing.isObject()) || expands(backup, existing, JsonNodeType.OBJECT)) {
+        if ((backup.isObject() && existing.isObject()) || shouldExpand(backup, existing, JsonNodeType.OBJECT)) {
             TreeSet<String> names = new TreeSet<>();
             backup.fieldNames().forEachRemaining(names::add);
             existing.fieldNames().forEachRemaining(names::add);
             for (String name : names) {
                 compare(path.isEmpty() ? name : path + "." + name, backup.path(name), existing.path(name));
             }
-        } else if (expands(backup, existing, JsonNodeType.ARRAY)) {
+        } else if (shouldExpand(backup, existing, JsonNodeType.ARRAY)) {
             for (int i = 0; i < Math.max(backup.size(), existing.size()); i++) {
                 compare(path + "[" + i + "]", backup.path(i), existing.path(i));
             }
@@ -80,14 +80,15 @@ public final class FieldDiff {
             for (int i = 0; i < backup.size(); i++) {
                 compare(path + "[" + i + "]", backup.get(i), existing.get(i));
             }
-        } else if (differences.size() == MAX_DETAILED) {
+        } else if (differences.size() == MAX_DETAILED_DIFFERENCES) {
             omitted++;
         } else {
-            differences.add(path + (secret ? "" : " (%s, was %s)".formatted(value(existing), value(backup))));
+            differences.add(
+                    path + (secret ? "" : " (%s, was %s)".formatted(formatValue(existing), formatValue(backup))));
         }
     }
 
-    private boolean expands(JsonNode one, JsonNode other, JsonNodeType type) {
+    private boolean shouldExpand(JsonNode one, JsonNode other, JsonNodeType type) {
         return detailed
                 && one.size() + other.size() > 0
                 && (one.isMissingNode() || one.getNodeType() == type)
@@ -110,7 +111,7 @@ public final class FieldDiff {
                 || (one.isNumber() && other.isNumber() && one.decimalValue().compareTo(other.decimalValue()) == 0);
     }
 
-    private String value(JsonNode value) {
+    private String formatValue(JsonNode value) {
         if (value.isMissingNode()) {
             return "nothing";
         }

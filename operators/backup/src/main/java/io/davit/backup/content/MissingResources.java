@@ -10,17 +10,20 @@ import tools.jackson.databind.node.ObjectNode;
 /** Records in a partial run which resources were unavailable. */
 public final class MissingResources {
 
-    private static final int MAX_CAUSE = 400;
+    private static final int MAX_CAUSE_LENGTH = 400;
 
     private MissingResources() {}
 
     /** Records a missing resource, keeping only its first cause. */
     public static void record(ObjectNode metadata, MissingResource missing) {
         String cause = missing.cause();
-        metadata.withObjectProperty(Run.MISSING)
+        metadata.withObjectProperty(Run.MISSING_KEY)
                 .putIfAbsent(
                         missing.resource(),
-                        metadata.stringNode(cause.length() > MAX_CAUSE ? cause.substring(0, MAX_CAUSE) + "…" : cause));
+                        metadata.stringNode(
+                                cause.length() > MAX_CAUSE_LENGTH
+                                        ? cause.substring(0, MAX_CAUSE_LENGTH) + "…"
+                                        : cause));
     }
 
     /** Returns the missing resources; empty for a complete run. */
@@ -29,7 +32,7 @@ public final class MissingResources {
     }
 
     public static List<MissingResource> of(JsonNode metadata) {
-        return metadata.path(Run.MISSING).properties().stream()
+        return metadata.path(Run.MISSING_KEY).properties().stream()
                 .map(each -> new MissingResource(each.getKey(), each.getValue().asString()))
                 .toList();
     }

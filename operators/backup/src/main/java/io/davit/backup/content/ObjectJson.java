@@ -20,7 +20,7 @@ public final class ObjectJson {
             .build();
 
     /** The metadata fields that the API server populates. */
-    public static final List<String> BOOKKEEPING = List.of(
+    public static final List<String> SERVER_METADATA_FIELDS = List.of(
             "creationTimestamp",
             "deletionGracePeriodSeconds",
             "deletionTimestamp",
@@ -33,10 +33,10 @@ public final class ObjectJson {
     private ObjectJson() {}
 
     /** Returns a copy without server-populated metadata, suitable for a create request. */
-    public static ObjectNode withoutBookkeeping(ObjectNode object) {
+    public static ObjectNode withoutServerMetadata(ObjectNode object) {
         ObjectNode copy = object.deepCopy();
         if (copy.get("metadata") instanceof ObjectNode metadata) {
-            metadata.remove(BOOKKEEPING);
+            metadata.remove(SERVER_METADATA_FIELDS);
         }
         return copy;
     }

@@ -23,9 +23,9 @@ public final class ObjectPage {
      * The list metadata of a page.
      *
      * @param revision the resource version of the list
-     * @param next the continue token; empty on the last page
+     * @param continueToken the continue token; empty on the last page
      */
-    public record Head(String revision, String next) {}
+    public record ListMetadata(String revision, String continueToken) {}
 
     /** Receives the objects one at a time. */
     public interface Visitor {
@@ -41,8 +41,8 @@ public final class ObjectPage {
      *
      * @throws IOException if it is not a list, or is truncated
      */
-    public static Head split(ApiResource resource, InputStream page, Visitor visitor) throws IOException {
-        Head head = new Head("", "");
+    public static ListMetadata split(ApiResource resource, InputStream page, Visitor visitor) throws IOException {
+        ListMetadata head = new ListMetadata("", "");
         RecordingInputStream recorded = new RecordingInputStream(page);
         try (JsonParser parser = JSON.createParser(recorded)) {
             expect(parser, parser.nextToken(), JsonToken.START_OBJECT);
@@ -50,10 +50,10 @@ public final class ObjectPage {
                 String field = parser.currentName();
                 JsonToken value = parser.nextToken();
                 if (field.equals("metadata") && value == JsonToken.START_OBJECT) {
-                    head = head(parser);
+                    head = readMetadata(parser);
                 } else if (field.equals("items") && value == JsonToken.START_ARRAY) {
                     while (parser.nextToken() == JsonToken.START_OBJECT) {
-                        item(resource, recorded, parser, visitor);
+                        readItem(resource, recorded, parser, visitor);
                     }
                     expect(parser, parser.currentToken(), JsonToken.END_ARRAY);
                 } else {
@@ -66,7 +66,7 @@ public final class ObjectPage {
         return head;
     }
 
-    private static Head head(JsonParser parser) throws IOException {
+    private static ListMetadata readMetadata(JsonParser parser) throws IOException {
         String revision = "";
         String next = "";
         while (parser.nextToken() == JsonToken.FIELD_NAME) {
@@ -78,10 +78,10 @@ public final class ObjectPage {
                 default -> parser.skipChildren();
             }
         }
-        return new Head(revision, next);
+        return new ListMetadata(revision, next);
     }
 
-    private static void item(ApiResource resource, RecordingInputStream page, JsonParser parser, Visitor visitor)
+    private static void readItem(ApiResource resource, RecordingInputStream page, JsonParser parser, Visitor visitor)
             throws IOException {
         long start = parser.currentTokenLocation().getByteOffset();
         String namespace = null;

@@ -29,7 +29,7 @@ public record ObjectPath(
     private static final String CORE = "core";
 
     /** Matches a group, version, resource or namespace. */
-    private static final Pattern PART = Pattern.compile("[a-z0-9][a-z0-9.-]*");
+    private static final Pattern SEGMENT = Pattern.compile("[a-z0-9][a-z0-9.-]*");
 
     public static ObjectPath of(ApiResource resource, @Nullable String namespace, String name) {
         return new ObjectPath(resource.group(), resource.version(), resource.plural(), namespace, name);
@@ -50,7 +50,7 @@ public record ObjectPath(
                 || name.equals("..")
                 || !Stream.of(parts)
                         .limit(parts.length - 1)
-                        .allMatch(part -> PART.matcher(part).matches())) {
+                        .allMatch(part -> SEGMENT.matcher(part).matches())) {
             return Optional.empty();
         }
         String group = parts[1].equals(CORE) ? "" : parts[1];
@@ -78,7 +78,7 @@ public record ObjectPath(
     }
 
     /** Returns this path with another namespace. */
-    public ObjectPath in(@Nullable String other) {
+    public ObjectPath withNamespace(@Nullable String other) {
         return new ObjectPath(group, version, plural, other, name);
     }
 

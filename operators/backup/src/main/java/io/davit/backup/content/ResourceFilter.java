@@ -6,24 +6,24 @@ import org.jspecify.annotations.Nullable;
 /**
  * Filters resources by names such as {@code deployments.apps}, {@code secrets} or {@code *.example.com}.
  *
- * @param only the included resources; empty for all
- * @param not the excluded resources
+ * @param included the included resources; empty for all
+ * @param excluded the excluded resources
  */
-public record ResourceFilter(List<String> only, List<String> not) {
+public record ResourceFilter(List<String> included, List<String> excluded) {
 
     public static ResourceFilter of(@Nullable List<String> only, @Nullable List<String> not) {
         return new ResourceFilter(only == null ? List.of() : only, not == null ? List.of() : not);
     }
 
     /** @param resource such as {@code deployments.apps} */
-    public boolean contain(String resource) {
-        return (only.isEmpty() || isExplicitlyIncluded(resource))
-                && not.stream().noneMatch(name -> matches(name, resource));
+    public boolean includes(String resource) {
+        return (included.isEmpty() || isExplicitlyIncluded(resource))
+                && excluded.stream().noneMatch(name -> matches(name, resource));
     }
 
     /** Returns whether the resource is explicitly included by name. */
     public boolean isExplicitlyIncluded(String resource) {
-        return only.stream().anyMatch(name -> matches(name, resource));
+        return included.stream().anyMatch(name -> matches(name, resource));
     }
 
     public static boolean matches(String name, String resource) {

@@ -1,6 +1,6 @@
 package io.davit.backup.content;
 
-import io.davit.backup.content.ObjectPage.Head;
+import io.davit.backup.content.ObjectPage.ListMetadata;
 import io.davit.operator.client.ApiResource;
 import io.davit.operator.client.ClusterClient;
 import io.davit.repository.crypto.Spool;
@@ -33,9 +33,9 @@ public final class SpooledList {
      * The page size for resources whose objects are often large: a page must arrive within the API server's request
      * timeout.
      */
-    private static final int SHORT_PAGE = 100;
+    private static final int SMALL_PAGE_SIZE = 100;
 
-    private static final Set<String> LARGE = Set.of("secrets", "configmaps", "customresourcedefinitions");
+    private static final Set<String> LARGE_RESOURCES = Set.of("secrets", "configmaps", "customresourcedefinitions");
 
     /** Small objects are spooled together, so that they compress well. */
     private static final int BATCH_SIZE = 256 << 10;
@@ -58,10 +58,10 @@ public final class SpooledList {
     public static SpooledList read(
             ClusterClient api, ApiResource resource, UnaryOperator<String> url, String version, Spool spool) {
         SpooledList list = new SpooledList(resource);
-        String limit = "limit=" + (LARGE.contains(resource.plural()) ? SHORT_PAGE : PAGE_SIZE);
+        String limit = "limit=" + (LARGE_RESOURCES.contains(resource.plural()) ? SMALL_PAGE_SIZE : PAGE_SIZE);
         ByteArrayOutputStream batch = new ByteArrayOutputStream();
         String query = version.isEmpty() ? limit : limit + "&" + version;
-        Head head;
+        ListMetadata head;
         do {
             try (InputStream page = api.open(url.apply(query))) {
                 head = ObjectPage.split(resource, page, (path, json) -> {
@@ -75,8 +75,8 @@ public final class SpooledList {
                         "the list of %s cannot be read: %s".formatted(ObjectPath.resource(resource), e.getMessage()),
                         e);
             }
-            query = limit + "&continue=" + URLEncoder.encode(head.next(), StandardCharsets.UTF_8);
-        } while (!head.next().isEmpty());
+            query = limit + "&continue=" + URLEncoder.encode(head.continueToken(), StandardCharsets.UTF_8);
+        } while (!head.continueToken().isEmpty());
         list.flush(batch, spool);
         list.revision = head.revision();
         return list;

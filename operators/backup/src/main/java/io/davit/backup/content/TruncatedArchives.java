@@ -41,11 +41,11 @@ public final class TruncatedArchives {
         // With the default block size, the parser would also read padding, which BusyBox does not write.
         try (TarArchiveInputStream tar = new TarArchiveInputStream(source, TarConstants.DEFAULT_RCDSIZE)) {
             for (TarArchiveEntry file; (file = tar.getNextEntry()) != null && file.isCheckSumOK(); ) {
-                source.allowed = Long.MAX_VALUE;
+                source.remainingBytes = Long.MAX_VALUE;
                 while (tar.skip(Long.MAX_VALUE) > 0) {
                     // until the end of the file
                 }
-                source.allowed = MAX_HEADER_BYTES;
+                source.remainingBytes = MAX_HEADER_BYTES;
             }
             return source.finished;
         } catch (IOException e) {
@@ -57,7 +57,7 @@ public final class TruncatedArchives {
     private static final class Source extends InputStream {
 
         private final InputStream in;
-        private long allowed = MAX_HEADER_BYTES;
+        private long remainingBytes = MAX_HEADER_BYTES;
         private boolean finished;
 
         Source(InputStream in) {
@@ -72,12 +72,12 @@ public final class TruncatedArchives {
 
         @Override
         public int read(byte[] into, int offset, int length) throws IOException {
-            if (allowed <= 0) {
+            if (remainingBytes <= 0) {
                 throw new IOException("the headers of a file are too large");
             }
             int count = in.read(into, offset, length);
             finished |= count < 0;
-            allowed -= Math.max(count, 0);
+            remainingBytes -= Math.max(count, 0);
             return count;
         }
     }

@@ -31,7 +31,7 @@ public final class VolumeCoverage {
      *
      * @param runs all runs of a Backup, newest first
      */
-    public static List<Run> withoutLastCopies(List<Run> expired, List<Run> runs, Repository repository) {
+    public static List<Run> withoutLastVolumeBackups(List<Run> expired, List<Run> runs, Repository repository) {
         Set<String> desired = runs.stream()
                 .filter(run -> !expired.contains(run))
                 .flatMap(run -> names(run, SKIPPED))
@@ -41,7 +41,7 @@ public final class VolumeCoverage {
             if (!deletable.isEmpty()
                     && !desired.isEmpty()
                     && run.isVerified()
-                    && desired.removeAll(copy(run, repository))) {
+                    && desired.removeAll(backedUpVolumes(run, repository))) {
                 deletable.remove(run);
             }
         }
@@ -49,7 +49,7 @@ public final class VolumeCoverage {
     }
 
     /** Runs of earlier releases have no record, so their entries are read. */
-    private static Set<String> copy(Run run, Repository repository) {
+    private static Set<String> backedUpVolumes(Run run, Repository repository) {
         if (run.metadata().has(COPIED)) {
             return names(run, COPIED).collect(Collectors.toSet());
         }

@@ -19,7 +19,7 @@ public final class VolumeSnapshots {
     public static final String LABEL = "davit.io/backup-snapshot";
 
     /** The annotation that names a snapshot's run until the run is committed. */
-    public static final String UNSETTLED = "davit.io/incomplete-backup-run";
+    public static final String UNCOMMITTED_ANNOTATION = "davit.io/incomplete-backup-run";
 
     private VolumeSnapshots() {}
 

@@ -127,7 +127,7 @@ public final class GitExporter implements RunWriter {
     public void add(String path, byte[] content) {
         Optional<ObjectPath> object = ObjectPath.parse(path);
         if (object.isEmpty()) {
-            throw onlyObjects();
+            throw dataNotSupported();
         }
         Optional<ObjectNode> plain = ManifestSanitizer.of(object.get(), ObjectJson.read(path, content));
         if (plain.isPresent()) {
@@ -149,10 +149,10 @@ public final class GitExporter implements RunWriter {
 
     @Override
     public void add(String path, InputStream content) {
-        throw onlyObjects();
+        throw dataNotSupported();
     }
 
-    private static BackupException onlyObjects() {
+    private static BackupException dataNotSupported() {
         return new BackupException(
                 "OnlyObjects", "a Git location stores only objects; back up volumes and commands to another location");
     }
@@ -198,7 +198,7 @@ public final class GitExporter implements RunWriter {
                 walk.setRecursive(true);
                 while (walk.next()) {
                     String path = walk.getPathString();
-                    if (!path.startsWith(folder + "/") || (!files.containsKey(path) && isOf(missing, path))) {
+                    if (!path.startsWith(folder + "/") || (!files.containsKey(path) && belongsTo(missing, path))) {
                         builder.add(entry(path, walk.getFileMode(0), walk.getObjectId(0)));
                     }
                 }
@@ -210,7 +210,7 @@ public final class GitExporter implements RunWriter {
     }
 
     /** Returns whether the file belongs to a missing resource. Its directory is named after the resource. */
-    private static boolean isOf(List<MissingResource> missing, String file) {
+    private static boolean belongsTo(List<MissingResource> missing, String file) {
         String directory = file.substring(0, file.lastIndexOf('/'));
         String resource = directory.substring(directory.lastIndexOf('/') + 1);
         return missing.stream().anyMatch(each -> ResourceFilter.matches(each.resource(), resource));

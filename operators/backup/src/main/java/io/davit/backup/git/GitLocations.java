@@ -24,18 +24,18 @@ public final class GitLocations {
         this.clock = clock;
     }
 
-    public boolean has(Backup backup) {
+    public boolean usesGit(Backup backup) {
         return of(backup).isPresent();
     }
 
     /** Starts an export if the Backup's location is a Git repository. */
     public Optional<RunWriter> begin(Backup backup, RunId id) {
-        return of(backup).map(location -> GitExporter.begin(git(location), login(location), id, clock));
+        return of(backup).map(location -> GitExporter.begin(git(location), credentials(location), id, clock));
     }
 
     /** Checks that the location is usable. */
     public void check(BackupLocation location) {
-        GitExporter.check(git(location), login(location));
+        GitExporter.check(git(location), credentials(location));
     }
 
     private Optional<BackupLocation> of(Backup backup) {
@@ -49,7 +49,7 @@ public final class GitLocations {
         return Objects.requireNonNull(location.getSpec().git());
     }
 
-    private @Nullable GitCredentials login(BackupLocation location) {
+    private @Nullable GitCredentials credentials(BackupLocation location) {
         LocalObjectReference reference = git(location).secretRef();
         if (reference == null) {
             return null;

@@ -23,11 +23,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * A branch of a remote Git repository.
  *
- * @param login null for anonymous access
+ * @param credentials null for anonymous access
  */
-record GitRemote(String url, String branch, @Nullable UsernamePasswordCredentialsProvider login) {
+record GitRemote(String url, String branch, @Nullable UsernamePasswordCredentialsProvider credentials) {
 
-    private static final int SECONDS = Math.toIntExact(Duration.ofMinutes(2).toSeconds());
+    private static final int TIMEOUT_SECONDS =
+            Math.toIntExact(Duration.ofMinutes(2).toSeconds());
 
     /**
      * Validates the settings. A BackupLocation is untrusted, so its URL must not give access to the operator's files or
@@ -60,14 +61,14 @@ record GitRemote(String url, String branch, @Nullable UsernamePasswordCredential
 
     /** Returns whether the branch exists, and fails if the repository is unreachable. */
     boolean exists() {
-        return call(() -> with(Git.lsRemoteRepository().setRemote(url).setHeads(true))
+        return call(() -> configure(Git.lsRemoteRepository().setRemote(url).setHeads(true))
                 .callAsMap()
                 .containsKey(ref()));
     }
 
     /** Fetches the latest commit of the branch. */
     ObjectId fetch(Repository into) {
-        call(() -> with(new Git(into)
+        call(() -> configure(new Git(into)
                         .fetch()
                         .setRemote(url)
                         .setDepth(1)
@@ -85,9 +86,9 @@ record GitRemote(String url, String branch, @Nullable UsernamePasswordCredential
     }
 
     void push(Repository from, ObjectId commit) {
-        Iterable<PushResult> results = call(
-                () -> with(new Git(from).push().setRemote(url).setRefSpecs(new RefSpec(commit.name() + ":" + ref())))
-                        .call());
+        Iterable<PushResult> results = call(() -> configure(
+                        new Git(from).push().setRemote(url).setRefSpecs(new RefSpec(commit.name() + ":" + ref())))
+                .call());
         for (PushResult result : results) {
             for (RemoteRefUpdate update : result.getRemoteUpdates()) {
                 switch (update.getStatus()) {
@@ -103,8 +104,8 @@ record GitRemote(String url, String branch, @Nullable UsernamePasswordCredential
         }
     }
 
-    private <C extends TransportCommand<C, ?>> C with(C command) {
-        return command.setTimeout(SECONDS).setCredentialsProvider(login);
+    private <C extends TransportCommand<C, ?>> C configure(C command) {
+        return command.setTimeout(TIMEOUT_SECONDS).setCredentialsProvider(credentials);
     }
 
     private interface Call<T> {

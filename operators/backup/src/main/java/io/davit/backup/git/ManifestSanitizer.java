@@ -10,11 +10,11 @@ import java.util.Set;
 /** Reduces an object to a manifest by removing the volatile fields that the cluster adds. */
 final class ManifestSanitizer {
 
-    private static final List<String> ANNOTATIONS = List.of(
+    private static final List<String> VOLATILE_ANNOTATIONS = List.of(
             "deployment.kubernetes.io/revision",
             "deprecated.daemonset.template.generation",
             "kubectl.kubernetes.io/last-applied-configuration");
-    private static final Set<String> NEVER = Set.of("secrets", "events", "endpoints", "pods");
+    private static final Set<String> EXCLUDED_RESOURCES = Set.of("secrets", "events", "endpoints", "pods");
 
     private ManifestSanitizer() {}
 
@@ -24,14 +24,14 @@ final class ManifestSanitizer {
                 .path("ownerReferences")
                 .valueStream()
                 .anyMatch(owner -> owner.path("controller").asBoolean());
-        if (created || NEVER.contains(path.resource())) {
+        if (created || EXCLUDED_RESOURCES.contains(path.resource())) {
             return Optional.empty();
         }
-        ObjectNode plain = ObjectJson.withoutBookkeeping(object);
+        ObjectNode plain = ObjectJson.withoutServerMetadata(object);
         plain.remove("status");
         if (plain.get("metadata") instanceof ObjectNode metadata) {
             if (metadata.get("annotations") instanceof ObjectNode annotations) {
-                annotations.remove(ANNOTATIONS);
+                annotations.remove(VOLATILE_ANNOTATIONS);
                 if (annotations.isEmpty()) {
                     metadata.remove("annotations");
                 }

@@ -33,7 +33,7 @@ public final class BackupHooks {
 
     private static final Logger LOG = LoggerFactory.getLogger(BackupHooks.class);
 
-    private record Failed(Hook hook, HookRunner.Failure cause) {}
+    private record FailedHook(Hook hook, HookRunner.Failure cause) {}
 
     private final KubernetesClient client;
     private final ClusterClient api;
@@ -58,14 +58,14 @@ public final class BackupHooks {
         Stream.concat(pre.stream(), post.stream())
                 .map(hook -> hook.namespaceOr(homeNamespace))
                 .distinct()
-                .forEach(new AccessChecker(client)::requireCommands);
+                .forEach(new AccessChecker(client)::requireExecPermission);
         if (!post.isEmpty()) {
             new PostHookFinalizer(api, backup, runUid).add(progress);
         }
         try {
             for (Hook hook : pre) {
                 progress.accept("running pre hook " + hook.name());
-                runner.runInAll(hook, homeNamespace).forEach(warnings);
+                runner.runInAllPods(hook, homeNamespace).forEach(warnings);
             }
             work.run();
         } catch (RuntimeException e) {
@@ -77,13 +77,13 @@ public final class BackupHooks {
         if (!post.isEmpty()) {
             progress.accept("running post hooks");
             runPost(backup, runUid)
-                    .forEach(failed -> warnings.accept(HookRunner.tolerate(failed.hook(), failed.cause())));
+                    .forEach(failed -> warnings.accept(HookRunner.applyErrorPolicy(failed.hook(), failed.cause())));
         }
     }
 
     /** Runs the post hooks if an earlier attempt of the run still owes them. Failures are only logged. */
     public void runPending(Backup backup, String runUid) {
-        if (PostHookFinalizer.runs(backup).contains(runUid)) {
+        if (PostHookFinalizer.pendingRunUids(backup).contains(runUid)) {
             LOG.info("Running the pending post hooks of {}", Resources.describe(backup));
             runPostAndLog(backup, runUid);
         }
@@ -94,7 +94,7 @@ public final class BackupHooks {
         List<Backup> pending;
         try {
             pending = api.list(Backup.class, null)
-                    .filter(backup -> !PostHookFinalizer.runs(backup).isEmpty())
+                    .filter(backup -> !PostHookFinalizer.pendingRunUids(backup).isEmpty())
                     .toList();
         } catch (KubernetesClientException e) {
             if (e.getCode() == 404) {
@@ -104,7 +104,7 @@ public final class BackupHooks {
         }
         for (Backup listed : pending) {
             String namespace = listed.getMetadata().getNamespace();
-            List<String> abandoned = new ArrayList<>(PostHookFinalizer.runs(listed));
+            List<String> abandoned = new ArrayList<>(PostHookFinalizer.pendingRunUids(listed));
             api.list(BackupRun.class, namespace)
                     .filter(isInProgress)
                     .forEach(run -> abandoned.remove(run.getMetadata().getUid()));
@@ -128,7 +128,7 @@ public final class BackupHooks {
     }
 
     /** Runs the post hooks in another thread, so that canceling the run does not interrupt them. */
-    private List<Failed> runPost(Backup backup, String runUid) {
+    private List<FailedHook> runPost(Backup backup, String runUid) {
         try {
             return CompletableFuture.supplyAsync(() -> runAllPost(backup, runUid), Thread::startVirtualThread)
                     .join();
@@ -138,12 +138,12 @@ public final class BackupHooks {
     }
 
     /** Runs all post hooks even if some fail, and removes the finalizer unless a pod was unreachable. */
-    private List<Failed> runAllPost(Backup backup, String runUid) {
+    private List<FailedHook> runAllPost(Backup backup, String runUid) {
         String homeNamespace = backup.getMetadata().getNamespace();
-        List<Failed> failures = new ArrayList<>();
+        List<FailedHook> failures = new ArrayList<>();
         boolean done = true;
         for (Hook hook : hooks(backup, Backup.Hooks::post)) {
-            done &= runInAllPods(hook, homeNamespace, cause -> failures.add(new Failed(hook, cause)));
+            done &= runInAllPods(hook, homeNamespace, cause -> failures.add(new FailedHook(hook, cause)));
         }
         if (done) {
             new PostHookFinalizer(api, backup, runUid).remove();
@@ -155,7 +155,7 @@ public final class BackupHooks {
     private boolean runInAllPods(Hook hook, String homeNamespace, Consumer<HookRunner.Failure> failures) {
         List<Pod> pods = runner.pods(hook, homeNamespace);
         if (pods.isEmpty()) {
-            failures.accept(new HookRunner.Failure(HookRunner.noPod(hook, homeNamespace), false));
+            failures.accept(new HookRunner.Failure(HookRunner.noPodMessage(hook, homeNamespace), false));
         }
         boolean done = true;
         for (Pod pod : pods) {

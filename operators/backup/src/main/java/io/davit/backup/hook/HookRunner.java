@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class HookRunner {
 
     /** The reason of a hook's failure, which is permanent. */
-    public static final String FAILED = "HookFailed";
+    public static final String FAILURE_REASON = "HookFailed";
 
     /**
      * @param unreachable whether the connection to the container failed, so that the command may not have run
@@ -50,28 +50,28 @@ public final class HookRunner {
      * @return the failures, if the hook's policy is to continue
      * @throws BackupException at the first failure otherwise
      */
-    List<String> runInAll(Hook hook, String homeNamespace) {
+    List<String> runInAllPods(Hook hook, String homeNamespace) {
         List<String> warnings = new ArrayList<>();
         List<Pod> pods = pods(hook, homeNamespace).stream()
                 .filter(pod -> !pod.isMarkedForDeletion())
                 .toList();
         if (pods.isEmpty()) {
-            warnings.add(tolerate(hook, new Failure(noPod(hook, homeNamespace), false)));
+            warnings.add(applyErrorPolicy(hook, new Failure(noPodMessage(hook, homeNamespace), false)));
         }
         for (Pod pod : pods) {
-            run(hook, pod).ifPresent(failure -> warnings.add(tolerate(hook, failure)));
+            run(hook, pod).ifPresent(failure -> warnings.add(applyErrorPolicy(hook, failure)));
         }
         return warnings;
     }
 
-    static String noPod(Hook hook, String homeNamespace) {
+    static String noPodMessage(Hook hook, String homeNamespace) {
         return "hook %s: no pod in namespace %s with the labels %s is running"
                 .formatted(hook.name(), hook.namespaceOr(homeNamespace), LabelSelectors.format(hook.podSelector()));
     }
 
-    static String tolerate(Hook hook, Failure failure) {
+    static String applyErrorPolicy(Hook hook, Failure failure) {
         if (hook.onError() != Hook.OnError.Continue) {
-            throw new BackupException(failure.unreachable() ? Disruptions.REASON : FAILED, failure.message());
+            throw new BackupException(failure.unreachable() ? Disruptions.REASON : FAILURE_REASON, failure.message());
         }
         return failure.message();
     }
@@ -108,7 +108,7 @@ public final class HookRunner {
      */
     public Optional<String> run(Hook hook, PodContainer container) {
         return attempt(hook, container)
-                .map(failure -> failure.unreachable() ? tolerate(hook, failure) : failure.message());
+                .map(failure -> failure.unreachable() ? applyErrorPolicy(hook, failure) : failure.message());
     }
 
     private Optional<Failure> attempt(Hook hook, PodContainer container) {
@@ -116,7 +116,7 @@ public final class HookRunner {
         FutureTask<Boolean> command = new FutureTask<>(() -> {
             try (RunningCommand running = RunningCommand.start(client, container, hook.command(), false)) {
                 started.set(true);
-                running.await();
+                running.awaitSuccess();
                 return true;
             }
         });

@@ -37,7 +37,7 @@ final class PostHookFinalizer {
     }
 
     /** Returns the UIDs of the BackupRuns that owe the post hooks. */
-    static List<String> runs(Backup backup) {
+    static List<String> pendingRunUids(Backup backup) {
         return backup.getFinalizers().stream()
                 .filter(each -> each.startsWith(PREFIX))
                 .map(each -> each.substring(PREFIX.length()))
@@ -52,14 +52,15 @@ final class PostHookFinalizer {
                     .filter(each -> !each.isMarkedForDeletion())
                     .orElseThrow(() -> new Waiting("Missing", "the Backup was deleted before its hooks started"));
             if (current.hasFinalizer(name)
-                    || (runs(current).isEmpty()
-                            && set(current, Stream.concat(current.getFinalizers().stream(), Stream.of(name))))) {
+                    || (pendingRunUids(current).isEmpty()
+                            && trySetFinalizers(
+                                    current, Stream.concat(current.getFinalizers().stream(), Stream.of(name))))) {
                 return;
             }
             if (System.nanoTime() > end) {
                 throw new Waiting("HooksPending", "another run of the Backup has not run its post hooks yet");
             }
-            if (!runs(current).isEmpty()) {
+            if (!pendingRunUids(current).isEmpty()) {
                 progress.accept("waiting for the post hooks of another run");
                 backoff();
             }
@@ -71,7 +72,8 @@ final class PostHookFinalizer {
         do {
             current = current().filter(each -> each.hasFinalizer(name));
         } while (current.isPresent()
-                && !set(current.get(), current.get().getFinalizers().stream().filter(each -> !each.equals(name))));
+                && !trySetFinalizers(
+                        current.get(), current.get().getFinalizers().stream().filter(each -> !each.equals(name))));
     }
 
     private Optional<Backup> current() {
@@ -84,7 +86,7 @@ final class PostHookFinalizer {
     }
 
     /** Returns false if the Backup has changed since it was read. */
-    private boolean set(Backup read, Stream<String> finalizers) {
+    private boolean trySetFinalizers(Backup read, Stream<String> finalizers) {
         try {
             api.send(
                     "PATCH",

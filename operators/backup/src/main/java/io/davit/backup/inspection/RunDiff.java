@@ -73,8 +73,8 @@ public final class RunDiff {
         }
         boolean secret = object.get().resource().equals("secrets");
         var fields = FieldDiff.between(
-                ObjectJson.withoutBookkeeping(ObjectJson.read(old.path(), before.read(old))),
-                ObjectJson.withoutBookkeeping(ObjectJson.read(now.path(), after.read(now))),
+                ObjectJson.withoutServerMetadata(ObjectJson.read(old.path(), before.read(old))),
+                ObjectJson.withoutServerMetadata(ObjectJson.read(now.path(), after.read(now))),
                 secret);
         if (!fields.isEmpty()) {
             emit("~ ", now, ": " + String.join(", ", fields));

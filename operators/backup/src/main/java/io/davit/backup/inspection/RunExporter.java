@@ -58,7 +58,8 @@ public final class RunExporter {
                 if (object.isPresent()) {
                     Files.writeString(
                             file,
-                            yaml.asYaml(ObjectJson.withoutBookkeeping(ObjectJson.read(entry.path(), run.read(entry)))),
+                            yaml.asYaml(
+                                    ObjectJson.withoutServerMetadata(ObjectJson.read(entry.path(), run.read(entry)))),
                             StandardOpenOption
                                     .CREATE_NEW); // names that differ only in case collide on Windows and macOS
                 } else if (volume.isPresent()) {
@@ -79,7 +80,7 @@ public final class RunExporter {
     }
 
     private static void writeVolume(RunReader run, DataPath path, Path file, FileProblems damaged) throws IOException {
-        try (VolumeReader volume = run.open(path.storedIn(run.run()).orElseThrow());
+        try (VolumeReader volume = run.open(path.findStoredVolume(run.run()).orElseThrow());
                 InputStream archive = volume.openTar(
                         List.of(),
                         true,

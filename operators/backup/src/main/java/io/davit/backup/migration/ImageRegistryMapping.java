@@ -102,7 +102,7 @@ final class ImageRegistryMapping {
         return component.contains(".") || component.contains(":") || component.equals("localhost");
     }
 
-    List<String> unmatched() {
+    List<String> unmatchedRules() {
         return rules.stream()
                 .filter(rule -> !matched.contains(rule))
                 .map(Rule::key)

@@ -14,7 +14,7 @@ import java.util.Optional;
 /** Applies the mappings and patches of a Restore, and records which of them match an object. Thread-safe. */
 public final class Migration {
 
-    private final StorageClassMapping classes;
+    private final StorageClassMapping storageClasses;
     private final ImageRegistryMapping registries;
     private final List<ObjectPatch> patches = new ArrayList<>();
 
@@ -33,7 +33,7 @@ public final class Migration {
 
     /** @throws BackupException if a mapping or a patch is malformed */
     public Migration(Restore.Spec spec) {
-        classes = new StorageClassMapping(Objects.requireNonNullElse(spec.storageClassMapping(), Map.of()));
+        storageClasses = new StorageClassMapping(Objects.requireNonNullElse(spec.storageClassMapping(), Map.of()));
         registries = new ImageRegistryMapping(Objects.requireNonNullElse(spec.imageRegistryMapping(), Map.of()));
         for (RestorePatch patch : Objects.requireNonNullElse(spec.patches(), List.<RestorePatch>of())) {
             patches.add(new ObjectPatch("patches[%d]".formatted(patches.size()), patch));
@@ -52,12 +52,12 @@ public final class Migration {
      * @throws BackupException if a patch selects the object but does not apply to it
      */
     public Result apply(ObjectPath path, ObjectNode original) {
-        if ((classes.isEmpty() && registries.isEmpty() && patches.isEmpty())
+        if ((storageClasses.isEmpty() && registries.isEmpty() && patches.isEmpty())
                 || (namespaced && path.namespace() == null)) {
             return new Result(original, false, List.of());
         }
         ObjectNode mapped = original.deepCopy();
-        classes.apply(path.resource(), mapped);
+        storageClasses.apply(path.resource(), mapped);
         registries.apply(mapped);
         ObjectNode object = mapped;
         List<String> warnings = new ArrayList<>();
@@ -70,16 +70,18 @@ public final class Migration {
     }
 
     /** Maps the image of a pod that the restore itself starts. */
-    public String image(String image) {
+    public String mapImage(String image) {
         return registries.map(image);
     }
 
     /** Returns a warning for each mapping and patch that has not matched any object so far. */
     public List<String> unmatchedWarnings() {
         List<String> warnings = new ArrayList<>();
-        classes.unmatched().forEach(name -> warnings.add("storageClassMapping: %s matches nothing".formatted(name)));
-        registries
+        storageClasses
                 .unmatched()
+                .forEach(name -> warnings.add("storageClassMapping: %s matches nothing".formatted(name)));
+        registries
+                .unmatchedRules()
                 .forEach(name -> warnings.add("imageRegistryMapping: %s matches nothing".formatted(name)));
         patches.stream()
                 .filter(patch -> !patch.hasMatched())

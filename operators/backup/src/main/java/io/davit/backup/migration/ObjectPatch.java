@@ -30,7 +30,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class ObjectPatch {
 
-    private static final List<String> IDENTITY =
+    private static final List<String> IDENTITY_FIELDS =
             List.of("/apiVersion", "/kind", "/metadata/namespace", "/metadata/name", "/metadata/uid");
     private static final Set<String> OPERATIONS = Set.of("add", "remove", "replace", "move", "copy", "test");
 
@@ -149,7 +149,7 @@ final class ObjectPatch {
     }
 
     private void requireSameIdentity(ObjectNode before, ObjectNode after) {
-        for (String pointer : IDENTITY) {
+        for (String pointer : IDENTITY_FIELDS) {
             if (!before.at(pointer).equals(after.at(pointer))) {
                 throw failure("it must not change " + pointer.substring(1).replace('/', '.'));
             }

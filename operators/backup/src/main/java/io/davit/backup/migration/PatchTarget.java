@@ -52,15 +52,15 @@ final class PatchTarget {
                 && accepts(target.kind(), object.path("kind").asText())
                 && namespace.matches(Objects.requireNonNullElse(path.namespace(), ""))
                 && name.matches(path.name())
-                && labels.matches(strings(object.at("/metadata/labels")))
-                && annotations.matches(strings(object.at("/metadata/annotations")));
+                && labels.matches(toStringMap(object.at("/metadata/labels")))
+                && annotations.matches(toStringMap(object.at("/metadata/annotations")));
     }
 
     private static boolean accepts(@Nullable String desired, String value) {
         return desired == null || desired.equals(value);
     }
 
-    private static Map<String, String> strings(JsonNode map) {
+    private static Map<String, String> toStringMap(JsonNode map) {
         return map.propertyStream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, each -> each.getValue().asText()));

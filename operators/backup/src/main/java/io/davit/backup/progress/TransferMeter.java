@@ -21,9 +21,9 @@ public final class TransferMeter {
 
     private final InstantSource clock;
     private final Consumer<Transfer> listener;
-    private long done;
+    private long transferredBytes;
     private long initialBytes;
-    private long total;
+    private long totalBytes;
     private @Nullable Instant started;
     private Instant nextReport = Instant.MIN;
 
@@ -33,10 +33,10 @@ public final class TransferMeter {
     }
 
     /** Sets the expected number of bytes in total; zero if it is unknown. The rate is measured from the next byte. */
-    public synchronized void expect(long bytes) {
-        total = bytes;
+    public synchronized void setExpectedBytes(long bytes) {
+        totalBytes = bytes;
         started = null;
-        initialBytes = done;
+        initialBytes = transferredBytes;
     }
 
     /** Counts transferred bytes, and calls the listener if a report is due. */
@@ -45,7 +45,7 @@ public final class TransferMeter {
         if (started == null) {
             started = now;
         }
-        done += bytes;
+        transferredBytes += bytes;
         if (!now.isBefore(nextReport)) {
             nextReport = now.plus(INTERVAL);
             listener.accept(current());
@@ -53,23 +53,24 @@ public final class TransferMeter {
     }
 
     /** Returns a stream that counts the bytes read from it. */
-    public InputStream counting(InputStream data) {
-        return new TransferPosition(this::add).counting(data);
+    public InputStream countingStream(InputStream data) {
+        return new TransferPosition(this::add).countingStream(data);
     }
 
     /** Returns the progress so far. It has no estimate in the first two seconds, or once the total is exceeded. */
     public synchronized Transfer current() {
-        if (total == 0 || done > total) {
-            return new Transfer(done, null, null, null);
+        if (totalBytes == 0 || transferredBytes > totalBytes) {
+            return new Transfer(transferredBytes, null, null, null);
         }
         Instant now = clock.instant();
         Duration elapsed = started == null ? Duration.ZERO : Duration.between(started, now);
-        if (done == initialBytes || elapsed.compareTo(INTERVAL) < 0) {
-            return new Transfer(done, total, null, null);
+        if (transferredBytes == initialBytes || elapsed.compareTo(INTERVAL) < 0) {
+            return new Transfer(transferredBytes, totalBytes, null, null);
         }
-        double seconds = Math.ceil(elapsed.toMillis() / 1000.0 * (total - done) / (done - initialBytes));
+        double seconds = Math.ceil(
+                elapsed.toMillis() / 1000.0 * (totalBytes - transferredBytes) / (transferredBytes - initialBytes));
         Duration left = Duration.ofSeconds((long) Math.min(seconds, (double) MAX_ESTIMATE.toSeconds()));
-        return new Transfer(done, total, now.plus(left).truncatedTo(ChronoUnit.SECONDS), format(left));
+        return new Transfer(transferredBytes, totalBytes, now.plus(left).truncatedTo(ChronoUnit.SECONDS), format(left));
     }
 
     private static String format(Duration time) {

@@ -8,24 +8,24 @@ import java.util.function.LongConsumer;
 /** Follows how far one transfer has come. If it starts again, no byte is counted twice. */
 public final class TransferPosition implements LongConsumer {
 
-    private final LongConsumer advances;
-    private long furthest;
+    private final LongConsumer onAdvance;
+    private long maxPosition;
 
-    /** @param advances receives the number of additional bytes */
-    public TransferPosition(LongConsumer advances) {
-        this.advances = advances;
+    /** @param onAdvance receives the number of additional bytes */
+    public TransferPosition(LongConsumer onAdvance) {
+        this.onAdvance = onAdvance;
     }
 
     @Override
     public void accept(long position) {
-        if (position > furthest) {
-            advances.accept(position - furthest);
-            furthest = position;
+        if (position > maxPosition) {
+            onAdvance.accept(position - maxPosition);
+            maxPosition = position;
         }
     }
 
     /** Returns a stream that reports its position. */
-    public InputStream counting(InputStream data) {
+    public InputStream countingStream(InputStream data) {
         return new FilterInputStream(data) {
             private long position;
 

@@ -25,19 +25,19 @@ final class ClusterObjects {
     static final int CONFLICT = 409;
 
     private static final String JSON = "application/json";
-    private static final String MERGE = "application/merge-patch+json";
-    private static final String MANAGER = "fieldManager=davit-restore";
+    private static final String MERGE_PATCH = "application/merge-patch+json";
+    private static final String FIELD_MANAGER_QUERY = "fieldManager=davit-restore";
     private static final int MAX_POLLS = 300;
 
     private final ClusterClient api;
-    private final String dryRun;
-    private final Map<String, Boolean> versions = new ConcurrentHashMap<>();
+    private final String dryRunQuery;
+    private final Map<String, Boolean> servedVersions = new ConcurrentHashMap<>();
     private final Map<String, KubernetesClientException> unavailable = new ConcurrentHashMap<>();
     private volatile Map<String, ApiResource> servedResources = Map.of();
 
     ClusterObjects(ClusterClient api, boolean dryRun) {
         this.api = api;
-        this.dryRun = dryRun ? "&dryRun=All" : "";
+        this.dryRunQuery = dryRun ? "&dryRun=All" : "";
         discover();
     }
 
@@ -63,7 +63,7 @@ final class ClusterObjects {
     }
 
     private boolean hasVersion(String apiVersion) {
-        return versions.computeIfAbsent(apiVersion, any -> {
+        return servedVersions.computeIfAbsent(apiVersion, any -> {
             try {
                 api.readBytes((apiVersion.contains("/") ? "/apis/" : "/api/") + apiVersion);
                 return true;
@@ -120,7 +120,7 @@ final class ClusterObjects {
     }
 
     /** Returns whether the referenced owner is known to exist with the same UID. */
-    boolean isOwner(JsonNode reference, ObjectPath dependent) {
+    boolean ownerExists(JsonNode reference, ObjectPath dependent) {
         Optional<ObjectPath> owner = resource(
                         reference.path("apiVersion").asText(),
                         reference.path("kind").asText())
@@ -145,18 +145,18 @@ final class ClusterObjects {
         body.put("apiVersion", path.apiVersion());
         return api.send(
                 "POST",
-                path.listUrl() + "?" + MANAGER + dryRun,
+                path.listUrl() + "?" + FIELD_MANAGER_QUERY + dryRunQuery,
                 JSON,
                 ControllerRevisions.encode(body),
                 ObjectNode.class);
     }
 
     /** Creates the object as a dry run, and throws any rejection except a name conflict. */
-    void tryToCreate(ObjectPath object, ObjectNode body) {
+    void dryRunCreate(ObjectPath object, ObjectNode body) {
         ObjectPath path = servedPath(object);
         body.put("apiVersion", path.apiVersion());
         try {
-            api.send("POST", path.listUrl() + "?" + MANAGER + "&dryRun=All", JSON, body);
+            api.send("POST", path.listUrl() + "?" + FIELD_MANAGER_QUERY + "&dryRun=All", JSON, body);
         } catch (KubernetesClientException e) {
             if (e.getCode() != CONFLICT) {
                 throw e;
@@ -165,11 +165,11 @@ final class ClusterObjects {
     }
 
     ObjectNode replace(ObjectPath object, ObjectNode body) {
-        return replace(object, body, dryRun);
+        return replace(object, body, dryRunQuery);
     }
 
     /** Replaces the object as a dry run, and returns the result. */
-    ObjectNode tryToReplace(ObjectPath object, ObjectNode body) {
+    ObjectNode dryRunReplace(ObjectPath object, ObjectNode body) {
         return replace(object, body, "&dryRun=All");
     }
 
@@ -177,13 +177,17 @@ final class ClusterObjects {
         ObjectPath path = servedPath(object);
         body.put("apiVersion", path.apiVersion());
         return api.send(
-                "PUT", path.url() + "?" + MANAGER + options, JSON, ControllerRevisions.encode(body), ObjectNode.class);
+                "PUT",
+                path.url() + "?" + FIELD_MANAGER_QUERY + options,
+                JSON,
+                ControllerRevisions.encode(body),
+                ObjectNode.class);
     }
 
     /** @param subresource such as {@code /status}; empty for the object itself */
-    ObjectNode merge(ObjectPath object, String subresource, JsonNode patch) {
-        String url = servedPath(object).url() + subresource + "?" + MANAGER + dryRun;
-        return api.send("PATCH", url, MERGE, patch, ObjectNode.class);
+    ObjectNode mergePatch(ObjectPath object, String subresource, JsonNode patch) {
+        String url = servedPath(object).url() + subresource + "?" + FIELD_MANAGER_QUERY + dryRunQuery;
+        return api.send("PATCH", url, MERGE_PATCH, patch, ObjectNode.class);
     }
 
     /** Deletes the object, orphaning its dependents for its replacement, and waits for the deletion. */
@@ -196,13 +200,13 @@ final class ClusterObjects {
         options.put("propagationPolicy", propagationPolicy);
         options.putObject("preconditions").put("uid", uid);
         try {
-            api.send("DELETE", servedPath(object).url() + "?" + MANAGER + dryRun, JSON, options);
+            api.send("DELETE", servedPath(object).url() + "?" + FIELD_MANAGER_QUERY + dryRunQuery, JSON, options);
         } catch (KubernetesClientException e) {
             if (e.getCode() != NOT_FOUND && e.getCode() != CONFLICT) {
                 throw e;
             }
         }
-        if (dryRun.isEmpty()) {
+        if (dryRunQuery.isEmpty()) {
             awaitDeleted(object, uid);
         }
     }

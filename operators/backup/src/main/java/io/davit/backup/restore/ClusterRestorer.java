@@ -41,7 +41,7 @@ public final class ClusterRestorer {
     private final KubernetesClient client;
     private final ClusterClient api;
     private final DataMover mover;
-    private final int listed;
+    private final int maxListedChanges;
 
     /**
      * @param api a client for the same cluster as {@code client}
@@ -54,15 +54,15 @@ public final class ClusterRestorer {
         this(client, api, mover, RestoreProgress.MAX_LISTED);
     }
 
-    private ClusterRestorer(KubernetesClient client, ClusterClient api, DataMover mover, int listed) {
-        this.listed = listed;
+    private ClusterRestorer(KubernetesClient client, ClusterClient api, DataMover mover, int maxListedChanges) {
+        this.maxListedChanges = maxListedChanges;
         this.client = client;
         this.api = api;
         this.mover = mover;
     }
 
     /** Returns a restorer whose status lists every change, and so may be too large for the API server. */
-    public ClusterRestorer listingAllChanges() {
+    public ClusterRestorer withAllChangesListed() {
         return new ClusterRestorer(client, api, mover, Integer.MAX_VALUE);
     }
 
@@ -87,21 +87,21 @@ public final class ClusterRestorer {
         }
         Migration migration = new Migration(restore.getSpec());
         ClusterObjects cluster = new ClusterObjects(api, dryRun);
-        ObjectPreparer objectPreparer =
-                new ObjectPreparer(ForeignSchedules.suspended(run, api), restoreFilter, migration, cluster);
-        Map<String, Entry> data = data(run);
+        ObjectPreparer objectPreparer = new ObjectPreparer(
+                ForeignSchedules.withSchedulesSuspended(run, api), restoreFilter, migration, cluster);
+        Map<String, Entry> data = dataEntries(run);
 
-        RestoreProgress initialProgress = new RestoreProgress(name, 0, listed, progress);
+        RestoreProgress initialProgress = new RestoreProgress(name, 0, maxListedChanges, progress);
         initialProgress.beginStep("comparing the backup with the cluster");
         RestorePlan plan = new RestorePlan(restoreFilter, cluster, objectPreparer);
-        List<PlannedAction> planned = plan.all(run);
-        if (!dryRun && awaitLeavingNamespaces(planned, cluster, initialProgress)) {
-            planned = plan.all(run);
+        List<PlannedAction> planned = plan.planAll(run);
+        if (!dryRun && awaitTerminatingNamespaces(planned, cluster, initialProgress)) {
+            planned = plan.planAll(run);
         }
         List<DataPath> paths = selectData(data.keySet(), planned, restoreFilter);
         UnmatchedFilters.requireObjects(restoreFilter, planned, paths);
-        hooks.requireRunnable(targets(planned, paths, restoreFilter));
-        RestoreProgress restoreProgress = new RestoreProgress(name, planned.size(), listed, progress);
+        hooks.requireRunnable(targetNamespaces(planned, paths, restoreFilter));
+        RestoreProgress restoreProgress = new RestoreProgress(name, planned.size(), maxListedChanges, progress);
         MissingResources.of(run.run())
                 .forEach(missing ->
                         restoreProgress.warn("the backup is partial, without %s: %s; an earlier run may have them"
@@ -114,7 +114,7 @@ public final class ClusterRestorer {
         new WriteAccessCheck(client).require(planned);
 
         OwnerReferenceMapper owners = new OwnerReferenceMapper(
-                planned.stream().map(PlannedAction::uid).collect(Collectors.toSet()), cluster::isOwner);
+                planned.stream().map(PlannedAction::uid).collect(Collectors.toSet()), cluster::ownerExists);
 
         String uid = Objects.requireNonNullElseGet(
                 restore.getMetadata().getUid(), () -> UUID.randomUUID().toString());
@@ -142,7 +142,7 @@ public final class ClusterRestorer {
                 dryRun);
         RestorableVolumes volumes = RestorableVolumes.of(paths, applications::snapshotSize, name, uid);
         planned = planned.stream()
-                .map(each -> volumes.withoutReplaced(each, objectPreparer))
+                .map(each -> volumes.omitReplacedPv(each, objectPreparer))
                 .toList();
         VolumeBinding binding = new VolumeBinding(cluster, volumes, planned, restoreProgress);
         ObjectWriter writer =
@@ -154,8 +154,8 @@ public final class ClusterRestorer {
                 restoreProgress,
                 transfer,
                 dryRun,
-                object -> applications.blocker(object, () -> objectPreparer.read(object.entry()), paths));
-        restoreExecutor.all(() -> applications.restoreVolumes(paths, restore));
+                object -> applications.blockingReason(object, () -> objectPreparer.read(object.entry()), paths));
+        restoreExecutor.restoreAll(() -> applications.restoreVolumes(paths, restore));
         applications.awaitForeignSnapshots(paths);
         applications.restoreCommands(paths, restore);
         transfer.end();
@@ -163,7 +163,8 @@ public final class ClusterRestorer {
     }
 
     /** Returns the namespaces that objects or data are restored into. */
-    private static Set<String> targets(List<PlannedAction> planned, List<DataPath> data, RestoreFilter restoreFilter) {
+    private static Set<String> targetNamespaces(
+            List<PlannedAction> planned, List<DataPath> data, RestoreFilter restoreFilter) {
         return Stream.concat(
                         planned.stream().map(each -> RestoreFilter.namespaceOf(each.from())),
                         data.stream().map(DataPath::namespace))
@@ -182,7 +183,7 @@ public final class ClusterRestorer {
     }
 
     /** Returns the entries that are not API objects. */
-    private static Map<String, Entry> data(RunReader run) {
+    private static Map<String, Entry> dataEntries(RunReader run) {
         try (var entries = run.entries()) {
             return entries.filter(entry -> !entry.path().startsWith(ObjectPath.ROOT))
                     .collect(Collectors.toMap(Entry::path, Function.identity()));
@@ -202,7 +203,7 @@ public final class ClusterRestorer {
     }
 
     /** Waits for terminating namespaces to be deleted, because nothing can be created in them. */
-    private static boolean awaitLeavingNamespaces(
+    private static boolean awaitTerminatingNamespaces(
             List<PlannedAction> planned, ClusterObjects cluster, RestoreProgress restoreProgress) {
         boolean waited = false;
         for (PlannedAction each : planned) {

@@ -56,7 +56,7 @@ final class DataMoverPlacement {
         this.consumers = consumers;
     }
 
-    void place(PodSpec mover, DataPath volume, PersistentVolumeClaim claim) {
+    void applyConstraints(PodSpec mover, DataPath volume, PersistentVolumeClaim claim) {
         JsonNode workload = consumers.of(volume.namespace(), volume.name()).orElse(null);
         if (workload == null) {
             return;
@@ -64,9 +64,9 @@ final class DataMoverPlacement {
         PodSpec spec = template(workload).getSpec();
         PodPlacement.copyTolerations(mover, spec);
 
-        PodPlacement.select(mover, spec.getNodeSelector());
+        PodPlacement.addNodeSelector(mover, spec.getNodeSelector());
         Affinity affinity = PodPlacement.affinity(spec);
-        PodPlacement.add(mover, affinity.getNodeAffinity());
+        PodPlacement.addNodeAffinity(mover, affinity.getNodeAffinity());
         if (VolumeBinding.isBound(claim)) {
             return;
         }
@@ -95,7 +95,9 @@ final class DataMoverPlacement {
         Optional.ofNullable(affinity.getPodAffinity()).ifPresent(terms -> addAffinity(mover, terms, peers));
         spec.getTopologySpreadConstraints()
                 .forEach(each -> spread(
-                        mover, each.getTopologyKey(), domains(peers, each.getLabelSelector(), each.getTopologyKey())));
+                        mover,
+                        each.getTopologyKey(),
+                        peersByDomain(peers, each.getLabelSelector(), each.getTopologyKey())));
     }
 
     /** Returns false for a PVC that would keep the data mover pending. */
@@ -111,23 +113,25 @@ final class DataMoverPlacement {
                             .isEmpty();
         }
         boolean lacksSnapshot = claim.getSpec().getDataSource() != null
-                && claim.getMetadata().getAnnotations().containsKey(ServerPopulatedFields.AWAITS_FILES);
+                && claim.getMetadata().getAnnotations().containsKey(ServerPopulatedFields.AWAITS_FILES_ANNOTATION);
         return claim.getSpec().getVolumeName() == null && !lacksSnapshot;
     }
 
     /** The scheduler avoids the pods that exist. Node affinity avoids those that will be restored. */
     private static void addAntiAffinity(PodSpec mover, PodAntiAffinity terms, Set<Peer> peers) {
         for (PodAffinityTerm term : terms.getRequiredDuringSchedulingIgnoredDuringExecution()) {
-            Set<String> used = domains(peers, term.getLabelSelector(), term.getTopologyKey())
+            Set<String> used = peersByDomain(peers, term.getLabelSelector(), term.getTopologyKey())
                     .keySet();
             if (!used.isEmpty()) {
-                PodPlacement.require(mover, List.of(PodPlacement.term(term.getTopologyKey(), "NotIn", used)));
+                PodPlacement.addRequiredTerms(mover, List.of(PodPlacement.term(term.getTopologyKey(), "NotIn", used)));
             }
         }
         terms.getPreferredDuringSchedulingIgnoredDuringExecution().stream()
                 .map(WeightedPodAffinityTerm::getPodAffinityTerm)
                 .forEach(term -> spread(
-                        mover, term.getTopologyKey(), domains(peers, term.getLabelSelector(), term.getTopologyKey())));
+                        mover,
+                        term.getTopologyKey(),
+                        peersByDomain(peers, term.getLabelSelector(), term.getTopologyKey())));
         PodPlacement.affinity(mover).setPodAntiAffinity(terms);
     }
 
@@ -137,10 +141,10 @@ final class DataMoverPlacement {
         for (PodAffinityTerm term : terms.getRequiredDuringSchedulingIgnoredDuringExecution()) {
             preferred.addToPreferredDuringSchedulingIgnoredDuringExecution(
                     new WeightedPodAffinityTerm(term, PodPlacement.MAX_WEIGHT));
-            Set<String> used = domains(peers, term.getLabelSelector(), term.getTopologyKey())
+            Set<String> used = peersByDomain(peers, term.getLabelSelector(), term.getTopologyKey())
                     .keySet();
             if (!used.isEmpty()) {
-                PodPlacement.require(mover, List.of(PodPlacement.term(term.getTopologyKey(), "In", used)));
+                PodPlacement.addRequiredTerms(mover, List.of(PodPlacement.term(term.getTopologyKey(), "In", used)));
             }
         }
         PodPlacement.affinity(mover).setPodAffinity(preferred.build());
@@ -149,7 +153,7 @@ final class DataMoverPlacement {
     /** Prefers the domains without a peer, and then those with the fewest. */
     private static void spread(PodSpec mover, String key, Map<String, Long> peers) {
         for (long count : new TreeSet<>(peers.values())) {
-            PodPlacement.prefer(
+            PodPlacement.addPreferredTerm(
                     mover,
                     PodPlacement.term(
                             key,
@@ -162,7 +166,7 @@ final class DataMoverPlacement {
     }
 
     /** Counts the selected peers in each domain of a topology key. */
-    private static Map<String, Long> domains(Set<Peer> peers, @Nullable LabelSelector selector, String key) {
+    private static Map<String, Long> peersByDomain(Set<Peer> peers, @Nullable LabelSelector selector, String key) {
         return peers.stream()
                 .filter(peer -> selector != null && LabelSelectors.matches(selector, peer.labels()))
                 .flatMap(peer -> Stream.ofNullable(peer.nodeLabels().get(key)))
@@ -172,7 +176,8 @@ final class DataMoverPlacement {
     private Optional<Peer> peer(String backedUpNamespace, PersistentVolumeClaim claim) {
         String name = claim.getMetadata().getName();
         // A pod that is running may have moved since, and the scheduler knows where it is.
-        return Optional.ofNullable(claim.getMetadata().getAnnotations().get(ServerPopulatedFields.RESTORED_ON))
+        return Optional.ofNullable(
+                        claim.getMetadata().getAnnotations().get(ServerPopulatedFields.RESTORED_ON_ANNOTATION))
                 .filter(_ -> pods.findPodUsing(claim.getMetadata().getNamespace(), name)
                         .isEmpty())
                 .flatMap(node -> consumers
@@ -185,7 +190,7 @@ final class DataMoverPlacement {
 
     /** A CLI user may have permissions in only one namespace. */
     private Map<String, String> labelsOf(String node) {
-        boolean allowed = access.has(new ResourceAttributesBuilder()
+        boolean allowed = access.isAllowed(new ResourceAttributesBuilder()
                 .withVerb("get")
                 .withGroup("")
                 .withResource("nodes")

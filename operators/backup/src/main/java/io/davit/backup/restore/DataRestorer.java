@@ -118,7 +118,7 @@ final class DataRestorer {
      *
      * @param content reads the object from the run
      */
-    Optional<String> blocker(PlannedAction object, Supplier<JsonNode> content, List<DataPath> data) {
+    Optional<String> blockingReason(PlannedAction object, Supplier<JsonNode> content, List<DataPath> data) {
         String namespace = object.to().namespace();
         if (namespace == null
                 || !Set.of(Action.CREATE, Action.UPDATE, Action.RECREATE).contains(object.action())) {
@@ -265,15 +265,15 @@ final class DataRestorer {
             }
             return;
         }
-        boolean awaits = awaitsFiles(claim);
+        boolean awaits = isAwaitingFiles(claim);
         if (!awaits) {
             incomplete.remove(path);
-            if (uid.equals(claim.getMetadata().getAnnotations().get(ServerPopulatedFields.RESTORED_BY))) {
+            if (uid.equals(claim.getMetadata().getAnnotations().get(ServerPopulatedFields.RESTORED_BY_ANNOTATION))) {
                 restoreProgress.add(path.toString(), Outcome.Restored, "");
                 return;
             }
         }
-        boolean replace = restoreFilter.policyOfData(path.kind()) == ConflictPolicy.Recreate;
+        boolean replace = restoreFilter.dataConflictPolicy(path.kind()) == ConflictPolicy.Recreate;
         if (!awaits && !replace) {
             restoreProgress.add(
                     path.toString(),
@@ -305,9 +305,10 @@ final class DataRestorer {
      * Returns whether the PVC was created for the files of this run. If another run failed to fill it, pods may have
      * written to it since.
      */
-    private boolean awaitsFiles(PersistentVolumeClaim claim) {
+    private boolean isAwaitingFiles(PersistentVolumeClaim claim) {
         Map<String, String> annotations = claim.getMetadata().getAnnotations();
-        return annotations != null && run.run().id().name().equals(annotations.get(ServerPopulatedFields.AWAITS_FILES));
+        return annotations != null
+                && run.run().id().name().equals(annotations.get(ServerPopulatedFields.AWAITS_FILES_ANNOTATION));
     }
 
     private void restoreSnapshot(DataPath path, PersistentVolumeClaim claim, boolean empty) throws IOException {
@@ -335,7 +336,7 @@ final class DataRestorer {
                 : new VolumeArchive(Tar.OTHER, requested, null, List.of());
         String image = pods.mover().imageFor(requested, archive.image());
         if (!image.equals(pods.mover().image())) {
-            image = migration.image(image);
+            image = migration.mapImage(image);
         }
         FileSource source = source(path);
         if (replace) {
@@ -345,12 +346,12 @@ final class DataRestorer {
         archive.warnings().forEach(warning -> warnings.add("in the backup, " + warning));
         Pod desired = HelperPodSpecs.withVolume(namespace, image, path.name(), false, null);
         pods.deleteLeftovers(namespace);
-        placement.place(desired.getSpec(), path, claim);
+        placement.applyConstraints(desired.getSpec(), path, claim);
         HelperPod mover = claim.getSpec().getVolumeName() == null
                 ? pods.startFirstConsumer(desired, archive.user(), TIMEOUT)
                 : pods.start(desired, archive.user(), TIMEOUT);
         try (VolumeFiles files = new VolumeFiles(client, mover)) {
-            Tar tar = files.tar();
+            Tar tar = files.detectTar();
             if (source instanceof FileSource.Archive && archive.tar() == Tar.GNU && tar != Tar.GNU) {
                 throw new IOException(
                         "GNU tar wrote the archive, and image %s has another tar, which would corrupt sparse files: use Davit's data mover image"
@@ -373,7 +374,7 @@ final class DataRestorer {
     }
 
     private FileSource source(DataPath path) throws IOException {
-        Optional<StoredVolume> stored = path.storedIn(run.run());
+        Optional<StoredVolume> stored = path.findStoredVolume(run.run());
         if (stored.isPresent()) {
             return sources.computeIfAbsent(
                     path,
@@ -389,7 +390,9 @@ final class DataRestorer {
                 namespace,
                 claim,
                 ObjectJson.object()
-                        .put(ServerPopulatedFields.AWAITS_FILES, run.run().id().name()));
+                        .put(
+                                ServerPopulatedFields.AWAITS_FILES_ANNOTATION,
+                                run.run().id().name()));
     }
 
     private void markRestored(String namespace, String claim, @Nullable String node) {
@@ -397,9 +400,9 @@ final class DataRestorer {
                 namespace,
                 claim,
                 ObjectJson.object()
-                        .putNull(ServerPopulatedFields.AWAITS_FILES)
-                        .put(ServerPopulatedFields.RESTORED_BY, uid)
-                        .put(ServerPopulatedFields.RESTORED_ON, node));
+                        .putNull(ServerPopulatedFields.AWAITS_FILES_ANNOTATION)
+                        .put(ServerPopulatedFields.RESTORED_BY_ANNOTATION, uid)
+                        .put(ServerPopulatedFields.RESTORED_ON_ANNOTATION, node));
     }
 
     private void annotate(String namespace, String claim, ObjectNode annotations) {
@@ -407,14 +410,14 @@ final class DataRestorer {
         patch.withObject("/metadata").set("annotations", annotations);
         api.send(
                 "PATCH",
-                new ObjectPath("", "v1", VolumeBinding.CLAIMS, namespace, claim).url(),
+                new ObjectPath("", "v1", VolumeBinding.PVCS, namespace, claim).url(),
                 "application/merge-patch+json",
                 patch);
     }
 
     /** Returns the size of the volume's snapshot; empty if its files were backed up. */
     Optional<Quantity> snapshotSize(DataPath path) {
-        return isSnapshot(path) ? Optional.of(snapshots.size(snapshot(path))) : Optional.empty();
+        return isSnapshot(path) ? Optional.of(snapshots.restoreSize(snapshot(path))) : Optional.empty();
     }
 
     private boolean isSnapshot(DataPath path) {
@@ -433,7 +436,7 @@ final class DataRestorer {
             restoreProgress.add(path.toString(), Outcome.Skipped, "its Backup has no restore command");
             return;
         }
-        ConflictPolicy policy = restoreFilter.policyOfData(path.kind());
+        ConflictPolicy policy = restoreFilter.dataConflictPolicy(path.kind());
         boolean overwrite = policy == ConflictPolicy.Update || policy == ConflictPolicy.Recreate;
         if (descriptor.podSelector() == null && !overwrite) {
             skip(path, "live data would be overwritten");
@@ -441,7 +444,7 @@ final class DataRestorer {
             restoreProgress.add(
                     path.toString(), Outcome.Restored, overwrite ? "" : "only if its pod is created after the Restore");
         } else if (descriptor.podSelector() != null) {
-            Pod pod = pods.ready(namespace, descriptor.podSelector(), TIMEOUT);
+            Pod pod = pods.awaitReadyPod(namespace, descriptor.podSelector(), TIMEOUT);
             if (!overwrite
                     && Instant.parse(pod.getMetadata().getCreationTimestamp()).isBefore(startTime)) {
                 skip(path, "its pod existed before the restore");
@@ -452,7 +455,7 @@ final class DataRestorer {
         } else {
             Pod desired = HelperPodSpecs.withImage(
                     namespace,
-                    migration.image(Objects.requireNonNull(descriptor.image())),
+                    migration.mapImage(Objects.requireNonNull(descriptor.image())),
                     Objects.requireNonNullElse(descriptor.env(), List.of()));
             try (HelperPod pod = pods.start(desired, PodUser.NOBODY, TIMEOUT)) {
                 streamToCommand(pod.container(), command, path);
@@ -469,7 +472,7 @@ final class DataRestorer {
     }
 
     private <T> T readDescriptor(DataPath path, Class<T> type) {
-        Entry entry = entry(path.description());
+        Entry entry = entry(path.descriptor());
         return api.fromTree(ObjectJson.read(entry.path(), run.read(entry)), type);
     }
 
@@ -487,7 +490,7 @@ final class DataRestorer {
             restoreProgress.warn("%s: %s has no sh, so the input may be truncated; use an image with a shell"
                     .formatted(path, container));
         }
-        try (InputStream data = transfer.counting(run.open(entry(path.data())));
+        try (InputStream data = transfer.countingStream(run.open(entry(path.data())));
                 RunningCommand running = hasShell
                         ? AcknowledgedCommand.startWithInput(client, container, command)
                         : RunningCommand.start(client, container, command, true)) {

@@ -42,7 +42,7 @@ sealed interface FileSource {
 
         @Override
         public List<String> writeTo(VolumeFiles files, Tar tar) throws IOException {
-            try (InputStream content = position.counting(run.open(data))) {
+            try (InputStream content = position.countingStream(run.open(data))) {
                 List<String> warnings = files.extract(tar, content);
                 if (truncated) {
                     throw new IOException("its archive is truncated, so files are missing");
@@ -75,7 +75,7 @@ sealed interface FileSource {
                         transfer,
                         () -> Optional.of(volume.view()),
                         (restic, session) -> restic.restore(session, volume, position));
-                return result.isPresent() ? files.explain(result.get().warnings()) : stream(volume, files, tar);
+                return result.isPresent() ? files.withLikelyCause(result.get().warnings()) : stream(volume, files, tar);
             }
         }
 
@@ -87,7 +87,7 @@ sealed interface FileSource {
                     tar == Tar.GNU,
                     (file, cause) ->
                             damaged.add(FileProblems.NOT_RESTORED, file, String.valueOf(cause.getMessage())))) {
-                warnings.addAll(files.extract(tar, position.counting(content)));
+                warnings.addAll(files.extract(tar, position.countingStream(content)));
             }
             damaged.requireNone();
             if (tar != Tar.GNU) {

@@ -6,9 +6,10 @@ import java.util.Set;
 /** Identifies finished and terminating objects, which would run again if they were restored. */
 final class FinishedObjects {
 
-    private static final Set<String> PHASES = Set.of("Succeeded", "Failed");
-    private static final Set<String> OUTCOMES = Set.of("Complete", "Failed", "SuccessCriteriaMet", "FailureTarget");
-    private static final String RAN = "it had finished, and would run again";
+    private static final Set<String> TERMINAL_PHASES = Set.of("Succeeded", "Failed");
+    private static final Set<String> TERMINAL_CONDITIONS =
+            Set.of("Complete", "Failed", "SuccessCriteriaMet", "FailureTarget");
+    private static final String FINISHED_REASON = "it had finished, and would run again";
 
     /** The sources of snapshots that are taken when their object is created. */
     private static final Set<String> LIVE_SOURCES =
@@ -28,15 +29,15 @@ final class FinishedObjects {
                         yield "its Job recreates it";
                     }
                 }
-                boolean finished =
-                        PHASES.contains(copy.path("status").path("phase").asText());
-                yield finished ? RAN : "";
+                boolean finished = TERMINAL_PHASES.contains(
+                        copy.path("status").path("phase").asText());
+                yield finished ? FINISHED_REASON : "";
             }
             case "jobs.batch" -> {
                 for (JsonNode condition : copy.path("status").path("conditions")) {
-                    if (OUTCOMES.contains(condition.path("type").asText())
+                    if (TERMINAL_CONDITIONS.contains(condition.path("type").asText())
                             && condition.path("status").asText().equals("True")) {
-                        yield RAN;
+                        yield FINISHED_REASON;
                     }
                 }
                 yield "";
@@ -55,16 +56,16 @@ final class FinishedObjects {
                         ? "it would take a new snapshot under the old name"
                         : "";
             case "storedruns.davit.io" -> "the operator lists the runs of its location";
-            case "pipelineruns.tekton.dev", "taskruns.tekton.dev" -> ifSet(copy, "completionTime");
-            case "backups.velero.io", "restores.velero.io" -> ifSet(copy, "completionTimestamp");
-            case "workflows.argoproj.io" -> ifSet(copy, "finishedAt");
+            case "pipelineruns.tekton.dev", "taskruns.tekton.dev" -> skipReasonIfSet(copy, "completionTime");
+            case "backups.velero.io", "restores.velero.io" -> skipReasonIfSet(copy, "completionTimestamp");
+            case "workflows.argoproj.io" -> skipReasonIfSet(copy, "finishedAt");
             case "persistentvolumes" ->
                 VolumeBinding.isReleased(copy) && !VolumeBinding.isRetained(copy) ? "it was being reclaimed" : "";
             default -> "";
         };
     }
 
-    private static String ifSet(JsonNode copy, String statusField) {
-        return copy.path("status").hasNonNull(statusField) ? RAN : "";
+    private static String skipReasonIfSet(JsonNode copy, String statusField) {
+        return copy.path("status").hasNonNull(statusField) ? FINISHED_REASON : "";
     }
 }

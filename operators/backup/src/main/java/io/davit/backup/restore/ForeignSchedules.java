@@ -35,9 +35,9 @@ final class ForeignSchedules implements RunReader {
     }
 
     /** Wraps the run, unless it has no schedules or is known to come from this cluster. */
-    static RunReader suspended(RunReader run, ClusterClient api) {
+    static RunReader withSchedulesSuspended(RunReader run, ClusterClient api) {
         try (Stream<Entry> entries = run.entries()) {
-            return entries.anyMatch(ForeignSchedules::isSchedule) && !isOfThisCluster(run, api)
+            return entries.anyMatch(ForeignSchedules::isSchedule) && !isFromThisCluster(run, api)
                     ? new ForeignSchedules(run)
                     : run;
         }
@@ -47,7 +47,7 @@ final class ForeignSchedules implements RunReader {
      * Returns whether the run comes from this cluster. If it records no cluster, a namespace with an unchanged UID is
      * proof.
      */
-    private static boolean isOfThisCluster(RunReader run, ClusterClient api) {
+    private static boolean isFromThisCluster(RunReader run, ClusterClient api) {
         try (Stream<Entry> entries = run.entries()) {
             return run.run()
                     .cluster()

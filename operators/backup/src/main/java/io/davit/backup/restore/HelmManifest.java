@@ -26,33 +26,33 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
  * those in namespaces that are not mapped. All other text is unchanged.
  *
  * @param resources finds a resource by {@code apiVersion} and {@code kind}
- * @param removed receives the kind and name of each removed object
+ * @param onRemoved receives the kind and name of each removed object
  */
 record HelmManifest(
         NamespaceMapping mapping,
         BiFunction<String, String, Optional<ApiResource>> resources,
-        Consumer<String> removed) {
+        Consumer<String> onRemoved) {
 
     private static final String NAMESPACE = "namespace";
 
     String mapManifest(String manifest) {
-        return Stream.of(manifest.split("(?m)^(?=---)")).map(this::document).collect(Collectors.joining());
+        return Stream.of(manifest.split("(?m)^(?=---)")).map(this::mapDocument).collect(Collectors.joining());
     }
 
-    private String document(String yaml) {
+    private String mapDocument(String yaml) {
         Optional<Node> root;
         try {
             root = new Compose(LoadSettings.builder().build()).composeString(YamlTabs.toSpaces(yaml));
         } catch (YamlEngineException e) {
-            removed.accept("a document that cannot be parsed");
+            onRemoved.accept("a document that cannot be parsed");
             return "";
         }
         if (!(root.orElse(null) instanceof MappingNode object)) {
             return yaml;
         }
         Node metadata = field(object, "metadata").orElse(object);
-        if (!moves(object, metadata)) {
-            removed.accept(text(object, "kind") + " " + text(metadata, "name"));
+        if (!isInMappedNamespace(object, metadata)) {
+            onRemoved.accept(text(object, "kind") + " " + text(metadata, "name"));
             return "";
         }
         Map<ScalarNode, String> edits =
@@ -62,7 +62,7 @@ record HelmManifest(
                 && field(object, "subjects").orElse(null) instanceof SequenceNode subjects) {
             for (Node subject : subjects.getValue()) {
                 edit(subject, NAMESPACE, mapping::target, edits);
-                edit(subject, "name", mapping::subject, edits);
+                edit(subject, "name", mapping::mapSubject, edits);
             }
         }
         StringBuilder result = new StringBuilder(yaml);
@@ -74,14 +74,14 @@ record HelmManifest(
     }
 
     /** Returns whether the object is certain to be in a mapped namespace. A YAML merge key could hide its namespace. */
-    private boolean moves(Node object, Node metadata) {
+    private boolean isInMappedNamespace(Node object, Node metadata) {
         Optional<Boolean> namespaced = resources
                 .apply(text(object, "apiVersion"), text(object, "kind"))
                 .map(ApiResource::namespaced);
         String namespace = text(metadata, NAMESPACE);
         return namespace.isEmpty()
                 ? namespaced.orElse(false) && field(metadata, "<<").isEmpty()
-                : namespaced.orElse(true) && mapping.moves(namespace);
+                : namespaced.orElse(true) && mapping.isMapped(namespace);
     }
 
     private static void edit(Node parent, String name, UnaryOperator<String> change, Map<ScalarNode, String> edits) {

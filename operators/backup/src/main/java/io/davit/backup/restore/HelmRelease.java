@@ -28,7 +28,7 @@ final class HelmRelease {
 
     private HelmRelease() {}
 
-    static boolean isRecord(String resource, JsonNode object) {
+    static boolean isReleaseRecord(String resource, JsonNode object) {
         return (resource.equals("secrets") || resource.equals("configmaps"))
                 && object.at("/metadata/name").asText().startsWith("sh.helm.release.v1.")
                 && object.path("data").has(RELEASE);

@@ -12,15 +12,15 @@ import java.util.function.Supplier;
 final class InFlightBytes {
 
     private static final int LIMIT = Math.clamp(Runtime.getRuntime().maxMemory() / 128, 1 << 20, 64 << 20);
-    private static final Semaphore FREE = new Semaphore(LIMIT, true);
+    private static final Semaphore PERMITS = new Semaphore(LIMIT, true);
 
     private InFlightBytes() {}
 
     /** Runs the work once there is capacity for the object. Calls must not be nested. */
-    static <T> T with(Entry object, Supplier<T> work) {
+    static <T> T withPermits(Entry object, Supplier<T> work) {
         int size = Math.clamp(object.size(), 1, LIMIT);
         try {
-            FREE.acquire(size);
+            PERMITS.acquire(size);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new BackupException("Interrupted", "interrupted before " + object.path() + " was restored", e);
@@ -28,7 +28,7 @@ final class InFlightBytes {
         try {
             return work.get();
         } finally {
-            FREE.release(size);
+            PERMITS.release(size);
         }
     }
 }

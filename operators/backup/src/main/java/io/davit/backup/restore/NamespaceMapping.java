@@ -27,13 +27,14 @@ record NamespaceMapping(Map<String, String> targets) {
     private static final List<String> SUBJECT_PREFIXES = List.of("system:serviceaccount:", "system:serviceaccounts:");
 
     /** Labels and annotations whose value is a namespace. */
-    private static final List<String> KEYS = List.of(NAME_LABEL, "meta.helm.sh/release-namespace");
+    private static final List<String> NAMESPACE_VALUED_KEYS = List.of(NAME_LABEL, "meta.helm.sh/release-namespace");
 
     /** The prefixes of the labels with the namespace and name of the Flux object that manages an object. */
-    private static final List<String> FLUX = List.of("helm.toolkit.fluxcd.io/", "kustomize.toolkit.fluxcd.io/");
+    private static final List<String> FLUX_LABEL_PREFIXES =
+            List.of("helm.toolkit.fluxcd.io/", "kustomize.toolkit.fluxcd.io/");
 
     /** Labels and annotations for which Argo CD, ApplySets, Config Sync and Fleet would prune a copy that is not in Git. */
-    private static final List<String> TRACKING = List.of(
+    private static final List<String> TRACKING_KEYS = List.of(
             "argocd.argoproj.io/tracking-id",
             "argocd.argoproj.io/instance",
             "argocd.argoproj.io/installation-id",
@@ -49,12 +50,12 @@ record NamespaceMapping(Map<String, String> targets) {
         return targets.getOrDefault(namespace, namespace);
     }
 
-    boolean moves(String namespace) {
+    boolean isMapped(String namespace) {
         return !target(namespace).equals(namespace);
     }
 
     /** Maps the user name of a service account, or the group of all service accounts in a namespace. */
-    String subject(String name) {
+    String mapSubject(String name) {
         for (String prefix : SUBJECT_PREFIXES) {
             if (name.startsWith(prefix)) {
                 int colon = name.indexOf(':', prefix.length());
@@ -84,17 +85,17 @@ record NamespaceMapping(Map<String, String> targets) {
     private void applyToFields(String resource, ObjectNode object) {
         JsonNode metadata = object.path("metadata");
         map(metadata, resource.equals("namespaces") ? "name" : NAMESPACE);
-        for (String key : KEYS) {
+        for (String key : NAMESPACE_VALUED_KEYS) {
             map(metadata.path("labels"), key);
             map(metadata.path("annotations"), key);
         }
-        untrack(metadata, "labels");
-        untrack(metadata, "annotations");
+        removeTrackingKeys(metadata, "labels");
+        removeTrackingKeys(metadata, "annotations");
         if (resource.equals("rolebindings.rbac.authorization.k8s.io")) {
             for (JsonNode each : object.path("subjects")) {
                 map(each, NAMESPACE);
                 if (each instanceof ObjectNode subject) {
-                    subject.put("name", subject(subject.path("name").asText()));
+                    subject.put("name", mapSubject(subject.path("name").asText()));
                 }
             }
         }
@@ -104,12 +105,12 @@ record NamespaceMapping(Map<String, String> targets) {
         map(object.path("spec").path("claimRef"), NAMESPACE);
     }
 
-    private void untrack(JsonNode metadata, String field) {
+    private void removeTrackingKeys(JsonNode metadata, String field) {
         if (metadata.path(field) instanceof ObjectNode values) {
-            values.remove(TRACKING);
-            for (String prefix : FLUX) {
+            values.remove(TRACKING_KEYS);
+            for (String prefix : FLUX_LABEL_PREFIXES) {
                 // A Flux object that is copied too manages the copy.
-                if (moves(values.path(prefix + NAMESPACE).asText())) {
+                if (isMapped(values.path(prefix + NAMESPACE).asText())) {
                     map(values, prefix + NAMESPACE);
                 } else {
                     values.remove(List.of(prefix + NAMESPACE, prefix + "name"));
@@ -147,7 +148,7 @@ record NamespaceMapping(Map<String, String> targets) {
         List<String> found = new ArrayList<>();
         object.properties().stream()
                 .filter(field -> !field.getKey().equals("metadata"))
-                .forEach(field -> search(
+                .forEach(field -> collectReferences(
                         field.getKey(),
                         field.getValue(),
                         resource.equals("secrets") && field.getKey().equals("data"),
@@ -155,26 +156,27 @@ record NamespaceMapping(Map<String, String> targets) {
         return found;
     }
 
-    private void search(String path, JsonNode node, boolean base64, List<String> found) {
+    private void collectReferences(String path, JsonNode node, boolean base64, List<String> found) {
         if (node.isTextual() && refersToOriginal(path, base64 ? decode(node.asText()) : node.asText())) {
             found.add(path);
         } else if (node.isArray()) {
             for (int i = 0; i < node.size(); i++) {
-                search(path + "[" + i + "]", node.get(i), base64, found);
+                collectReferences(path + "[" + i + "]", node.get(i), base64, found);
             }
         } else {
-            node.properties().forEach(field -> search(path + "." + field.getKey(), field.getValue(), base64, found));
+            node.properties()
+                    .forEach(field -> collectReferences(path + "." + field.getKey(), field.getValue(), base64, found));
         }
     }
 
     private boolean refersToOriginal(String path, String value) {
         String field = path.substring(path.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
-        return originals()
+        return sourceNamespaces()
                 .anyMatch(namespace -> value.contains("." + namespace + ".svc")
                         || (field.contains(NAMESPACE) && value.equals(namespace)));
     }
 
-    private Stream<String> originals() {
+    private Stream<String> sourceNamespaces() {
         return targets.keySet().stream().filter(namespace -> !targets.containsValue(namespace));
     }
 

@@ -32,17 +32,17 @@ final class ObjectPreparer {
         this.run = run;
         this.restoreFilter = restoreFilter;
         this.cluster = cluster;
-        this.mapping = new NamespaceMapping(restoreFilter.mapping());
+        this.mapping = new NamespaceMapping(restoreFilter.namespaceMapping());
     }
 
     /** Returns the object as it was backed up. */
-    ObjectNode original(Entry entry) {
+    ObjectNode readOriginal(Entry entry) {
         return ObjectJson.read(entry.path(), run.read(entry));
     }
 
     /** Returns the object as if it had been backed up after its migration. */
     ObjectNode read(Entry entry) {
-        return migrate(ObjectPath.parse(entry.path()).orElseThrow(), original(entry))
+        return migrate(ObjectPath.parse(entry.path()).orElseThrow(), readOriginal(entry))
                 .object();
     }
 
@@ -57,25 +57,27 @@ final class ObjectPreparer {
             return Changes.NONE;
         }
         String resource = from.resource();
-        List<String> fields = FieldDiff.detailed(
-                restorable(resource, original), restorable(resource, result.object()), resource.equals("secrets"));
+        List<String> fields = FieldDiff.detailedDiff(
+                restorableFields(resource, original),
+                restorableFields(resource, result.object()),
+                resource.equals("secrets"));
         List<String> warnings = new ArrayList<>(result.warnings());
         if (fields.isEmpty() && result.patched()) {
             warnings.add("its patches change only fields that are not restored");
         }
-        boolean storageClass = (resource.equals(VolumeBinding.CLAIMS) || resource.equals(VolumeBinding.VOLUMES))
+        boolean storageClass = (resource.equals(VolumeBinding.PVCS) || resource.equals(VolumeBinding.PVS))
                 && !StorageClassMapping.classOf(original).equals(StorageClassMapping.classOf(result.object()));
         return new Changes(fields, List.copyOf(warnings), storageClass);
     }
 
     /** Returns the fields that a restore sets, or tries to. */
-    private ObjectNode restorable(String resource, ObjectNode object) {
+    private ObjectNode restorableFields(String resource, ObjectNode object) {
         ObjectNode retained = object.deepCopy();
         sanitize(resource, retained);
         if (resource.equals("services")) {
             retained.set("spec", object.path("spec"));
         }
-        if (resource.equals(VolumeBinding.CLAIMS) && object.path("spec").has("volumeName")) {
+        if (resource.equals(VolumeBinding.PVCS) && object.path("spec").has("volumeName")) {
             retained.withObject("/spec").set("volumeName", object.at("/spec/volumeName"));
         }
         if (object.path("metadata").has("ownerReferences")) {
@@ -95,7 +97,7 @@ final class ObjectPreparer {
             if (planned.from().resource().equals("services")) {
                 ServerPopulatedFields.removeAddresses(body.withObject("/spec"));
             }
-            ObjectNode one = cluster.tryToReplace(planned.to(), body);
+            ObjectNode one = cluster.dryRunReplace(planned.to(), body);
             ObjectNode other = existing.deepCopy();
             sanitize(planned.from().resource(), one);
             sanitize(planned.from().resource(), other);
@@ -115,24 +117,24 @@ final class ObjectPreparer {
         ObjectNode object = read(planned.entry());
         String resource = planned.from().resource();
         // A Released PV keeps the UID in its claimRef: without it, the next PVC of that name would get its data.
-        boolean released = resource.equals(VolumeBinding.VOLUMES) && VolumeBinding.isReleased(object);
+        boolean released = resource.equals(VolumeBinding.PVS) && VolumeBinding.isReleased(object);
         sanitize(resource, object);
         if (released || resource.equals("services")) {
             object.set("spec", read(planned.entry()).withObject("/spec"));
         }
-        List<String> shared = move(planned.from(), object);
+        List<String> shared = mapNamespaces(planned.from(), object);
         if (!shared.isEmpty()) {
-            warnings.accept("the copy of the Helm release omits what belongs to the original: " + first(shared));
+            warnings.accept("the copy of the Helm release omits what belongs to the original: " + abbreviate(shared));
         }
         List<String> references =
-                restoreFilter.mapping().isEmpty() ? List.of() : mapping.remainingReferences(resource, object);
+                restoreFilter.namespaceMapping().isEmpty() ? List.of() : mapping.remainingReferences(resource, object);
         if (!references.isEmpty()) {
-            warnings.accept("still refers to the original namespace in " + first(references));
+            warnings.accept("still refers to the original namespace in " + abbreviate(references));
         }
         return object;
     }
 
-    private static String first(List<String> names) {
+    private static String abbreviate(List<String> names) {
         return names.size() <= MAX_LISTED
                 ? String.join(", ", names)
                 : "%s and %d more"
@@ -148,16 +150,16 @@ final class ObjectPreparer {
         ObjectNode other = existing.deepCopy();
         sanitize(from.resource(), one);
         try {
-            move(from, one);
+            mapNamespaces(from, one);
         } catch (BackupException e) {
             return List.of(String.valueOf(e.getMessage()));
         }
         sanitize(from.resource(), other);
         other.set("apiVersion", one.get("apiVersion"));
-        if (from.resource().equals(VolumeBinding.CLAIMS)) {
+        if (from.resource().equals(VolumeBinding.PVCS)) {
             SnapshotRestorer.keepRaisedRequest(existing, one);
         }
-        if (from.resource().equals(VolumeBinding.VOLUMES)) {
+        if (from.resource().equals(VolumeBinding.PVS)) {
             one.withObject("/spec").remove("claimRef");
             other.withObject("/spec").remove("claimRef");
         }
@@ -166,8 +168,8 @@ final class ObjectPreparer {
 
     private void sanitize(String resource, ObjectNode object) {
         ServerPopulatedFields.removeCommon(object);
-        ServerPopulatedFields.removeSpecial(resource, object);
-        if (!restoreFilter.statusOf().contains(resource)) {
+        ServerPopulatedFields.removeResourceSpecific(resource, object);
+        if (!restoreFilter.statusResources().contains(resource)) {
             object.remove(ServerPopulatedFields.STATUS);
         }
     }
@@ -178,11 +180,11 @@ final class ObjectPreparer {
      *
      * @return the objects that were removed from a Helm release
      */
-    private List<String> move(ObjectPath from, ObjectNode object) {
+    private List<String> mapNamespaces(ObjectPath from, ObjectNode object) {
         List<String> removed = new ArrayList<>();
         ObjectPath to = restoreFilter.target(from);
         if (!to.equals(from)
-                || mapping.moves(object.at("/spec/claimRef/namespace").asText())) {
+                || mapping.isMapped(object.at("/spec/claimRef/namespace").asText())) {
             mapping.apply(from.resource(), object);
         }
         ObjectNode metadata = object.withObject("/metadata");
@@ -190,7 +192,7 @@ final class ObjectPreparer {
             metadata.put("namespace", to.namespace());
         }
         metadata.put("name", to.name());
-        if (!to.equals(from) && HelmRelease.isRecord(from.resource(), object)) {
+        if (!to.equals(from) && HelmRelease.isReleaseRecord(from.resource(), object)) {
             HelmRelease.move(
                     from.resource(), object, mapping, new HelmManifest(mapping, cluster::resource, removed::add));
         }

@@ -26,13 +26,13 @@ import java.util.function.UnaryOperator;
 /** Restores individual objects according to the plan. */
 final class ObjectWriter {
 
-    private static final Set<Integer> TRANSIENT = Set.of(-1, 0, 429, 500, 502, 503, 504);
-    private static final Set<Integer> REJECTED = Set.of(400, 403, 422);
+    private static final Set<Integer> TRANSIENT_CODES = Set.of(-1, 0, 429, 500, 502, 503, 504);
+    private static final Set<Integer> REJECTION_CODES = Set.of(400, 403, 422);
     private static final int MAX_ATTEMPTS = 3;
     private static final String SERVICES = "services";
 
     /** Immutable spec fields that were stripped from the backup or are specific to the source cluster. */
-    private static final Map<String, List<String>> IMMUTABLE = Map.of(
+    private static final Map<String, List<String>> IMMUTABLE_FIELDS = Map.of(
             "pods", List.of("nodeName", "affinity", "topologySpreadConstraints", "ephemeralContainers"),
             "persistentvolumeclaims", List.of("volumeName", "dataSource", "dataSourceRef"),
             // A PV stays with its PVC, and the old reclaim policy could delete its data.
@@ -68,7 +68,7 @@ final class ObjectWriter {
      * Signals that a Service needs another node port. It is retried later, so that it cannot take a port that another
      * Service has in the backup.
      */
-    static final class NodePortTaken extends RuntimeException {
+    static final class NodePortConflictException extends RuntimeException {
         private static final long serialVersionUID = 1;
     }
 
@@ -79,21 +79,22 @@ final class ObjectWriter {
      * @param owners its current owner references
      * @param retriable whether a retry may succeed
      */
-    record Result(PlannedAction planned, Outcome done, String detail, String uid, JsonNode owners, boolean retriable) {
+    record Result(
+            PlannedAction planned, Outcome outcome, String detail, String uid, JsonNode owners, boolean retriable) {
 
-        static Result without(PlannedAction planned, Outcome outcome, String detail, boolean retriable) {
+        static Result notRestored(PlannedAction planned, Outcome outcome, String detail, boolean retriable) {
             return new Result(planned, outcome, detail, "", MissingNode.getInstance(), retriable);
         }
 
         Result withDetail(String more) {
             String both = detail.isEmpty() || more.isEmpty() ? detail + more : detail + "; " + more;
-            return new Result(planned, done, both, uid, owners, retriable);
+            return new Result(planned, outcome, both, uid, owners, retriable);
         }
     }
 
     /**
      * @param reassign whether a new Service may be assigned different node ports
-     * @throws NodePortTaken if it needs different ports and {@code reassign} is false
+     * @throws NodePortConflictException if it needs different ports and {@code reassign} is false
      */
     Result restore(PlannedAction planned, boolean reassign) {
         try {
@@ -106,7 +107,7 @@ final class ObjectWriter {
         } catch (KubernetesClientException e) {
             return failedResult(planned, e);
         } catch (BackupException e) {
-            return Result.without(planned, Outcome.Failed, Objects.toString(e.getMessage()), false);
+            return Result.notRestored(planned, Outcome.Failed, Objects.toString(e.getMessage()), false);
         }
     }
 
@@ -116,12 +117,12 @@ final class ObjectWriter {
         if (result.uid().isEmpty()) {
             return result;
         }
-        if (planned.to().resource().equals(VolumeBinding.CLAIMS)) {
+        if (planned.to().resource().equals(VolumeBinding.PVCS)) {
             return result.withDetail(
-                    binding.rebind(planned, objectPreparer.read(planned.entry()), result.done() == Outcome.Created));
+                    binding.rebind(planned, objectPreparer.read(planned.entry()), result.outcome() == Outcome.Created));
         }
         if (planned.to().resource().equals(SERVICES)
-                && (result.done() == Outcome.Kept || result.done() == Outcome.Skipped)) {
+                && (result.outcome() == Outcome.Kept || result.outcome() == Outcome.Skipped)) {
             cluster.get(planned.to()).ifPresent(service -> reportPorts(planned, service));
         }
         return result;
@@ -140,13 +141,13 @@ final class ObjectWriter {
         rethrowDisruption(planned, cause);
         if (planned.action() == Action.CREATE
                 && planned.to().resource().equals("pods")
-                && REJECTED.contains(cause.getCode())
-                && owners.hasWorkload(planned.owners())) {
+                && REJECTION_CODES.contains(cause.getCode())
+                && owners.hasRestoredWorkloadOwner(planned.owners())) {
             // It has what admission added in its original namespace, such as a user ID. Its template does not.
             restoreProgress.warn(
                     planned.to(),
                     "is left to its controller, because it was rejected: " + FailureCause.describe(cause));
-            return Result.without(planned, Outcome.Omitted, "its controller recreates it", false);
+            return Result.notRestored(planned, Outcome.Omitted, "its controller recreates it", false);
         }
         boolean unknown = cause.getCode() == ClusterObjects.NOT_FOUND
                 && !cluster.serves(planned.to().resource());
@@ -154,8 +155,8 @@ final class ObjectWriter {
                 ? "the cluster has no " + planned.to().resource()
                         + ": install its CRD or API service, then restore again"
                 : Objects.toString(cause.getMessage());
-        boolean retriable = TRANSIENT.contains(cause.getCode()) || cause.getCode() == ClusterObjects.NOT_FOUND;
-        return Result.without(planned, Outcome.Failed, reason, retriable);
+        boolean retriable = TRANSIENT_CODES.contains(cause.getCode()) || cause.getCode() == ClusterObjects.NOT_FOUND;
+        return Result.notRestored(planned, Outcome.Failed, reason, retriable);
     }
 
     /** An unavailable API server is not a failure of the object. An unavailable extension is. */
@@ -169,13 +170,13 @@ final class ObjectWriter {
     private Result attempt(PlannedAction planned) {
         return switch (planned.action()) {
             case CREATE -> create(planned, true);
-            case UNDECIDED -> attempt(plan.decide(planned));
+            case UNDECIDED -> attempt(plan.planDeferred(planned));
             case UPDATE -> update(planned);
             case RECREATE -> recreate(planned);
             case KEEP -> existingResult(planned, Outcome.Kept);
             case SKIP -> existingResult(planned, Outcome.Skipped);
-            case REFUSE, FAIL -> Result.without(planned, Outcome.Failed, planned.detail(), false);
-            case LEAVE_OUT -> Result.without(planned, Outcome.Omitted, planned.detail(), false);
+            case REFUSE, FAIL -> Result.notRestored(planned, Outcome.Failed, planned.detail(), false);
+            case OMIT -> Result.notRestored(planned, Outcome.Omitted, planned.detail(), false);
         };
     }
 
@@ -191,7 +192,7 @@ final class ObjectWriter {
             // The existing object still holds these addresses.
             ServerPopulatedFields.removeAddresses(body.withObject("/spec"));
         }
-        cluster.tryToCreate(planned.to(), body);
+        cluster.dryRunCreate(planned.to(), body);
         cluster.delete(planned.to(), Objects.requireNonNull(planned.live()).uid());
         Result created = create(planned, true);
         return new Result(planned, Outcome.Recreated, planned.detail(), created.uid(), created.owners(), false)
@@ -200,7 +201,7 @@ final class ObjectWriter {
 
     private ObjectNode newObject(PlannedAction planned) {
         ObjectNode body = desired(planned);
-        ArrayNode references = owners.references(planned.owners(), planned.to());
+        ArrayNode references = owners.restorableReferences(planned.owners(), planned.to());
         if (!references.isEmpty()) {
             body.withObject("/metadata").set("ownerReferences", references);
         }
@@ -227,7 +228,7 @@ final class ObjectWriter {
                 }
             }
             if (!reassign && !ServiceAddresses.changedPorts(original, body).isEmpty()) {
-                throw new NodePortTaken();
+                throw new NodePortConflictException();
             }
         }
     }
@@ -237,7 +238,7 @@ final class ObjectWriter {
             cluster.awaitDeleted(planned.to(), planned.live().uid());
         }
         ObjectNode body = newObject(planned);
-        String detail = planned.to().resource().equals(VolumeBinding.CLAIMS)
+        String detail = planned.to().resource().equals(VolumeBinding.PVCS)
                 ? binding.prepare(planned, objectPreparer.read(planned.entry()), body)
                 : "";
         for (int attempt = 1; ; attempt++) {
@@ -250,7 +251,7 @@ final class ObjectWriter {
                     if (existing.isPresent()) {
                         return handleConcurrentCreate(planned, existing.get());
                     }
-                } else if (attempt == MAX_ATTEMPTS || !TRANSIENT.contains(e.getCode())) {
+                } else if (attempt == MAX_ATTEMPTS || !TRANSIENT_CODES.contains(e.getCode())) {
                     throw e;
                 }
                 if (attempt == MAX_ATTEMPTS) {
@@ -295,7 +296,7 @@ final class ObjectWriter {
                 ObjectNode updated = send(planned, body, true, each -> cluster.replace(planned.to(), each));
                 return writtenResult(planned, Outcome.Updated, planned.detail(), updated);
             } catch (KubernetesClientException e) {
-                boolean changed = e.getCode() == ClusterObjects.CONFLICT || TRANSIENT.contains(e.getCode());
+                boolean changed = e.getCode() == ClusterObjects.CONFLICT || TRANSIENT_CODES.contains(e.getCode());
                 if (!changed || attempt == MAX_ATTEMPTS) {
                     throw e;
                 }
@@ -314,16 +315,15 @@ final class ObjectWriter {
             }
         }
         ObjectNode spec = body.path("spec") instanceof ObjectNode found ? found : ObjectJson.object();
-        for (String field : IMMUTABLE.getOrDefault(path.resource(), List.of())) {
+        for (String field : IMMUTABLE_FIELDS.getOrDefault(path.resource(), List.of())) {
             if (existing.path("spec").has(field)) {
                 spec.set(field, existing.path("spec").get(field));
             }
         }
-        if (path.resource().equals(VolumeBinding.VOLUMES)
-                && !existing.path("spec").has("claimRef")) {
+        if (path.resource().equals(VolumeBinding.PVS) && !existing.path("spec").has("claimRef")) {
             spec.remove("claimRef");
         }
-        if (path.resource().equals(VolumeBinding.CLAIMS)) {
+        if (path.resource().equals(VolumeBinding.PVCS)) {
             SnapshotRestorer.keepRaisedRequest(existing, body);
             ServerPopulatedFields.keepClaimAnnotations(existing, body);
         }
@@ -337,7 +337,7 @@ final class ObjectWriter {
     private Result writtenResult(PlannedAction planned, Outcome outcome, String detail, ObjectNode response) {
         String uid = ClusterObjects.uid(response);
         JsonNode has = response.path("metadata").path("ownerReferences");
-        if (restoreFilter.statusOf().contains(planned.from().resource())) {
+        if (restoreFilter.statusResources().contains(planned.from().resource())) {
             restoreStatus(planned);
         }
         ForeignSchedules.warning(planned.to(), response)
@@ -359,7 +359,7 @@ final class ObjectWriter {
         ObjectNode status = ObjectJson.object();
         status.set(ServerPopulatedFields.STATUS, copy);
         try {
-            cluster.merge(planned.to(), "/status", status);
+            cluster.mergePatch(planned.to(), "/status", status);
         } catch (KubernetesClientException e) {
             // Without a status subresource, the status was written with the object.
             if (e.getCode() != ClusterObjects.NOT_FOUND) {
@@ -371,18 +371,18 @@ final class ObjectWriter {
     /** Runs after all objects exist: sets the remaining owner references and restores managed fields. */
     Optional<Result> finish(Result result) {
         PlannedAction planned = result.planned();
-        if (result.done() == Outcome.Skipped) {
+        if (result.outcome() == Outcome.Skipped) {
             // It may have been orphaned deliberately.
             return Optional.empty();
         }
         try {
-            ArrayNode references = owners.references(planned.owners(), planned.to());
+            ArrayNode references = owners.restorableReferences(planned.owners(), planned.to());
             if (OwnerReferenceMapper.merge(result.owners(), references).size()
                     > result.owners().size()) {
                 restoreOwners(result, references);
             }
-            if (result.done() != Outcome.Kept) {
-                restoreManagers(planned);
+            if (result.outcome() != Outcome.Kept) {
+                restoreManagedFields(planned);
             }
             return Optional.empty();
         } catch (KubernetesClientException e) {
@@ -391,7 +391,7 @@ final class ObjectWriter {
                 return Optional.empty();
             }
             rethrowDisruption(planned, e);
-            return Optional.of(Result.without(
+            return Optional.of(Result.notRestored(
                     planned, Outcome.Failed, "cannot restore its owner references: " + e.getMessage(), false));
         }
     }
@@ -405,7 +405,7 @@ final class ObjectWriter {
             patch.withObject("/metadata")
                     .put("uid", result.uid())
                     .set("ownerReferences", OwnerReferenceMapper.merge(has, references));
-            cluster.merge(result.planned().to(), "", patch);
+            cluster.mergePatch(result.planned().to(), "", patch);
         }
     }
 
@@ -413,7 +413,7 @@ final class ObjectWriter {
      * Restores managed fields, so that the original manager's next server-side apply does not conflict with the
      * restore.
      */
-    private void restoreManagers(PlannedAction planned) {
+    private void restoreManagedFields(PlannedAction planned) {
         ArrayNode managers = ObjectJson.object().arrayNode();
         for (JsonNode manager :
                 objectPreparer.read(planned.entry()).path("metadata").path("managedFields")) {
@@ -427,7 +427,7 @@ final class ObjectWriter {
             ObjectNode patch = ObjectJson.object();
             patch.withObject("/metadata").set("managedFields", ObjectJson.readAny(mapped));
             try {
-                cluster.merge(planned.to(), "", patch);
+                cluster.mergePatch(planned.to(), "", patch);
             } catch (KubernetesClientException e) {
                 // The object is still restored; its manager has to force one apply.
             }

@@ -20,16 +20,16 @@ import java.util.function.BiPredicate;
 final class OwnerReferenceMapper {
 
     private final Map<String, String> restoredUids = new ConcurrentHashMap<>();
-    private final Set<String> inRun;
-    private final BiPredicate<JsonNode, ObjectPath> exists;
+    private final Set<String> uidsInRun;
+    private final BiPredicate<JsonNode, ObjectPath> ownerExists;
 
     /**
-     * @param inRun the UIDs of all objects being restored
-     * @param exists tests whether an object's original owner still exists in the cluster
+     * @param uidsInRun the UIDs of all objects being restored
+     * @param ownerExists tests whether an object's original owner still exists in the cluster
      */
-    OwnerReferenceMapper(Set<String> inRun, BiPredicate<JsonNode, ObjectPath> exists) {
-        this.inRun = inRun;
-        this.exists = exists;
+    OwnerReferenceMapper(Set<String> uidsInRun, BiPredicate<JsonNode, ObjectPath> ownerExists) {
+        this.uidsInRun = uidsInRun;
+        this.ownerExists = ownerExists;
     }
 
     /**
@@ -40,18 +40,20 @@ final class OwnerReferenceMapper {
     }
 
     /** Returns whether one of the owners is a built-in workload that is also being restored. */
-    boolean hasWorkload(JsonNode owners) {
+    boolean hasRestoredWorkloadOwner(JsonNode owners) {
         return owners.valueStream()
                 .anyMatch(owner -> owner.path("apiVersion").asText().equals("apps/v1")
-                        && inRun.contains(owner.path("uid").asText()));
+                        && uidsInRun.contains(owner.path("uid").asText()));
     }
 
     /** Returns the owner references that can be restored now. */
-    ArrayNode references(JsonNode owners, ObjectPath dependent) {
+    ArrayNode restorableReferences(JsonNode owners, ObjectPath dependent) {
         ArrayNode mapped = ObjectJson.object().arrayNode();
         for (JsonNode owner : owners) {
             String before = owner.path("uid").asText();
-            if (!inRun.contains(before) && !restoredUids.containsKey(before) && exists.test(owner, dependent)) {
+            if (!uidsInRun.contains(before)
+                    && !restoredUids.containsKey(before)
+                    && ownerExists.test(owner, dependent)) {
                 restoredUids.put(before, before);
             }
             String now = restoredUids.get(before);

@@ -41,12 +41,12 @@ record PlannedAction(
         /** The object cannot be restored, because a patch does not apply to it. */
         FAIL,
         /** The object is never restored, whether or not it exists. */
-        LEAVE_OUT,
+        OMIT,
         /** Its resource is unavailable, so it is compared with the cluster later. */
         UNDECIDED
     }
 
-    PlannedAction with(Action other, String reason) {
+    PlannedAction withAction(Action other, String reason) {
         return new PlannedAction(entry, from, to, uid, owners, other, reason, live, migration);
     }
 
@@ -59,9 +59,9 @@ record PlannedAction(
      * The effect of mappings and patches on an object.
      *
      * @param fields the changed fields, with their new and old values
-     * @param storageClass whether a PVC or PV has another StorageClass than in the backup
+     * @param storageClassChanged whether a PVC or PV has another StorageClass than in the backup
      */
-    record Changes(List<String> fields, List<String> warnings, boolean storageClass) {
+    record Changes(List<String> fields, List<String> warnings, boolean storageClassChanged) {
         static final Changes NONE = new Changes(List.of(), List.of(), false);
     }
 

@@ -68,7 +68,7 @@ final class PostRestoreHooks {
         }
         if (!restoreFilter.namespaces().isEmpty()) {
             // The admission policy has checked the user's permissions, including pods/exec, only in these.
-            requireWithin(restoreFilter.namespaces().stream()
+            requireTargetNamespaces(restoreFilter.namespaces().stream()
                     .map(restoreFilter::targetNamespace)
                     .collect(Collectors.toSet()));
         }
@@ -80,23 +80,24 @@ final class PostRestoreHooks {
      * @param targets the namespaces that are restored into
      */
     void requireRunnable(Set<String> targets) {
-        requireWithin(targets);
+        requireTargetNamespaces(targets);
         AccessChecker access = new AccessChecker(client);
         for (Hook hook : spec.post()) {
             String namespace = hook.namespaceOr(homeNamespace);
-            if (!access.has(new ResourceAttributesBuilder()
+            if (!access.isAllowed(new ResourceAttributesBuilder()
                     .withNamespace(namespace)
                     .withVerb("create")
                     .withGroup("")
                     .withResource("pods")
                     .withSubresource("exec")
                     .build())) {
-                throw access.forbidden("run hooks in pods of namespace " + namespace, AccessChecker.ALL, namespace);
+                throw access.forbidden(
+                        "run hooks in pods of namespace " + namespace, AccessChecker.CLUSTER_ADMIN_ROLE, namespace);
             }
         }
     }
 
-    private void requireWithin(Set<String> targets) {
+    private void requireTargetNamespaces(Set<String> targets) {
         for (Hook hook : spec.post()) {
             if (!targets.contains(hook.namespaceOr(homeNamespace))) {
                 throw new BackupException(
@@ -150,7 +151,7 @@ final class PostRestoreHooks {
                 if (hook.onError() == Hook.OnError.Continue) {
                     warnings.add(message);
                 } else if (failure == null) {
-                    failure = new Failure(clock.instant(), HookRunner.FAILED, message);
+                    failure = new Failure(clock.instant(), HookRunner.FAILURE_REASON, message);
                 }
             }
         }
@@ -205,8 +206,8 @@ final class PostRestoreHooks {
                 new RestoreHooks.Status(
                         hook.name(),
                         stops ? Phase.Failed : Phase.Running,
-                        failure.isEmpty() ? plus(before.succeededPods(), pod) : before.succeededPods(),
-                        failure.isPresent() ? plus(before.failedPods(), pod) : before.failedPods(),
+                        failure.isEmpty() ? append(before.succeededPods(), pod) : before.succeededPods(),
+                        failure.isPresent() ? append(before.failedPods(), pod) : before.failedPods(),
                         before.message() == null ? failure.orElse(null) : before.message()));
     }
 
@@ -230,7 +231,7 @@ final class PostRestoreHooks {
         return restored.withHooks(summary + SEPARATOR + step, List.copyOf(results.values()));
     }
 
-    private static List<String> plus(@Nullable List<String> pods, String pod) {
+    private static List<String> append(@Nullable List<String> pods, String pod) {
         List<String> all = new ArrayList<>(orEmpty(pods));
         all.add(pod);
         return List.copyOf(all);

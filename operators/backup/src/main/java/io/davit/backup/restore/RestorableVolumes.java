@@ -20,12 +20,12 @@ import java.util.function.Function;
 /**
  * The volume data available for the PVCs of a restore.
  *
- * @param withData the PVCs whose files or snapshots are restored, as {@code namespace/name} in the backup
- * @param withSnapshot the PVCs that are created from a snapshot, with its size
+ * @param pvcsWithData the PVCs whose files or snapshots are restored, as {@code namespace/name} in the backup
+ * @param snapshotSizes the PVCs that are created from a snapshot, with its size
  * @param run the name of the run
- * @param restore unique to each restore, so that restores do not share VolumeSnapshots
+ * @param restoreId unique to each restore, so that restores do not share VolumeSnapshots
  */
-record RestorableVolumes(Set<String> withData, Map<String, Quantity> withSnapshot, String run, String restore) {
+record RestorableVolumes(Set<String> pvcsWithData, Map<String, Quantity> snapshotSizes, String run, String restoreId) {
 
     static RestorableVolumes of(
             List<DataPath> data, Function<DataPath, Optional<Quantity>> snapshotSize, String run, String restore) {
@@ -42,46 +42,48 @@ record RestorableVolumes(Set<String> withData, Map<String, Quantity> withSnapsho
     }
 
     boolean hasData(ObjectPath claim) {
-        return withData.contains(claim.namespace() + "/" + claim.name());
+        return pvcsWithData.contains(claim.namespace() + "/" + claim.name());
     }
 
     boolean hasSnapshot(ObjectPath claim) {
-        return withSnapshot.containsKey(claim.namespace() + "/" + claim.name());
+        return snapshotSizes.containsKey(claim.namespace() + "/" + claim.name());
     }
 
     /** Omits a PV whose data is restored into a new volume: its storage may be lost, or in use by the original. */
-    PlannedAction withoutReplaced(PlannedAction planned, ObjectPreparer objectPreparer) {
-        if (planned.action() != Action.CREATE || !planned.from().resource().equals(VolumeBinding.VOLUMES)) {
+    PlannedAction omitReplacedPv(PlannedAction planned, ObjectPreparer objectPreparer) {
+        if (planned.action() != Action.CREATE || !planned.from().resource().equals(VolumeBinding.PVS)) {
             return planned;
         }
         JsonNode volume = objectPreparer.read(planned.entry());
         String claim = volume.at("/spec/claimRef/namespace").asText() + "/"
                 + volume.at("/spec/claimRef/name").asText();
-        return withSnapshot.containsKey(claim) || (withData.contains(claim) && VolumeBinding.isProvisioned(volume))
-                ? planned.with(Action.LEAVE_OUT, "its data is restored into a new volume")
+        return snapshotSizes.containsKey(claim) || (pvcsWithData.contains(claim) && VolumeBinding.isProvisioned(volume))
+                ? planned.withAction(Action.OMIT, "its data is restored into a new volume")
                 : planned;
     }
 
     /** Marks a new PVC as awaiting its data. */
-    void awaitData(PlannedAction planned, ObjectNode claim) {
+    void markAwaitingData(PlannedAction planned, ObjectNode claim) {
         if (hasData(planned.from())) {
-            claim.withObject("/metadata").withObject("/annotations").put(ServerPopulatedFields.AWAITS_FILES, run);
+            claim.withObject("/metadata")
+                    .withObject("/annotations")
+                    .put(ServerPopulatedFields.AWAITS_FILES_ANNOTATION, run);
         }
-        Quantity size = withSnapshot.get(
+        Quantity size = snapshotSizes.get(
                 planned.from().namespace() + "/" + planned.from().name());
         if (size != null) {
-            SnapshotRestorer.requestAtLeast(claim, size);
+            SnapshotRestorer.ensureMinStorageRequest(claim, size);
             claim.withObject("/spec")
                     .putObject("dataSource")
                     .put("apiGroup", VolumeSnapshots.GROUP)
                     .put("kind", "VolumeSnapshot")
-                    .put("name", snapshotOf(planned.to()));
+                    .put("name", snapshotName(planned.to()));
         }
     }
 
     /** Returns the name of the VolumeSnapshot, and of its content, that a PVC is created from. */
-    private String snapshotOf(ObjectPath claim) {
+    private String snapshotName(ObjectPath claim) {
         return SnapshotRestorer.NAME_PREFIX
-                + UUID.nameUUIDFromBytes((restore + "/" + claim).getBytes(StandardCharsets.UTF_8));
+                + UUID.nameUUIDFromBytes((restoreId + "/" + claim).getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -81,12 +81,12 @@ final class RestoreExecutor {
     /**
      * @param files restores volume files, before any workload uses them
      */
-    void all(Runnable files) {
+    void restoreAll(Runnable files) {
         Map<Integer, List<PlannedAction>> steps = planned.stream()
                 .collect(Collectors.groupingBy(
                         each -> RestoreOrder.of(each.from().resource()), TreeMap::new, Collectors.toList()));
-        steps.putIfAbsent(RestoreOrder.NAMESPACES, List.of());
-        steps.putIfAbsent(RestoreOrder.BEFORE_PODS, List.of());
+        steps.putIfAbsent(RestoreOrder.NAMESPACE_STEP, List.of());
+        steps.putIfAbsent(RestoreOrder.LAST_STEP_BEFORE_PODS, List.of());
         List<PlannedAction> postponed = new ArrayList<>();
         steps.forEach((step, objects) -> {
             if (!objects.isEmpty()) {
@@ -94,9 +94,9 @@ final class RestoreExecutor {
             }
             postponed.addAll(restore(objects, !dryRun));
             switch (step) {
-                case RestoreOrder.CRDS -> awaitDefinitions(objects);
-                case RestoreOrder.NAMESPACES -> addNamespaces();
-                case RestoreOrder.BEFORE_PODS -> files.run();
+                case RestoreOrder.CRD_STEP -> awaitCrds(objects);
+                case RestoreOrder.NAMESPACE_STEP -> createMissingNamespaces();
+                case RestoreOrder.LAST_STEP_BEFORE_PODS -> files.run();
                 default -> {
                     // needs no follow-up
                 }
@@ -129,7 +129,7 @@ final class RestoreExecutor {
                 postponed.add(result.planned());
             } else {
                 results.add(result);
-                restoreProgress.add(result.planned(), result.done(), result.detail());
+                restoreProgress.add(result.planned(), result.outcome(), result.detail());
             }
         }
         return postponed;
@@ -145,7 +145,7 @@ final class RestoreExecutor {
         transfer.count(object);
         try {
             return Optional.of(Disruptions.retry(() -> restore(object, false)));
-        } catch (ObjectWriter.NodePortTaken e) {
+        } catch (ObjectWriter.NodePortConflictException e) {
             deferred.add(object);
             return Optional.empty();
         }
@@ -154,19 +154,19 @@ final class RestoreExecutor {
     private Result restore(PlannedAction object, boolean reassign) {
         Optional<String> blocker = blockers.apply(object);
         if (blocker.isPresent()) {
-            return Result.without(object, Outcome.Failed, blocker.get(), false);
+            return Result.notRestored(object, Outcome.Failed, blocker.get(), false);
         }
         if (dryRun) {
             boolean isServed = cluster.serves(object.to().resource())
                     && !newNamespaces.contains(String.valueOf(object.to().namespace()));
             if (object.action() == Action.CREATE && (!isServed || object.live() != null)) {
-                return Result.without(object, Outcome.Created, "", false);
+                return Result.notRestored(object, Outcome.Created, "", false);
             }
             if (object.action() == Action.RECREATE) {
-                return Result.without(object, Outcome.Recreated, object.detail(), false);
+                return Result.notRestored(object, Outcome.Recreated, object.detail(), false);
             }
         }
-        return InFlightBytes.with(object.entry(), () -> writer.restore(object, reassign));
+        return InFlightBytes.withPermits(object.entry(), () -> writer.restore(object, reassign));
     }
 
     private void retry(List<PlannedAction> postponed) {
@@ -179,7 +179,7 @@ final class RestoreExecutor {
         }
     }
 
-    private void awaitDefinitions(List<PlannedAction> definitions) {
+    private void awaitCrds(List<PlannedAction> definitions) {
         if (dryRun) {
             return;
         }
@@ -188,7 +188,7 @@ final class RestoreExecutor {
     }
 
     /** Creates the target namespaces that are not in the run. */
-    private void addNamespaces() {
+    private void createMissingNamespaces() {
         Set<String> all = planned.stream()
                 .map(each -> each.to().namespace())
                 .filter(namespace -> namespace != null)
@@ -198,13 +198,13 @@ final class RestoreExecutor {
             if (cluster.get(path).isEmpty()) {
                 newNamespaces.add(name);
                 if (!dryRun) {
-                    create(path);
+                    createNamespace(path);
                 }
             }
         }
     }
 
-    private void create(ObjectPath namespace) {
+    private void createNamespace(ObjectPath namespace) {
         try {
             cluster.create(namespace, RestorePlan.namespace(namespace.name()));
             restoreProgress.addUnplanned(namespace, Outcome.Created, "it is not in the backup");
@@ -224,10 +224,10 @@ final class RestoreExecutor {
                 .filter(result -> !result.uid().isEmpty())
                 .gather(Gatherers.mapConcurrent(
                         CONCURRENCY,
-                        result -> InFlightBytes.with(
+                        result -> InFlightBytes.withPermits(
                                 result.planned().entry(), () -> Disruptions.retry(() -> writer.finish(result)))))
                 .flatMap(Optional::stream)
                 .forEach(failed ->
-                        restoreProgress.add(failed.planned().to().toString(), failed.done(), failed.detail()));
+                        restoreProgress.add(failed.planned().to().toString(), failed.outcome(), failed.detail()));
     }
 }

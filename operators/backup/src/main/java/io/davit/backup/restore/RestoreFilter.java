@@ -20,17 +20,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param namespaces empty for all
  * @param objects such as {@code deployments.apps/shop/web}; empty for all
- * @param statusOf the resources whose status is restored
+ * @param statusResources the resources whose status is restored
  */
 record RestoreFilter(
         Set<String> namespaces,
         Set<String> objects,
-        Map<String, String> mapping,
+        Map<String, String> namespaceMapping,
         @Nullable LabelSelector selector,
-        ResourceFilter names,
+        ResourceFilter resourceFilter,
         ConflictPolicy defaultPolicy,
         Map<String, ConflictPolicy> policies,
-        Set<String> statusOf) {
+        Set<String> statusResources) {
 
     private static final String NAMESPACES = "namespaces";
     private static final String DAVIT_GROUP = "davit.io";
@@ -65,7 +65,7 @@ record RestoreFilter(
      * check the operator's permissions instead of the user's.
      */
     boolean includes(ObjectPath object) {
-        return names.contain(object.resource())
+        return resourceFilter.includes(object.resource())
                 && (objects.isEmpty() || objects.contains(object.toString()))
                 && (namespaces.isEmpty()
                         || (namespaces.contains(namespaceOf(object))
@@ -80,7 +80,7 @@ record RestoreFilter(
     boolean includes(DataPath data, Set<String> restored) {
         boolean ofClaim = data.kind().equals(DataPath.VOLUMES)
                 && restored.contains("persistentvolumeclaims/" + data.namespace() + "/" + data.name());
-        return names.contain(data.kind())
+        return resourceFilter.includes(data.kind())
                 && (objects.isEmpty() || ofClaim || objects.contains(data.toString()))
                 && (namespaces.isEmpty() || namespaces.contains(data.namespace()))
                 && (selector == null || ofClaim);
@@ -106,11 +106,11 @@ record RestoreFilter(
     ObjectPath target(ObjectPath object) {
         return object.resource().equals(NAMESPACES)
                 ? object.withName(targetNamespace(object.name()))
-                : object.namespace() == null ? object : object.in(targetNamespace(object.namespace()));
+                : object.namespace() == null ? object : object.withNamespace(targetNamespace(object.namespace()));
     }
 
     String targetNamespace(String namespace) {
-        return mapping.getOrDefault(namespace, namespace);
+        return namespaceMapping.getOrDefault(namespace, namespace);
     }
 
     /**
@@ -118,7 +118,7 @@ record RestoreFilter(
      *
      * @param kind {@code volumes} or {@code commands}
      */
-    ConflictPolicy policyOfData(String kind) {
+    ConflictPolicy dataConflictPolicy(String kind) {
         return policies.getOrDefault(kind, ConflictPolicy.Skip);
     }
 
@@ -127,7 +127,7 @@ record RestoreFilter(
      *
      * @param resource such as {@code deployments.apps}
      */
-    ConflictPolicy policyOfObject(String resource) {
+    ConflictPolicy objectConflictPolicy(String resource) {
         ConflictPolicy policy = policies.getOrDefault(resource, defaultPolicy);
         return policy == ConflictPolicy.Recreate && NEVER_DELETED.contains(resource) ? ConflictPolicy.Update : policy;
     }

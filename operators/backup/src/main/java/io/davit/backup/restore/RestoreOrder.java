@@ -14,14 +14,14 @@ import java.util.Set;
  */
 final class RestoreOrder {
 
-    static final int CRDS = 0;
-    static final int NAMESPACES = 1;
+    static final int CRD_STEP = 0;
+    static final int NAMESPACE_STEP = 1;
 
     /**
      * The last step before pods, which includes all built-in resources that no other step lists. Afterwards, pods lack
      * only their volume data.
      */
-    static final int BEFORE_PODS = 12;
+    static final int LAST_STEP_BEFORE_PODS = 12;
 
     private static final List<Set<String>> STEPS = List.of(
             Set.of("customresourcedefinitions.apiextensions.k8s.io"),
@@ -69,7 +69,7 @@ final class RestoreOrder {
                     "mutatingwebhookconfigurations.admissionregistration.k8s.io",
                     "validatingwebhookconfigurations.admissionregistration.k8s.io"));
 
-    private static final int CUSTOM = 17;
+    private static final int CUSTOM_RESOURCE_STEP = 17;
 
     private static final Map<String, Integer> STEP_BY_RESOURCE = new HashMap<>();
 
@@ -85,6 +85,7 @@ final class RestoreOrder {
 
     /** @param resource such as {@code deployments.apps} */
     static int of(String resource) {
-        return STEP_BY_RESOURCE.getOrDefault(resource, ExtensionResources.isExtension(resource) ? CUSTOM : BEFORE_PODS);
+        return STEP_BY_RESOURCE.getOrDefault(
+                resource, ExtensionResources.isExtension(resource) ? CUSTOM_RESOURCE_STEP : LAST_STEP_BEFORE_PODS);
     }
 }

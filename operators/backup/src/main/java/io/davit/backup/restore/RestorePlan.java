@@ -33,8 +33,8 @@ final class RestorePlan {
 
     private static final int CONCURRENCY = 8;
     private static final String NAMESPACES = "namespaces";
-    private static final String DEFINITIONS = "customresourcedefinitions.apiextensions.k8s.io";
-    private static final Set<String> NEEDED_BY_OTHERS = Set.of(NAMESPACES, DEFINITIONS);
+    private static final String CRDS = "customresourcedefinitions.apiextensions.k8s.io";
+    private static final Set<String> DEPENDENCY_RESOURCES = Set.of(NAMESPACES, CRDS);
 
     private final RestoreFilter restoreFilter;
     private final ClusterObjects cluster;
@@ -51,12 +51,12 @@ final class RestorePlan {
      */
     private record Candidate(Entry entry, ObjectPath from, boolean dependencyOnly) {}
 
-    List<PlannedAction> all(RunReader run) {
+    List<PlannedAction> planAll(RunReader run) {
         List<Candidate> others = new ArrayList<>();
         List<Candidate> foundations = new ArrayList<>();
         try (var entries = run.entries()) {
             entries.forEach(entry -> ObjectPath.parse(entry.path()).ifPresent(path -> {
-                boolean foundation = NEEDED_BY_OTHERS.contains(path.resource());
+                boolean foundation = DEPENDENCY_RESOURCES.contains(path.resource());
                 boolean included = restoreFilter.includes(path);
                 if (included || foundation) {
                     (foundation ? foundations : others).add(new Candidate(entry, path, !included));
@@ -68,14 +68,14 @@ final class RestorePlan {
         for (PlannedAction each : planned) {
             if (restoreFilter.namespaces().isEmpty()) {
                 // Permission to restore a namespace must not allow creating CRDs, which affect all namespaces.
-                required.add(DEFINITIONS + "/" + each.from().resource());
+                required.add(CRDS + "/" + each.from().resource());
             }
             if (each.from().namespace() != null) {
                 required.add(NAMESPACES + "/" + each.from().namespace());
             }
         }
         planned.addAll(planAgainstCluster(foundations.stream()
-                .map(this::byLabels)
+                .map(this::applyLabelSelector)
                 .filter(each ->
                         !each.dependencyOnly() || required.contains(each.from().toString()))
                 .toList()));
@@ -83,10 +83,10 @@ final class RestorePlan {
     }
 
     /** Treats a Namespace or CRD that does not match the selector as only a dependency. */
-    private Candidate byLabels(Candidate foundation) {
+    private Candidate applyLabelSelector(Candidate foundation) {
         return foundation.dependencyOnly()
                         || restoreFilter.selector() == null
-                        || restoreFilter.matchesLabels(objectPreparer.original(foundation.entry()))
+                        || restoreFilter.matchesLabels(objectPreparer.readOriginal(foundation.entry()))
                 ? foundation
                 : new Candidate(foundation.entry(), foundation.from(), true);
     }
@@ -99,14 +99,14 @@ final class RestorePlan {
                 .values();
         try (Spool spool = new Spool()) {
             return groups.stream()
-                    .gather(Gatherers.mapConcurrent(CONCURRENCY, group -> group(group, spool)))
+                    .gather(Gatherers.mapConcurrent(CONCURRENCY, group -> planGroup(group, spool)))
                     .flatMap(List::stream)
                     .toList();
         }
     }
 
     /** Plans a group, holding one of its objects in memory at a time. */
-    private List<PlannedAction> group(List<Candidate> group, Spool spool) {
+    private List<PlannedAction> planGroup(List<Candidate> group, Spool spool) {
         Map<String, List<Candidate>> unseen = group.stream()
                 .collect(Collectors.groupingBy(
                         each -> restoreFilter.target(each.from()).name(), LinkedHashMap::new, Collectors.toList()));
@@ -129,25 +129,25 @@ final class RestorePlan {
                 .flatMap(List::stream)
                 .forEach(each -> plan(each, null).ifPresent(planned::add));
         if (!listed) {
-            planned.replaceAll(each -> each.action() == Action.CREATE ? each.with(Action.UNDECIDED, "") : each);
+            planned.replaceAll(each -> each.action() == Action.CREATE ? each.withAction(Action.UNDECIDED, "") : each);
         }
         return planned;
     }
 
     /** Plans an object whose resource was unavailable earlier. */
-    PlannedAction decide(PlannedAction undecided) {
-        return decide(
+    PlannedAction planDeferred(PlannedAction undecided) {
+        return planDeferred(
                 new Candidate(undecided.entry(), undecided.from(), false),
-                objectPreparer.original(undecided.entry()),
+                objectPreparer.readOriginal(undecided.entry()),
                 cluster.getIfAvailable(undecided.to()).orElse(null));
     }
 
     private Optional<PlannedAction> plan(Candidate candidate, byte @Nullable [] existing) {
-        return InFlightBytes.with(
+        return InFlightBytes.withPermits(
                 candidate.entry(),
-                () -> Optional.of(objectPreparer.original(candidate.entry()))
+                () -> Optional.of(objectPreparer.readOriginal(candidate.entry()))
                         .filter(copy -> candidate.dependencyOnly() || restoreFilter.matchesLabels(copy))
-                        .map(copy -> decide(
+                        .map(copy -> planDeferred(
                                 candidate,
                                 copy,
                                 existing == null
@@ -155,27 +155,27 @@ final class RestorePlan {
                                         : ObjectJson.read(candidate.from().toString(), existing))));
     }
 
-    private PlannedAction decide(Candidate candidate, ObjectNode original, @Nullable ObjectNode existing) {
+    private PlannedAction planDeferred(Candidate candidate, ObjectNode original, @Nullable ObjectNode existing) {
         ObjectPath from = candidate.from();
         String reason = ClusterOwnedObjects.skipReason(from, original)
                 .orElseGet(() -> FinishedObjects.skipReason(from.resource(), original));
         if (!reason.isEmpty()) {
-            return creation(candidate, original, existing, Changes.NONE).with(Action.LEAVE_OUT, reason);
+            return planCreate(candidate, original, existing, Changes.NONE).withAction(Action.OMIT, reason);
         }
         Migration.Result migrated;
         try {
             migrated = objectPreparer.migrate(from, original);
         } catch (BackupException e) {
-            return creation(candidate, original, existing, Changes.NONE)
-                    .with(Action.FAIL, String.valueOf(e.getMessage()));
+            return planCreate(candidate, original, existing, Changes.NONE)
+                    .withAction(Action.FAIL, String.valueOf(e.getMessage()));
         }
         ObjectNode copy = migrated.object();
-        PlannedAction planned = creation(candidate, copy, existing, objectPreparer.changes(from, original, migrated));
+        PlannedAction planned = planCreate(candidate, copy, existing, objectPreparer.changes(from, original, migrated));
         if (existing == null || existing.path("metadata").has("deletionTimestamp")) {
             return planned;
         }
         ConflictPolicy policy =
-                candidate.dependencyOnly() ? ConflictPolicy.Skip : restoreFilter.policyOfObject(from.resource());
+                candidate.dependencyOnly() ? ConflictPolicy.Skip : restoreFilter.objectConflictPolicy(from.resource());
         List<String> differences = new ArrayList<>(objectPreparer.differences(from, copy, existing));
         if (!differences.isEmpty() && migrated.patched() && objectPreparer.matchesWithDefaults(planned, existing)) {
             differences.clear();
@@ -184,10 +184,10 @@ final class RestorePlan {
         if (from.resource().equals("services") && policy != ConflictPolicy.Fail) {
             differences.addAll(ServiceAddresses.changedPorts(copy, existing));
         }
-        return planned.with(action(true, differences.isEmpty(), policy), String.join(", ", differences));
+        return planned.withAction(action(true, differences.isEmpty(), policy), String.join(", ", differences));
     }
 
-    private PlannedAction creation(
+    private PlannedAction planCreate(
             Candidate candidate, ObjectNode copy, @Nullable ObjectNode existing, Changes migration) {
         LiveObject present = existing == null
                 ? null

@@ -24,13 +24,13 @@ final class RestoreProgress {
 
     private final String run;
     private long total;
-    private final int listed;
+    private final int maxListed;
     private final Consumer<Restore.Status> listener;
     private final Map<Outcome, Long> counts = new EnumMap<>(Outcome.class);
     private final Map<Outcome, List<Change>> changes = new EnumMap<>(Outcome.class);
-    private final Map<Outcome, Long> objects = new EnumMap<>(Outcome.class);
+    private final Map<Outcome, Long> objectCounts = new EnumMap<>(Outcome.class);
     private final Set<String> warnings = new LinkedHashSet<>();
-    private boolean moreWarnings;
+    private boolean warningsTruncated;
     private @Nullable Transfer transfer;
     private String progress = "";
     private long lastReportTime = System.nanoTime();
@@ -50,9 +50,9 @@ final class RestoreProgress {
         Kept
     }
 
-    /** @param listed the maximum number of changes in the status */
-    RestoreProgress(String run, long total, int listed, Consumer<Restore.Status> listener) {
-        this.listed = listed;
+    /** @param maxListed the maximum number of changes in the status */
+    RestoreProgress(String run, long total, int maxListed, Consumer<Restore.Status> listener) {
+        this.maxListed = maxListed;
         this.run = run;
         this.total = total;
         this.listener = listener;
@@ -72,7 +72,7 @@ final class RestoreProgress {
         if (warnings.size() < MAX_LISTED) {
             warnings.add(warning);
         } else {
-            moreWarnings |= !warnings.contains(warning);
+            warningsTruncated |= !warnings.contains(warning);
         }
     }
 
@@ -100,7 +100,7 @@ final class RestoreProgress {
     }
 
     private void add(ObjectPath object, Outcome outcome, String detail, List<String> fields) {
-        objects.merge(outcome, 1L, Long::sum);
+        objectCounts.merge(outcome, 1L, Long::sum);
         add(object.toString(), outcome, detail, fields);
     }
 
@@ -114,10 +114,10 @@ final class RestoreProgress {
         List<Change> same = changes.computeIfAbsent(outcome, any -> new ArrayList<>());
         Change change =
                 new Change(object, action(outcome), detail.isEmpty() ? null : detail, fields.isEmpty() ? null : fields);
-        if (!isPlain(change) && same.size() == listed) {
-            same.stream().filter(RestoreProgress::isPlain).findFirst().ifPresent(same::remove);
+        if (!hasNoDetails(change) && same.size() == maxListed) {
+            same.stream().filter(RestoreProgress::hasNoDetails).findFirst().ifPresent(same::remove);
         }
-        if ((outcome != Outcome.Kept || !detail.isEmpty()) && same.size() < listed) {
+        if ((outcome != Outcome.Kept || !detail.isEmpty()) && same.size() < maxListed) {
             same.add(change);
         }
         if (System.nanoTime() - lastReportTime > REPORT_INTERVAL_NANOS) {
@@ -125,7 +125,7 @@ final class RestoreProgress {
         }
     }
 
-    private static boolean isPlain(Change change) {
+    private static boolean hasNoDetails(Change change) {
         return change.detail() == null && change.fields() == null;
     }
 
@@ -154,8 +154,9 @@ final class RestoreProgress {
         List<Change> first = changes.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
                 .flatMap(each -> each.getValue().stream()
-                        .sorted(Comparator.comparing(RestoreProgress::isPlain).thenComparing(Change::object)))
-                .limit(listed)
+                        .sorted(Comparator.comparing(RestoreProgress::hasNoDetails)
+                                .thenComparing(Change::object)))
+                .limit(maxListed)
                 .toList();
         return new Restore.Status(
                         progress,
@@ -176,7 +177,7 @@ final class RestoreProgress {
      */
     synchronized Restore.Status finish(boolean dryRun) {
         List<String> parts = new ArrayList<>();
-        long restored = sum(objects, Outcome.Created, Outcome.Updated, Outcome.Recreated, Outcome.Kept);
+        long restored = sum(objectCounts, Outcome.Created, Outcome.Updated, Outcome.Recreated, Outcome.Kept);
         parts.add("%s %d of %d objects"
                 .formatted(dryRun ? "would restore" : "restored", restored, total - count(Outcome.Omitted)));
         BiConsumer<Long, String> part = (count, description) -> {
@@ -190,7 +191,7 @@ final class RestoreProgress {
         part.accept(count(Outcome.Failed), "failed");
         part.accept(
                 (long) warnings.size(),
-                warnings.size() == 1 ? "warning" : moreWarnings ? "warnings and more" : "warnings");
+                warnings.size() == 1 ? "warning" : warningsTruncated ? "warnings and more" : "warnings");
         progress = String.join(", ", parts);
         return status();
     }

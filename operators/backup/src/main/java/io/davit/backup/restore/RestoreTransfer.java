@@ -25,10 +25,10 @@ final class RestoreTransfer {
     private final Consumer<Transfer> listener;
 
     /** The objects that have not been counted yet. An object can be attempted several times. */
-    private final Set<Entry> objects = ConcurrentHashMap.newKeySet();
+    private final Set<Entry> uncountedObjects = ConcurrentHashMap.newKeySet();
 
     /** The sizes of the unfinished data, which is restored by one thread. */
-    private final Map<DataPath, Long> data = new HashMap<>();
+    private final Map<DataPath, Long> pendingDataSizes = new HashMap<>();
 
     private RestoreTransfer(InstantSource clock, Consumer<Transfer> listener) {
         this.meter = new TransferMeter(clock, listener);
@@ -52,20 +52,20 @@ final class RestoreTransfer {
         for (DataPath path : paths) {
             Entry entry = entries.get(path.data());
             if (entry != null) {
-                transfer.data.put(path, entry.size());
+                transfer.pendingDataSizes.put(path, entry.size());
             }
-            path.storedIn(run).ifPresent(volume -> transfer.data.put(path, volume.bytes()));
+            path.findStoredVolume(run).ifPresent(volume -> transfer.pendingDataSizes.put(path, volume.bytes()));
         }
-        if (transfer.data.isEmpty()) {
-            planned.forEach(each -> transfer.objects.add(each.entry()));
+        if (transfer.pendingDataSizes.isEmpty()) {
+            planned.forEach(each -> transfer.uncountedObjects.add(each.entry()));
         }
-        transfer.meter.expect(transfer.remainingData()
-                + transfer.objects.stream().mapToLong(Entry::size).sum());
+        transfer.meter.setExpectedBytes(transfer.remainingData()
+                + transfer.uncountedObjects.stream().mapToLong(Entry::size).sum());
         return transfer;
     }
 
     void count(PlannedAction object) {
-        if (objects.remove(object.entry())) {
+        if (uncountedObjects.remove(object.entry())) {
             meter.add(object.entry().size());
         }
     }
@@ -74,19 +74,19 @@ final class RestoreTransfer {
         return new TransferPosition(meter::add);
     }
 
-    InputStream counting(InputStream content) {
-        return meter.counting(content);
+    InputStream countingStream(InputStream content) {
+        return meter.countingStream(content);
     }
 
     /** Removes from the total whatever was not read of this data, because it was skipped or failed. */
     void finish(DataPath path) {
-        if (data.remove(path) == null) {
+        if (pendingDataSizes.remove(path) == null) {
             return;
         }
-        if (data.isEmpty()) {
+        if (pendingDataSizes.isEmpty()) {
             end();
         } else {
-            meter.expect(meter.current().bytesDone() + remainingData());
+            meter.setExpectedBytes(meter.current().bytesDone() + remainingData());
             listener.accept(meter.current());
         }
     }
@@ -98,6 +98,6 @@ final class RestoreTransfer {
     }
 
     private long remainingData() {
-        return data.values().stream().mapToLong(Long::longValue).sum();
+        return pendingDataSizes.values().stream().mapToLong(Long::longValue).sum();
     }
 }

@@ -15,13 +15,13 @@ import java.util.Set;
 final class ServerPopulatedFields {
 
     /** Marks a PVC until its files are restored, so that an interrupted restore can resume. */
-    static final String AWAITS_FILES = "davit.io/awaits-files";
+    static final String AWAITS_FILES_ANNOTATION = "davit.io/awaits-files";
 
     /** The UID of the Restore that wrote a PVC's data, which therefore does not write it again. */
-    static final String RESTORED_BY = "davit.io/restored-by";
+    static final String RESTORED_BY_ANNOTATION = "davit.io/restored-by";
 
     /** The node on which a PVC's files were written. */
-    static final String RESTORED_ON = "davit.io/restored-on-node";
+    static final String RESTORED_ON_ANNOTATION = "davit.io/restored-on-node";
 
     static final String STATUS = "status";
 
@@ -29,13 +29,13 @@ final class ServerPopulatedFields {
     private static final String SPEC = "spec";
     private static final String ANNOTATIONS = "annotations";
     private static final String LABELS = "labels";
-    private static final String TOKEN = "kubernetes.io/service-account-token";
+    private static final String TOKEN_SECRET_TYPE = "kubernetes.io/service-account-token";
 
     private static final Set<String> DELETION_FINALIZERS = Set.of("foregroundDeletion", "orphan");
     private static final List<String> PVC_ANNOTATIONS = List.of(
-            AWAITS_FILES,
-            RESTORED_BY,
-            RESTORED_ON,
+            AWAITS_FILES_ANNOTATION,
+            RESTORED_BY_ANNOTATION,
+            RESTORED_ON_ANNOTATION,
             "pv.kubernetes.io/bind-completed",
             "pv.kubernetes.io/bound-by-controller",
             "volume.kubernetes.io/selected-node",
@@ -48,7 +48,7 @@ final class ServerPopulatedFields {
     /** Removes the fields common to all objects. Owner references are restored separately. */
     static void removeCommon(ObjectNode object) {
         if (object.path(METADATA) instanceof ObjectNode metadata) {
-            metadata.remove(ObjectJson.BOOKKEEPING);
+            metadata.remove(ObjectJson.SERVER_METADATA_FIELDS);
             metadata.remove("ownerReferences");
             if (metadata.path("finalizers") instanceof ArrayNode finalizers) {
                 removeIf(finalizers, finalizer -> DELETION_FINALIZERS.contains(finalizer.asText()));
@@ -58,7 +58,7 @@ final class ServerPopulatedFields {
     }
 
     /** Removes the fields specific to the resource. */
-    static void removeSpecial(String resource, ObjectNode object) {
+    static void removeResourceSpecific(String resource, ObjectNode object) {
         ObjectNode spec = object.path(SPEC) instanceof ObjectNode found ? found : object.objectNode();
         switch (resource) {
             case "pods" -> {
@@ -88,7 +88,7 @@ final class ServerPopulatedFields {
                 }
             }
             case "secrets" -> {
-                if (object.path("type").asText().equals(TOKEN)) {
+                if (object.path("type").asText().equals(TOKEN_SECRET_TYPE)) {
                     object.remove("data");
                     remove(object, ANNOTATIONS, List.of("kubernetes.io/service-account.uid"));
                 }

@@ -13,7 +13,7 @@ import java.util.Optional;
 final class ServiceAddresses {
 
     private static final String NODE_PORT = "nodePort";
-    private static final String HEALTH_CHECK = "healthCheckNodePort";
+    private static final String HEALTH_CHECK_NODE_PORT = "healthCheckNodePort";
     private static final String CLUSTER_IP = "clusterIP";
 
     private ServiceAddresses() {}
@@ -28,17 +28,17 @@ final class ServiceAddresses {
         ObjectNode before = spec.deepCopy();
         // Kubernetes reports this one as an internal error, without a field.
         if (String.valueOf(rejection.getMessage()).contains("HealthCheck NodePort")) {
-            spec.remove(HEALTH_CHECK);
+            spec.remove(HEALTH_CHECK_NODE_PORT);
         }
-        for (String field : fields(rejection)) {
+        for (String field : rejectedFields(rejection)) {
             for (int i = 0; i < spec.path("ports").size(); i++) {
                 if (field.equals("spec.ports[%d].nodePort".formatted(i))
                         && spec.path("ports").get(i) instanceof ObjectNode port) {
                     port.remove(NODE_PORT);
                 }
             }
-            if (field.equals("spec." + HEALTH_CHECK)) {
-                spec.remove(HEALTH_CHECK);
+            if (field.equals("spec." + HEALTH_CHECK_NODE_PORT)) {
+                spec.remove(HEALTH_CHECK_NODE_PORT);
             }
             if (field.startsWith("spec.clusterIP") || field.startsWith("spec.ipFamilies")) {
                 ServerPopulatedFields.removeClusterIps(spec);
@@ -50,7 +50,7 @@ final class ServiceAddresses {
         return !spec.equals(before);
     }
 
-    private static List<String> fields(KubernetesClientException rejection) {
+    private static List<String> rejectedFields(KubernetesClientException rejection) {
         return Optional.ofNullable(rejection.getStatus())
                 .map(Status::getDetails)
                 .map(details -> details.getCauses().stream()
@@ -70,7 +70,8 @@ final class ServiceAddresses {
                             && other.path("protocol").equals(port.path("protocol")))
                     .forEach(other -> describeChange(NODE_PORT, port, other).ifPresent(changes::add));
         }
-        describeChange(HEALTH_CHECK, backup.path("spec"), service.path("spec")).ifPresent(changes::add);
+        describeChange(HEALTH_CHECK_NODE_PORT, backup.path("spec"), service.path("spec"))
+                .ifPresent(changes::add);
         return changes;
     }
 

@@ -23,7 +23,7 @@ public final class SnapshotRestorer {
 
     static final String NAME_PREFIX = "davit-";
 
-    private static final String REQUEST = "/spec/resources/requests/storage";
+    private static final String STORAGE_REQUEST = "/spec/resources/requests/storage";
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(30);
 
     /** The snapshot controller retries after an error, and clears it if that succeeds. */
@@ -36,7 +36,7 @@ public final class SnapshotRestorer {
     }
 
     /** Returns whether a restored PVC has yet to be provisioned from the snapshot of this VolumeSnapshotContent. */
-    public static boolean isAwaited(ClusterClient api, String content) {
+    public static boolean hasPendingPvc(ClusterClient api, String content) {
         JsonNode handle =
                 new SnapshotRestorer(api).find(VolumeSnapshots.content(content)).at("/status/snapshotHandle");
         if (handle.isMissingNode()) {
@@ -61,14 +61,16 @@ public final class SnapshotRestorer {
     }
 
     /** Returns the snapshot's {@code restoreSize}, which earlier releases did not record; zero if it is unknown. */
-    Quantity size(JsonNode record) {
-        return new Quantity(
-                (record.has("size") ? record.path("size") : original(record).at("/status/restoreSize")).asText("0"));
+    Quantity restoreSize(JsonNode record) {
+        return new Quantity((record.has("size")
+                        ? record.path("size")
+                        : originalContent(record).at("/status/restoreSize"))
+                .asText("0"));
     }
 
     /** Raises a PVC's request, because the provisioner rejects a volume that is smaller than its snapshot. */
-    static void requestAtLeast(ObjectNode claim, Quantity size) {
-        if (size.compareTo(new Quantity(claim.at(REQUEST).asText("0"))) > 0) {
+    static void ensureMinStorageRequest(ObjectNode claim, Quantity size) {
+        if (size.compareTo(new Quantity(claim.at(STORAGE_REQUEST).asText("0"))) > 0) {
             claim.withObject("/spec/resources/requests").put("storage", size.toString());
         }
     }
@@ -76,13 +78,13 @@ public final class SnapshotRestorer {
     /** Gives a backed-up PVC the request of the live one if a restore has raised that. */
     static void keepRaisedRequest(JsonNode live, ObjectNode claim) {
         if (live.at("/spec/dataSource/name").asText().startsWith(NAME_PREFIX)) {
-            requestAtLeast(claim, new Quantity(live.at(REQUEST).asText("0")));
+            ensureMinStorageRequest(claim, new Quantity(live.at(STORAGE_REQUEST).asText("0")));
         }
     }
 
     /** Returns whether this cluster took the snapshot in this namespace. The record is untrusted. */
     boolean isRegistered(JsonNode record, String namespace) {
-        JsonNode originalSnapshot = original(record);
+        JsonNode originalSnapshot = originalContent(record);
         String handle = record.path("handle").asText();
         return !handle.isEmpty()
                 && originalSnapshot.at("/status/snapshotHandle").asText().equals(handle)
@@ -156,7 +158,7 @@ public final class SnapshotRestorer {
         }
     }
 
-    private JsonNode original(JsonNode record) {
+    private JsonNode originalContent(JsonNode record) {
         return find(VolumeSnapshots.content(record.path("content").asText()));
     }
 

@@ -37,11 +37,11 @@ public final class TrialRestore {
     private static final int CONCURRENCY = 8;
     private static final int WINDOW_SIZE = 1_000;
     private static final int MAX_ATTEMPTS = 3;
-    private static final int MAX_CAUSE = 400;
+    private static final int MAX_CAUSE_LENGTH = 400;
 
     private final RunReader run;
-    private final ClusterObjects stored;
-    private final ClusterObjects dryRun;
+    private final ClusterObjects persistingClient;
+    private final ClusterObjects dryRunClient;
     private final Map<String, Item> crds = new HashMap<>();
     private String resource = "";
     private @Nullable ObjectPath installedCrd;
@@ -51,8 +51,8 @@ public final class TrialRestore {
      */
     public TrialRestore(ClusterClient api, RunReader run) {
         this.run = run;
-        this.stored = new ClusterObjects(api, false);
-        this.dryRun = new ClusterObjects(api, true);
+        this.persistingClient = new ClusterObjects(api, false);
+        this.dryRunClient = new ClusterObjects(api, true);
     }
 
     private record Item(Entry entry, ObjectPath path) {
@@ -76,9 +76,9 @@ public final class TrialRestore {
                     .forEach(window -> window.stream()
                             .collect(Collectors.groupingBy(Item::resource, LinkedHashMap::new, Collectors.toList()))
                             .forEach((name, objects) -> {
-                                serve(name);
+                                switchCrd(name);
                                 objects.stream()
-                                        .gather(Gatherers.mapConcurrent(CONCURRENCY, item -> check(dryRun, item)))
+                                        .gather(Gatherers.mapConcurrent(CONCURRENCY, item -> check(dryRunClient, item)))
                                         .flatMap(Optional::stream)
                                         .forEach(failures);
                             }));
@@ -102,7 +102,7 @@ public final class TrialRestore {
                 } else if (item.resource().equals(CRDS)) {
                     crds.put(item.path().name(), item);
                 } else if (item.resource().equals(NAMESPACES)) {
-                    check(stored, item)
+                    check(persistingClient, item)
                             .ifPresentOrElse(
                                     failures, () -> created.add(item.path().name()));
                 }
@@ -111,14 +111,14 @@ public final class TrialRestore {
         required.removeAll(created);
         for (String name : required) {
             ObjectPath path = new ObjectPath("", "v1", NAMESPACES, null, name);
-            if (stored.get(path).isEmpty()) {
-                stored.create(path, RestorePlan.namespace(name));
+            if (persistingClient.get(path).isEmpty()) {
+                persistingClient.create(path, RestorePlan.namespace(name));
             }
         }
     }
 
     /** Replaces the CRD of the previous resource with that of the next, because each CRD's schemas take memory. */
-    private void serve(String next) {
+    private void switchCrd(String next) {
         if (next.equals(resource)) {
             return;
         }
@@ -126,25 +126,27 @@ public final class TrialRestore {
         ObjectPath previous = installedCrd;
         installedCrd = null;
         if (previous != null) {
-            stored.get(previous).ifPresent(crd -> stored.delete(previous, ClusterObjects.uid(crd), "Background"));
+            persistingClient
+                    .get(previous)
+                    .ifPresent(crd -> persistingClient.delete(previous, ClusterObjects.uid(crd), "Background"));
         }
         Item crd = crds.get(next);
         if (crd != null) {
             // A failure is reported when the CRD itself is verified.
-            check(stored, crd);
-            stored.awaitEstablished(crd.path());
+            check(persistingClient, crd);
+            persistingClient.awaitEstablished(crd.path());
             installedCrd = crd.path();
         }
     }
 
     private Optional<Unrestorable> check(ClusterObjects server, Item item) {
-        return InFlightBytes.with(item.entry(), () -> cause(server, item))
+        return InFlightBytes.withPermits(item.entry(), () -> failureCause(server, item))
                 .map(cause -> new Unrestorable(
                         item.path().toString(),
-                        cause.length() > MAX_CAUSE ? cause.substring(0, MAX_CAUSE) + "…" : cause));
+                        cause.length() > MAX_CAUSE_LENGTH ? cause.substring(0, MAX_CAUSE_LENGTH) + "…" : cause));
     }
 
-    private Optional<String> cause(ClusterObjects server, Item item) {
+    private Optional<String> failureCause(ClusterObjects server, Item item) {
         ObjectNode desired =
                 normalize(item.resource(), ObjectJson.read(item.entry().path(), run.read(item.entry())));
         ObjectPath path = item.path();
@@ -163,7 +165,9 @@ public final class TrialRestore {
                 boolean unanswered = e.getCode() < 400 || e.getCode() == 429 || e.getCode() == 504;
                 if (!unanswered) {
                     return Optional.of(
-                            e.getCode() == ClusterObjects.NOT_FOUND ? notServed(item) : String.valueOf(e.getMessage()));
+                            e.getCode() == ClusterObjects.NOT_FOUND
+                                    ? notServedReason(item)
+                                    : String.valueOf(e.getMessage()));
                 }
                 if (attempt == MAX_ATTEMPTS) {
                     throw e;
@@ -173,7 +177,7 @@ public final class TrialRestore {
         }
     }
 
-    private String notServed(Item item) {
+    private String notServedReason(Item item) {
         return crds.containsKey(item.resource())
                 ? "its CRD cannot be restored"
                 : "not verified: the run has no CRD %s, and the verifier has no such built-in resource in %s"
@@ -198,7 +202,7 @@ public final class TrialRestore {
     private static ObjectNode normalize(String resource, ObjectNode object) {
         JsonNode owners = object.path("metadata").path(OWNERS);
         ServerPopulatedFields.removeCommon(object);
-        ServerPopulatedFields.removeSpecial(resource, object);
+        ServerPopulatedFields.removeResourceSpecific(resource, object);
         object.remove(ServerPopulatedFields.STATUS);
         if (owners.isArray()) {
             object.withObject("/metadata").set(OWNERS, owners);

@@ -46,11 +46,11 @@ final class UnmatchedFilters {
                 .filter(name -> !namespaces.contains(name))
                 .sorted()
                 .forEach(name -> warnings.add("namespaces: %s matches nothing".formatted(name)));
-        restoreFilter.mapping().keySet().stream()
+        restoreFilter.namespaceMapping().keySet().stream()
                 .filter(name -> !namespaces.contains(name))
                 .sorted()
                 .forEach(name -> warnings.add("namespaceMapping: %s matches nothing".formatted(name)));
-        restoreFilter.names().only().stream()
+        restoreFilter.resourceFilter().included().stream()
                 .filter(name -> resources.stream().noneMatch(resource -> ResourceFilter.matches(name, resource)))
                 .forEach(name -> warnings.add(
                         "resources: %s matches nothing; names are plural and include the group, such as deployments.apps"

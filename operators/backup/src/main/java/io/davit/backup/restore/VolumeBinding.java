@@ -30,11 +30,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class VolumeBinding {
 
-    static final String CLAIMS = "persistentvolumeclaims";
-    static final String VOLUMES = "persistentvolumes";
+    static final String PVCS = "persistentvolumeclaims";
+    static final String PVS = "persistentvolumes";
 
     private static final String VOLUME_NAME = "/spec/volumeName";
-    private static final String CLASS = "/spec/storageClassName";
+    private static final String STORAGE_CLASS_NAME = "/spec/storageClassName";
     private static final String CLAIM_REF = "/spec/claimRef";
     private static final int FORBIDDEN = 403;
     private static final int MAX_ATTEMPTS = 3;
@@ -43,9 +43,9 @@ final class VolumeBinding {
     private final RestorableVolumes volumes;
     private final RestoreProgress restoreProgress;
     private final Set<String> restored;
-    private @Nullable List<Unclaimed> unclaimed;
+    private @Nullable List<UnclaimedVolume> unclaimed;
 
-    private record Unclaimed(String name, String storageClass, BigDecimal bytes) {}
+    private record UnclaimedVolume(String name, String storageClass, BigDecimal bytes) {}
 
     VolumeBinding(
             ClusterObjects cluster,
@@ -57,7 +57,7 @@ final class VolumeBinding {
         this.restoreProgress = restoreProgress;
         this.restored = planned.stream()
                 .filter(each ->
-                        each.action() == Action.CREATE && each.to().resource().equals(VOLUMES))
+                        each.action() == Action.CREATE && each.to().resource().equals(PVS))
                 .map(each -> each.to().name())
                 .collect(Collectors.toSet());
     }
@@ -70,7 +70,7 @@ final class VolumeBinding {
      */
     String prepare(PlannedAction planned, JsonNode backup, ObjectNode claim) {
         String name = backup.at(VOLUME_NAME).asText();
-        boolean otherClass = planned.migration().storageClass();
+        boolean otherClass = planned.migration().storageClassChanged();
         if (otherClass && volumes.hasSnapshot(planned.from())) {
             restoreProgress.warn(
                     planned.to(),
@@ -78,9 +78,9 @@ final class VolumeBinding {
                             .formatted(StorageClassMapping.classOf(backup)));
         }
         if (name.isEmpty() || volumes.hasSnapshot(planned.from())) {
-            volumes.awaitData(planned, claim);
+            volumes.markAwaitingData(planned, claim);
             if (volumes.hasSnapshot(planned.from())) {
-                unclaimedFor(claim).ifPresent(other -> {
+                findUnclaimedVolume(claim).ifPresent(other -> {
                     throw new BackupException(
                             "SnapshotFailed",
                             "Kubernetes would bind the unclaimed PV %s instead of restoring the snapshot: reserve or delete that PV, or use storageClassMapping"
@@ -102,7 +102,7 @@ final class VolumeBinding {
             return replace(planned, backup, claim, "keeps its current files", false);
         }
         if (!free && !released && !isReservedFor(planned.to(), volume) && !restored.contains(name)) {
-            return replace(planned, backup, claim, blocker(volume), isUnclaimed(volume));
+            return replace(planned, backup, claim, unavailableReason(volume), isUnclaimed(volume));
         }
         claim.withObject("/spec").put("volumeName", name);
         if (hasData && (released || (free && isProvisioned(volume)))) {
@@ -111,7 +111,7 @@ final class VolumeBinding {
                     "PV %s keeps its current files; conflictPolicies: {volumes: Recreate} restores those of the backup"
                             .formatted(name));
         } else {
-            volumes.awaitData(planned, claim);
+            volumes.markAwaitingData(planned, claim);
         }
         return "";
     }
@@ -120,7 +120,7 @@ final class VolumeBinding {
      * @param exposed whether the original's PV is unclaimed, so that the restored PVC could be bound to it
      */
     private String replace(PlannedAction planned, JsonNode backup, ObjectNode claim, String blocker, boolean exposed) {
-        volumes.awaitData(planned, claim);
+        volumes.markAwaitingData(planned, claim);
         String name = backup.at(VOLUME_NAME).asText();
         String cause = "PV %s %s".formatted(name, blocker);
         boolean hasData = volumes.hasData(planned.from());
@@ -141,7 +141,7 @@ final class VolumeBinding {
         if (hasData && pooled && !exposed) {
             return "its files are restored into another volume of its class: " + cause;
         }
-        Optional<String> other = dynamic ? unclaimedFor(backup) : Optional.empty();
+        Optional<String> other = dynamic ? findUnclaimedVolume(backup) : Optional.empty();
         if (dynamic && other.isEmpty()) {
             if (!hasData) {
                 restoreProgress.warn(
@@ -152,7 +152,7 @@ final class VolumeBinding {
         String awaited = name;
         if (planned.isMapped()) {
             awaited += "-" + planned.to().namespace();
-        } else if (planned.migration().storageClass() && !className.isEmpty()) {
+        } else if (planned.migration().storageClassChanged() && !className.isEmpty()) {
             awaited += "-" + className;
         }
         claim.withObject("/spec").put("volumeName", awaited);
@@ -189,7 +189,8 @@ final class VolumeBinding {
             if (!isReleasedBy(planned.to(), volume)
                     || !name.equals(backup.at(VOLUME_NAME).asText())) {
                 if (!created) {
-                    restoreProgress.warn(planned.to(), "is pending: PV %s %s".formatted(name, blocker(volume)));
+                    restoreProgress.warn(
+                            planned.to(), "is pending: PV %s %s".formatted(name, unavailableReason(volume)));
                 }
                 return "";
             }
@@ -197,7 +198,7 @@ final class VolumeBinding {
             patch.withObject("/metadata").set("resourceVersion", volume.at("/metadata/resourceVersion"));
             patch.withObject(CLAIM_REF).put("uid", uid).putNull("resourceVersion");
             try {
-                cluster.merge(volume(name), "", patch);
+                cluster.mergePatch(volume(name), "", patch);
                 return "bound to the Released PV %s again".formatted(name);
             } catch (KubernetesClientException e) {
                 if (e.getCode() != ClusterObjects.CONFLICT || attempt == MAX_ATTEMPTS) {
@@ -251,7 +252,7 @@ final class VolumeBinding {
         return !volume.isMissingNode() && !volume.path("metadata").has("deletionTimestamp");
     }
 
-    private static String blocker(JsonNode volume) {
+    private static String unavailableReason(JsonNode volume) {
         if (!isLive(volume)) {
             return volume.isMissingNode() ? "was not found" : "is being deleted";
         }
@@ -266,26 +267,27 @@ final class VolumeBinding {
     }
 
     /** Finds a PV that Kubernetes would bind to the PVC rather than provision one. */
-    private synchronized Optional<String> unclaimedFor(JsonNode claim) {
+    private synchronized Optional<String> findUnclaimedVolume(JsonNode claim) {
         if (unclaimed == null) {
             unclaimed = listUnclaimed();
         }
         BigDecimal requested = bytes(claim.at("/spec/resources/requests"));
         return unclaimed.stream()
-                .filter(each -> each.storageClass().equals(claim.at(CLASS).asText())
-                        && each.bytes().compareTo(requested) >= 0)
-                .map(Unclaimed::name)
+                .filter(each ->
+                        each.storageClass().equals(claim.at(STORAGE_CLASS_NAME).asText())
+                                && each.bytes().compareTo(requested) >= 0)
+                .map(UnclaimedVolume::name)
                 .findFirst();
     }
 
-    private List<Unclaimed> listUnclaimed() {
-        List<Unclaimed> unclaimeds = new ArrayList<>();
+    private List<UnclaimedVolume> listUnclaimed() {
+        List<UnclaimedVolume> unclaimeds = new ArrayList<>();
         try (Spool spool = new Spool()) {
             cluster.list(volume("any"), spool, (path, json) -> {
                 JsonNode volume = ObjectJson.read(path.toString(), json);
                 if (isUnclaimed(volume)) {
-                    unclaimeds.add(
-                            new Unclaimed(path.name(), volume.at(CLASS).asText(), bytes(volume.at("/spec/capacity"))));
+                    unclaimeds.add(new UnclaimedVolume(
+                            path.name(), volume.at(STORAGE_CLASS_NAME).asText(), bytes(volume.at("/spec/capacity"))));
                 }
             });
         } catch (KubernetesClientException e) {
@@ -313,6 +315,6 @@ final class VolumeBinding {
     }
 
     private static ObjectPath volume(String name) {
-        return new ObjectPath("", "v1", VOLUMES, null, name);
+        return new ObjectPath("", "v1", PVS, null, name);
     }
 }

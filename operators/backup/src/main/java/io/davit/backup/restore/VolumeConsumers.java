@@ -84,7 +84,7 @@ final class VolumeConsumers {
     private void loadLive(String namespace) {
         try (Spool spool = new Spool()) {
             for (ObjectPath kind : CONTROLLERS) {
-                cluster.list(kind.in(namespace), spool, (path, json) -> {
+                cluster.list(kind.withNamespace(namespace), spool, (path, json) -> {
                     ObjectNode object = ObjectJson.read(path.toString(), json);
                     if (!overwritten.contains(path)
                             && FinishedObjects.skipReason(path.resource(), object)
@@ -110,7 +110,7 @@ final class VolumeConsumers {
             return;
         }
         try {
-            ObjectNode original = preparer.original(entry);
+            ObjectNode original = preparer.readOriginal(entry);
             ObjectNode object = preparer.migrate(path, original).object();
             if (FinishedObjects.skipReason(path.resource(), original).isEmpty()) {
                 add(pod ? Source.POD : object.equals(original) ? Source.CONTROLLER : Source.MIGRATED, object);
@@ -123,8 +123,8 @@ final class VolumeConsumers {
     private void add(Source source, ObjectNode object) {
         if (object.findValue("persistentVolumeClaim") != null
                 || object.path("spec").has("volumeClaimTemplates")) {
-            workloads.add(
-                    new Workload(source, ObjectJson.withoutBookkeeping(object).without(ServerPopulatedFields.STATUS)));
+            workloads.add(new Workload(
+                    source, ObjectJson.withoutServerMetadata(object).without(ServerPopulatedFields.STATUS)));
         }
     }
 }

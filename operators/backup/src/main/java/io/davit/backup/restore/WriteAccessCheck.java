@@ -38,23 +38,24 @@ final class WriteAccessCheck {
                         .build());
             }
         }
-        if (required.isEmpty() || accessChecker.hasAll(null)) {
+        if (required.isEmpty() || accessChecker.hasAllPermissions(null)) {
             return;
         }
         Set<String> open = new LinkedHashSet<>();
         for (ResourceAttributes request : required) {
             String namespace = request.getNamespace();
-            boolean allowed = namespace != null && (open.contains(namespace) || accessChecker.hasAll(namespace));
+            boolean allowed =
+                    namespace != null && (open.contains(namespace) || accessChecker.hasAllPermissions(namespace));
             if (allowed) {
                 open.add(Objects.requireNonNull(namespace));
-            } else if (!accessChecker.has(request)) {
+            } else if (!accessChecker.isAllowed(request)) {
                 throw accessChecker.forbidden(
                         "%s %s%s"
                                 .formatted(
                                         request.getVerb(),
                                         request.getResource(),
                                         namespace == null ? "" : " in namespace " + namespace),
-                        AccessChecker.ALL,
+                        AccessChecker.CLUSTER_ADMIN_ROLE,
                         namespace);
             }
         }

@@ -36,8 +36,8 @@ import tools.jackson.databind.JsonNode;
  */
 public final class BackupVerifier {
 
-    private static final Set<Reason> DAMAGE = Set.of(Reason.Damaged, Reason.Missing, Reason.WrongKey);
-    private static final int MAX_NAMED = 3;
+    private static final Set<Reason> CORRUPTION_REASONS = Set.of(Reason.Damaged, Reason.Missing, Reason.WrongKey);
+    private static final int MAX_NAMES_IN_MESSAGE = 3;
     private static final int MAX_LISTED = 100;
 
     private final Clock clock;
@@ -64,7 +64,7 @@ public final class BackupVerifier {
         try {
             return evaluate(run);
         } catch (RepositoryException e) {
-            if (!DAMAGE.contains(e.reason())) {
+            if (!CORRUPTION_REASONS.contains(e.reason())) {
                 throw e;
             }
             return new Verification(clock.instant(), false, 0, Objects.toString(e.getMessage()));
@@ -86,8 +86,8 @@ public final class BackupVerifier {
                 volume.verify(readReused);
             }
         }
-        long read = readOthers(run, extensions);
-        long objects = run.run().entries() - read;
+        long read = readRemainingEntries(run, extensions);
+        long objects = run.run().entryCount() - read;
         if (objects == 0) {
             return new Verification(clock.instant(), true, read, "%d data streams are readable".formatted(read));
         }
@@ -112,14 +112,14 @@ public final class BackupVerifier {
 
     private static String formatNames(List<Unrestorable> objects) {
         return objects.stream()
-                        .limit(MAX_NAMED)
+                        .limit(MAX_NAMES_IN_MESSAGE)
                         .map(each -> "%s (%s)".formatted(each.object(), each.cause()))
                         .collect(Collectors.joining(", "))
-                + (objects.size() > MAX_NAMED ? ", …" : "");
+                + (objects.size() > MAX_NAMES_IN_MESSAGE ? ", …" : "");
     }
 
     /** Reads application data and the objects of extension API servers. */
-    private static long readOthers(RunReader run, Set<String> extensions) {
+    private static long readRemainingEntries(RunReader run, Set<String> extensions) {
         List<Entry> others;
         try (var entries = run.entries()) {
             others = entries.filter(entry -> ObjectPath.parse(entry.path())

@@ -47,7 +47,7 @@ class BackupHooksTest {
         this.cluster = cluster;
         this.client = client;
         shop = new Workload(cluster, client);
-        shop.allow("edit");
+        shop.grantRole("edit");
         for (String pod : new String[] {"a", "b"}) {
             shop.start(pod, "", "accessModes: [ReadWriteOnce]");
             shop.run(pod, "echo start > /data/log");
@@ -75,7 +75,7 @@ class BackupHooksTest {
     @Test
     void hooksRunInEveryPodAroundTheDataAndToleratedFailuresAreWarnings() {
         String dump = "{command: {name: db, podSelector: {}, dump: [sh, -c, 'echo dump >> /data/log; echo rows']}}";
-        BackupRun.Status status = shop.awaitEnd(shop.backUp(
+        BackupRun.Status status = shop.awaitFinished(shop.backUp(
                 "good",
                 "sources: [%s], hooks: {pre: [%s, %s], post: [%s]}"
                         .formatted(
@@ -97,7 +97,7 @@ class BackupHooksTest {
 
     @Test
     void allPostHooksRunAfterAPreHookTimesOut() {
-        BackupRun.Status status = shop.awaitEnd(shop.backUp(
+        BackupRun.Status status = shop.awaitFinished(shop.backUp(
                 "slow",
                 OBJECTS
                         + "hooks: {pre: [{name: hang, podSelector: {}, command: [sleep, '600'], timeoutSeconds: 1}, %s], post: [%s, %s]}"
@@ -111,7 +111,7 @@ class BackupHooksTest {
 
     @Test
     void aPostHookThatFailsOrFindsNoPodFailsTheRun() {
-        BackupRun.Status status = shop.awaitEnd(shop.backUp(
+        BackupRun.Status status = shop.awaitFinished(shop.backUp(
                 "typo",
                 OBJECTS + "hooks: {post: [{name: thaw, podSelector: {matchLabels: {app: shpo}}, command: [sync]}]}"));
 
@@ -140,14 +140,14 @@ class BackupHooksTest {
     @Test
     void pendingPostHooksOfAKilledOperatorRunFirst() {
         String spec = OBJECTS + "hooks: {pre: [%s], post: [%s]}".formatted(hook("freeze"), hook("thaw"));
-        Backup backup = shop.define("killed", spec);
+        Backup backup = shop.createBackup("killed", spec);
         client.resource(backup).patch(PatchContext.of(PatchType.JSON_MERGE), """
                 {"metadata": {"finalizers": ["post-hooks.davit.io/deleted-run"]}}""");
         BackupRun next = shop.backUp("killed", spec);
 
         new BackupHooks(client, ClusterClient.of(client)).runAbandoned(_ -> true);
 
-        assertThat(shop.awaitEnd(next).progress()).startsWith("verified");
+        assertThat(shop.awaitFinished(next).progress()).startsWith("verified");
         // The operator's own periodic cleanup may run them as well.
         assertThat(log("a")).startsWith("start thaw").contains("freeze thaw");
         assertThat(cluster.get(Backup.class, "killed").getFinalizers()).isEmpty();

@@ -66,7 +66,7 @@ class BackupOperatorTest {
     }
 
     /** Half an hour from now, so that nothing is due before the test moves the time. */
-    private ZonedDateTime later() {
+    private ZonedDateTime inHalfAnHour() {
         return clock.now().plus(Duration.ofMinutes(30)).atZone(ZoneOffset.UTC);
     }
 
@@ -76,7 +76,7 @@ class BackupOperatorTest {
                 .toList();
     }
 
-    private static String config(String name, String value) {
+    private static String configMap(String name, String value) {
         return """
                 apiVersion: v1
                 kind: ConfigMap
@@ -98,9 +98,11 @@ class BackupOperatorTest {
 
     @Test
     void backsUpOnScheduleAppliesRetentionAndRestores(TestCluster cluster) {
-        cluster.apply(config("ship", "sound"));
+        cluster.apply(configMap("ship", "sound"));
         cluster.apply(backup(
-                "nightly", "schedule: '%d %d * * *', retention: 2".formatted(later().getMinute(), later().getHour())));
+                "nightly",
+                "schedule: '%d %d * * *', retention: 2"
+                        .formatted(inHalfAnHour().getMinute(), inHalfAnHour().getHour())));
         cluster.awaitIdle();
         assertThat(runs(cluster, "nightly")).isEmpty();
 
@@ -122,7 +124,7 @@ class BackupOperatorTest {
         assertThat(nightly.getStatus().nextScheduleTime())
                 .isAfter(nightly.getStatus().lastScheduleTime());
 
-        cluster.apply(config("ship", "sunk"));
+        cluster.apply(configMap("ship", "sunk"));
         cluster.delete(cluster.get(Backup.class, "nightly"));
         allowRestores(cluster);
         String salvage = """
@@ -137,7 +139,7 @@ class BackupOperatorTest {
 
         cluster.awaitIdle();
         cluster.awaitReady(restore);
-        cluster.apply(config("ship", "refitted"));
+        cluster.apply(configMap("ship", "refitted"));
         cluster.delete(restore);
         cluster.awaitDeleted(restore);
         Restore recreated = cluster.apply(salvage);
@@ -148,7 +150,8 @@ class BackupOperatorTest {
 
     @Test
     void countsMissedRunsAndStartsTheLatest(TestCluster cluster) {
-        cluster.apply(backup("hourly", "schedule: '%d * * * *'".formatted(later().getMinute())));
+        cluster.apply(backup(
+                "hourly", "schedule: '%d * * * *'".formatted(inHalfAnHour().getMinute())));
         cluster.awaitIdle();
         cluster.advance(Duration.ofHours(5));
         Backup hourly =
@@ -202,7 +205,7 @@ class BackupOperatorTest {
                 metadata: {name: cellar}
                 spec: {directory: {path: cellar}}
                 """);
-        cluster.apply(config("wine", "red"));
+        cluster.apply(configMap("wine", "red"));
         cluster.apply(backup("shared", "locationRef: {name: cellar}"));
         BackupRun first = cluster.awaitReady(cluster.apply(run("first", "shared")));
         Path packs = folder.resolve("backups/namespaces")
@@ -269,7 +272,7 @@ class BackupOperatorTest {
     @Test
     void aHungRunBlocksNoOtherAndEndsByCancellationOrDeadline(TestCluster cluster, KubernetesClient client) {
         Workload shop = new Workload(cluster, client);
-        shop.allow("edit");
+        shop.grantRole("edit");
         shop.start("db", "", "accessModes: [ReadWriteOnce]");
         String hangs =
                 "activeDeadlineSeconds: 600, sources: [{command: {name: db, podSelector: {matchLabels: {app: shop}}, dump: [sleep, '86400']}}]";
@@ -285,26 +288,28 @@ class BackupOperatorTest {
         BackupRun other = shop.backUp("other", "sources: [{resources: [serviceaccounts]}]");
 
         clock.advance(Duration.ofMinutes(1));
-        assertThat(shop.awaitEnd(other).progress()).isEqualTo("verified");
+        assertThat(shop.awaitFinished(other).progress()).isEqualTo("verified");
 
         client.resource(canceled)
                 .patch(
                         PatchContext.of(PatchType.JSON_MERGE),
                         "{\"metadata\": {\"annotations\": {\"davit.io/cancel\": \"true\"}}}");
-        assertThat(shop.awaitEnd(canceled).failure())
+        assertThat(shop.awaitFinished(canceled).failure())
                 .extracting(Failure::reason)
                 .isEqualTo("Cancelled");
 
         clock.advance(Duration.ofMinutes(10));
-        assertThat(shop.awaitEnd(late).failure()).extracting(Failure::reason).isEqualTo("DeadlineExceeded");
+        assertThat(shop.awaitFinished(late).failure())
+                .extracting(Failure::reason)
+                .isEqualTo("DeadlineExceeded");
     }
 
     @Test
     void aHungRestoreEndsAtItsDeadline(TestCluster cluster, KubernetesClient client) {
         Workload shop = new Workload(cluster, client);
-        shop.allow("edit");
+        shop.grantRole("edit");
         shop.start("db", "", "accessModes: [ReadWriteOnce]");
-        shop.awaitEnd(
+        shop.awaitFinished(
                 shop.backUp(
                         "dump",
                         "sources: [{command: {name: db, podSelector: {matchLabels: {app: shop}}, dump: [echo, rows], restore: [sleep, '86400']}}]"));

@@ -51,32 +51,32 @@ class ObjectStoresTest {
             Process operator = start(azurite.workloadIdentity(Azurite.SERVICE_ACCOUNT_TOKEN));
             try {
                 backUp("local", "{directory: {path: local}}");
-                assertThat(load(List.of("io.davit.repository."))).isNotEmpty();
-                assertThat(load(AWS)).isEmpty();
-                assertThat(load(AZURE)).isEmpty();
-                assertThat(load(GOOGLE)).isEmpty();
+                assertThat(loadedClasses(List.of("io.davit.repository."))).isNotEmpty();
+                assertThat(loadedClasses(AWS)).isEmpty();
+                assertThat(loadedClasses(AZURE)).isEmpty();
+                assertThat(loadedClasses(GOOGLE)).isEmpty();
 
-                secret("google", "serviceAccountKey", Json.text(gcs.serviceAccountKey()));
+                createSecret("google", "serviceAccountKey", Json.text(gcs.serviceAccountKey()));
                 backUp(
                         "google",
                         "{gcs: {bucket: backups, secretRef: {name: google}, endpoint: '%s', caBundle: %s}}"
                                 .formatted(gcs.endpoint(), Json.quote(LocalHttps.CA_BUNDLE)));
-                assertThat(load(GOOGLE)).isNotEmpty();
-                assertThat(load(AZURE)).isEmpty();
+                assertThat(loadedClasses(GOOGLE)).isNotEmpty();
+                assertThat(loadedClasses(AZURE)).isEmpty();
 
                 String azure = "{azure: {account: davit, container: backups, endpoint: '%s', caBundle: %s"
                         .formatted(azurite.endpoint(), Json.quote(LocalHttps.CA_BUNDLE));
                 backUp("azure", azure + "}}");
-                assertThat(load(AZURE)).isNotEmpty();
-                assertThat(load(AWS)).isEmpty();
+                assertThat(loadedClasses(AZURE)).isNotEmpty();
+                assertThat(loadedClasses(AWS)).isEmpty();
 
                 // The operator's identity would work, but a location with a Secret must not use it.
-                secret("unrelated", "password", "hidden");
-                location("unrelated", azure + ", secretRef: {name: unrelated}}}");
+                createSecret("unrelated", "password", "hidden");
+                createLocation("unrelated", azure + ", secretRef: {name: unrelated}}}");
                 awaitCondition(BackupLocation.class, "unrelated", "Ready=False MissingKey");
 
-                secret("forged", "sasToken", azurite.sasToken("rwdl").replace("sig=", "sig=hidden"));
-                location("forged", azure + ", secretRef: {name: forged}}}");
+                createSecret("forged", "sasToken", azurite.sasToken("rwdl").replace("sig=", "sig=hidden"));
+                createLocation("forged", azure + ", secretRef: {name: forged}}}");
                 awaitCondition(BackupLocation.class, "forged", "Ready=False Denied");
                 assertThat(conditions(BackupLocation.class, "forged") + log())
                         .contains("the server responded with 403")
@@ -115,7 +115,7 @@ class ObjectStoresTest {
         return command.start();
     }
 
-    private void secret(String name, String key, String value) {
+    private void createSecret(String name, String key, String value) {
         server.admin()
                 .resource(new SecretBuilder()
                         .withNewMetadata()
@@ -132,12 +132,12 @@ class ObjectStoresTest {
                 "apiVersion: davit.io/v1\nkind: %s\nmetadata: {name: %s}\nspec: %s".formatted(kind, name, spec));
     }
 
-    private void location(String name, String spec) {
+    private void createLocation(String name, String spec) {
         create("BackupLocation", name, spec);
     }
 
     private void backUp(String name, String location) {
-        location(name, location);
+        createLocation(name, location);
         awaitCondition(BackupLocation.class, name, "Ready=True");
         create(
                 "Backup",
@@ -166,7 +166,7 @@ class ObjectStoresTest {
         return Files.readString(directory.resolve("log"));
     }
 
-    private List<String> load(List<String> packages) throws IOException {
+    private List<String> loadedClasses(List<String> packages) throws IOException {
         try (Stream<String> classes = Files.lines(directory.resolve("classes"))) {
             return classes.filter(line -> packages.stream().anyMatch(line::startsWith))
                     .toList();

@@ -86,7 +86,7 @@ class StoredRunOperatorTest {
                 """.formatted(name, readOnly));
     }
 
-    private static BackupRunDeletion deletion(TestCluster cluster, String name, String spec) {
+    private static BackupRunDeletion createDeletion(TestCluster cluster, String name, String spec) {
         return cluster.apply("""
                 apiVersion: davit.io/v1
                 kind: BackupRunDeletion
@@ -95,7 +95,7 @@ class StoredRunOperatorTest {
                 """.formatted(name, spec));
     }
 
-    private static List<StoredRun> listed(TestCluster cluster, String location) {
+    private static List<StoredRun> storedRuns(TestCluster cluster, String location) {
         return cluster.list(StoredRun.class).stream()
                 .filter(run -> run.getSpec().locationRef().getName().equals(location))
                 .toList();
@@ -104,10 +104,10 @@ class StoredRunOperatorTest {
     @Test
     void listsTheReadableRunsOfAReadOnlyLocationAndChangesNothing(TestCluster cluster) throws IOException {
         try (Repository repository = open(cluster, "archive")) {
-            RunFixtures.verify(repository, "west", "shop/nightly", "corrupt");
+            RunFixtures.writeVerifiedRun(repository, "west", "shop/nightly", "corrupt");
             Files.write(files(directory(cluster, "archive").resolve("runs")).getFirst(), new byte[100]);
-            RunFixtures.verify(repository, "west", "shop/nightly", "monday");
-            repository.deleteVerification(RunFixtures.verify(repository, "east", "shop/nightly", "monday")
+            RunFixtures.writeVerifiedRun(repository, "west", "shop/nightly", "monday");
+            repository.deleteVerification(RunFixtures.writeVerifiedRun(repository, "east", "shop/nightly", "monday")
                     .id());
         }
         List<Path> before = files(directory(cluster, "archive"));
@@ -115,7 +115,7 @@ class StoredRunOperatorTest {
         BackupLocation archive = location(cluster, "archive", true);
 
         cluster.awaitReason(archive, "Damaged");
-        assertThat(listed(cluster, "archive"))
+        assertThat(storedRuns(cluster, "archive"))
                 .map(StoredRun::getSpec)
                 .extracting(
                         StoredRun.Spec::backup,
@@ -127,8 +127,8 @@ class StoredRunOperatorTest {
                         tuple("shop/nightly", "monday", "west", true, "6"),
                         tuple("shop/nightly", "monday@east", "east", false, "6"));
         String spec = "backup: shop/nightly, run: monday@east, cluster: east, locationRef: {name: archive}";
-        cluster.awaitReason(deletion(cluster, "denied", spec), "ReadOnly");
-        StoredRun deleted = listed(cluster, "archive").getFirst();
+        cluster.awaitReason(createDeletion(cluster, "denied", spec), "ReadOnly");
+        StoredRun deleted = storedRuns(cluster, "archive").getFirst();
         cluster.delete(deleted);
         cluster.awaitIdle();
         cluster.advance(Duration.ofMinutes(10));
@@ -144,16 +144,16 @@ class StoredRunOperatorTest {
         BackupLocation disk = cluster.awaitReady(location(cluster, "disk", false));
         String series = cluster.namespace() + "/manual";
         try (Repository repository = open(cluster, "disk")) {
-            RunFixtures.verify(repository, "west", series, "foreign");
+            RunFixtures.writeVerifiedRun(repository, "west", series, "foreign");
         }
         String spec = "backup: manual, locationRef: {name: disk}, ";
-        assertThat(cluster.awaitReason(deletion(cluster, "foreign", spec + "run: foreign"), "ForeignRun")
+        assertThat(cluster.awaitReason(createDeletion(cluster, "foreign", spec + "run: foreign"), "ForeignRun")
                         .getMessage())
                 .contains("set spec.cluster to west");
         cluster.awaitIdle();
         cluster.advance(Duration.ofMinutes(10));
         cluster.awaitIdle();
-        assertThat(listed(cluster, "disk")).hasSize(1);
+        assertThat(storedRuns(cluster, "disk")).hasSize(1);
 
         var backup = cluster.apply("""
                 apiVersion: davit.io/v1
@@ -167,7 +167,7 @@ class StoredRunOperatorTest {
                 metadata: {name: own}
                 spec: {backupRef: {name: manual}}
                 """));
-        assertThat(listed(cluster, "disk")).hasSize(2);
+        assertThat(storedRuns(cluster, "disk")).hasSize(2);
         try (Repository repository = open(cluster, "disk");
                 RunReader reader = repository.read(new RunId(series, "own"))) {
             assertThat(RunSummary.of(reader))
@@ -176,12 +176,12 @@ class StoredRunOperatorTest {
         }
         cluster.delete(backup);
 
-        cluster.awaitReason(deletion(cluster, "last", spec + "run: own"), "LastVerifiedRun");
+        cluster.awaitReason(createDeletion(cluster, "last", spec + "run: own"), "LastVerifiedRun");
         spec += "allowLastVerified: true, ";
-        cluster.awaitReady(deletion(cluster, "own", spec + "run: own"));
+        cluster.awaitReady(createDeletion(cluster, "own", spec + "run: own"));
         cluster.awaitDeleted(own);
-        cluster.awaitReady(deletion(cluster, "named", spec + "run: foreign, cluster: west"));
-        assertThat(listed(cluster, "disk")).isEmpty();
+        cluster.awaitReady(createDeletion(cluster, "named", spec + "run: foreign, cluster: west"));
+        assertThat(storedRuns(cluster, "disk")).isEmpty();
 
         cluster.awaitIdle();
         for (int collection = 0; collection < 2; collection++) {

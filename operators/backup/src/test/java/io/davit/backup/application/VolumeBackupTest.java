@@ -33,13 +33,13 @@ import org.springframework.test.context.DynamicPropertySource;
 class VolumeBackupTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
-    private static final String ONCE = "accessModes: [ReadWriteOnce]";
-    private static final String ON_DISKS = "storageClassName: disks, accessModes: [ReadWriteOncePod]";
+    private static final String READ_WRITE_ONCE = "accessModes: [ReadWriteOnce]";
+    private static final String CSI_PVC_SPEC = "storageClassName: disks, accessModes: [ReadWriteOncePod]";
 
     @TempDir
     private static Path folder;
 
-    private TestCluster home;
+    private TestCluster operatorNamespace;
     private TestCluster cluster;
     private KubernetesClient client;
     private Workload shop;
@@ -54,7 +54,7 @@ class VolumeBackupTest {
     }
 
     @BeforeEach
-    void start(TestCluster home, KubernetesClient client) {
+    void start(TestCluster operatorNamespace, KubernetesClient client) {
         String namespace = client.resource(new NamespaceBuilder()
                         .withNewMetadata()
                         .withGenerateName("volumes-")
@@ -63,25 +63,25 @@ class VolumeBackupTest {
                 .create()
                 .getMetadata()
                 .getName();
-        this.home = home;
-        this.cluster = home.in(namespace);
+        this.operatorNamespace = operatorNamespace;
+        this.cluster = operatorNamespace.in(namespace);
         this.client = client;
         shop = new Workload(cluster, client);
-        shop.allow("edit");
+        shop.grantRole("edit");
         driver = new SimulatedCsiDriver(shop);
         driver.install();
     }
 
     /** Starts a run in the namespace that the operator watches. SHOP stands for the namespace of the volumes. */
     private BackupRun backUp(String name, String spec) {
-        return new Workload(home, client).backUp(name, spec.replace("SHOP", cluster.namespace()));
+        return new Workload(operatorNamespace, client).backUp(name, spec.replace("SHOP", cluster.namespace()));
     }
 
     private String claim(String name) {
         return "PVC " + cluster.namespace() + "/" + name;
     }
 
-    private void addBound(String name, String spec) {
+    private void createBoundPvc(String name, String spec) {
         driver.provision(name, spec);
         cluster.apply("""
                 apiVersion: v1
@@ -106,22 +106,22 @@ class VolumeBackupTest {
 
     @Test
     void aRunBacksUpTheDiscoveredVolumesAndReportsEachThatItOmits() {
-        shop.start("files", "", ONCE);
-        shop.start("cache", "annotations: {davit.io/exclude-volume-data: 'true'}", ONCE);
-        shop.start("logs", "labels: {kind: logs}", ONCE);
-        shop.start("db", "", ONCE);
+        shop.start("files", "", READ_WRITE_ONCE);
+        shop.start("cache", "annotations: {davit.io/exclude-volume-data: 'true'}", READ_WRITE_ONCE);
+        shop.start("logs", "labels: {kind: logs}", READ_WRITE_ONCE);
+        shop.start("db", "", READ_WRITE_ONCE);
         shop.run("db", "touch /data/PG_VERSION");
         driver.addClass("retained", "Retain");
-        addBound("kept", "storageClassName: retained, " + ONCE);
-        addBound("raw", "storageClassName: '', volumeMode: Block, " + ONCE);
+        createBoundPvc("kept", "storageClassName: retained, " + READ_WRITE_ONCE);
+        createBoundPvc("raw", "storageClassName: '', volumeMode: Block, " + READ_WRITE_ONCE);
         cluster.apply("""
                 apiVersion: v1
                 kind: PersistentVolumeClaim
                 metadata: {name: unused}
                 spec: {resources: {requests: {storage: 1Mi}}, %s}
-                """.formatted(ON_DISKS));
+                """.formatted(CSI_PVC_SPEC));
 
-        BackupRun.Status status = shop.awaitEnd(
+        BackupRun.Status status = shop.awaitFinished(
                 backUp(
                         "all",
                         "sources: [{namespaces: [SHOP], volumes: {selector: {matchExpressions: [{key: kind, operator: NotIn, values: [logs]}]}}}]"));
@@ -139,7 +139,7 @@ class VolumeBackupTest {
                         cause -> assertThat(cause).contains(claim("kept"), "reclaim policy Retain"),
                         cause -> assertThat(cause).contains(claim("raw"), "raw block volume"));
 
-        BackupRun.Status objects = shop.awaitEnd(backUp("objects", "source: SHOP"));
+        BackupRun.Status objects = shop.awaitFinished(backUp("objects", "source: SHOP"));
 
         assertThat(objects.progress()).isEqualTo("verified, without the data of 7 PVCs");
         assertThat(objects.omittedVolumes()).isEqualTo(7);
@@ -148,8 +148,8 @@ class VolumeBackupTest {
 
     @Test
     void aSnapshotIsCopiedAfterThePostHooksAndRestoredWithoutItsStorage() {
-        addBound("files", ON_DISKS);
-        shop.mount("files");
+        createBoundPvc("files", CSI_PVC_SPEC);
+        shop.startPodWithPvc("files");
         shop.run("files", "echo live > /data/file; touch /data/PG_VERSION");
         BackupRun run = backUp("offsite", """
                 sources: [{namespaces: [SHOP], resources: [persistentvolumeclaims], volumes: {}}], hooks: {
@@ -166,7 +166,7 @@ class VolumeBackupTest {
         assertThat(clone.getSpec().getResources().getRequests()).containsEntry("storage", new Quantity("2Mi"));
         driver.provisionClone(clone, "snapshot");
 
-        BackupRun.Status status = shop.awaitEnd(run);
+        BackupRun.Status status = shop.awaitFinished(run);
         assertThat(status.progress()).isEqualTo("verified");
         assertThat(status.volumes()).isOne();
         awaitNoLeftovers("files");
@@ -178,32 +178,34 @@ class VolumeBackupTest {
             cluster.delete(lost);
             cluster.awaitDeleted(lost);
         }
-        shop.start("files", "", ONCE);
+        shop.start("files", "", READ_WRITE_ONCE);
         Pod pod = cluster.get(Pod.class, "files");
         cluster.delete(pod);
         cluster.awaitDeleted(pod);
-        shop.allow("cluster-admin");
-        Restore restore = home.apply("""
+        shop.grantRole("cluster-admin");
+        Restore restore = operatorNamespace.apply("""
                 apiVersion: davit.io/v1
                 kind: Restore
                 metadata: {name: back}
                 spec: {backup: offsite, namespaces: [%s], conflictPolicy: Skip, conflictPolicies: {volumes: Recreate}}
                 """.formatted(cluster.namespace()));
-        home.awaitReady(restore);
-        shop.mount("files");
+        operatorNamespace.awaitReady(restore);
+        shop.startPodWithPvc("files");
         assertThat(shop.run("files", "cat /data/file")).isEqualTo("snapshot");
     }
 
     @Test
-    void aDiscoveredBlockVolumeKeepsItsSnapshotAndSaysSo() {
-        addBound("raw", "volumeMode: Block, " + ON_DISKS);
+    void aDiscoveredBlockVolumeKeepsItsSnapshotAndReportsIt() {
+        createBoundPvc("raw", "volumeMode: Block, " + CSI_PVC_SPEC);
         BackupRun run = backUp("block", "sources: [{namespaces: [SHOP], volumes: {}}]");
 
         String snapshot = driver.awaitSnapshot();
         driver.markTaken(snapshot);
         driver.markReady(snapshot);
 
-        assertThat(shop.awaitEnd(run).warnings()).singleElement(STRING).contains(claim("raw"), "only in a snapshot");
+        assertThat(shop.awaitFinished(run).warnings())
+                .singleElement(STRING)
+                .contains(claim("raw"), "only in a snapshot");
         assertThat(driver.list("VolumeSnapshotContent"))
                 .filteredOn(each -> each.getMetadata().getName().equals(snapshot))
                 .extracting(each -> each.<String>get("spec", "deletionPolicy"))
@@ -212,8 +214,8 @@ class VolumeBackupTest {
     }
 
     @Test
-    void cleanupDeletesTheCloneOfAnEndedRunButNoOtherClaim() {
-        addBound("files", ON_DISKS);
+    void cleanupDeletesOnlyTheClonePvcOfAFinishedRun() {
+        createBoundPvc("files", CSI_PVC_SPEC);
         BackupRun run =
                 backUp("killed", "sources: [{volume: {namespace: SHOP, claimName: files, method: SnapshotCopy}}]");
         String snapshot = driver.awaitSnapshot();
@@ -238,17 +240,17 @@ class VolumeBackupTest {
 
         cluster.awaitDeleted(clone);
         awaitNoLeftovers("files");
-        home.delete(run);
+        operatorNamespace.delete(run);
         Await.atMost(TIMEOUT).until(() -> cluster.list(Pod.class).isEmpty());
     }
 
     @Test
     void aMountedPvcThatIsSkippedMakesTheRunPartial() {
-        shop.start("deleted", "labels: {app: shop}", ONCE);
-        shop.start("unlabeled", "", ONCE);
+        shop.start("deleted", "labels: {app: shop}", READ_WRITE_ONCE);
+        shop.start("unlabeled", "", READ_WRITE_ONCE);
         client.resource(cluster.get(PersistentVolumeClaim.class, "deleted")).delete();
 
-        BackupRun.Status status = shop.awaitEnd(
+        BackupRun.Status status = shop.awaitFinished(
                 backUp("skips", "sources: [{namespaces: [SHOP], selector: {matchLabels: {app: shop}}, volumes: {}}]"));
 
         assertThat(status.missing())
@@ -260,10 +262,10 @@ class VolumeBackupTest {
 
     @Test
     void theFilesOfADatabaseAreCopiedAfterAPreHook() {
-        shop.start("db", "", ONCE);
+        shop.start("db", "", READ_WRITE_ONCE);
         shop.run("db", "touch /data/PG_VERSION");
 
-        BackupRun.Status status = shop.awaitEnd(backUp("frozen", """
+        BackupRun.Status status = shop.awaitFinished(backUp("frozen", """
                 sources: [{volume: {namespace: SHOP, claimName: db}}],
                   hooks: {pre: [{name: freeze, namespace: SHOP, podSelector: {matchLabels: {app: shop}}, command: [echo]}]}"""));
 
@@ -272,7 +274,7 @@ class VolumeBackupTest {
 
     @Test
     void theClassAndTheTimeoutsOfSnapshotsAreConfigurable() {
-        addBound("files", ON_DISKS);
+        createBoundPvc("files", CSI_PVC_SPEC);
         cluster.apply("""
                 apiVersion: snapshot.storage.k8s.io/v1
                 kind: VolumeSnapshotClass
@@ -288,24 +290,27 @@ class VolumeBackupTest {
                 .isEqualTo("regional");
         driver.markTaken(snapshot);
 
-        assertThat(shop.awaitEnd(run).missing()).singleElement().asString().contains("is not ready after 1 seconds");
+        assertThat(shop.awaitFinished(run).missing())
+                .singleElement()
+                .asString()
+                .contains("is not ready after 1 seconds");
         awaitNoLeftovers("files");
     }
 
     @Test
     @Tag("e2e")
     void aRestoreFailsIfTheStorageSystemHasLostTheSnapshot() {
-        addBound("files", ON_DISKS);
+        createBoundPvc("files", CSI_PVC_SPEC);
         BackupRun run = backUp("lost", "sources: [{namespaces: [SHOP], volumes: {method: Snapshot}}]");
         String snapshot = driver.awaitSnapshot();
         driver.markTaken(snapshot);
         driver.markReady(snapshot);
-        shop.awaitEnd(run);
+        shop.awaitFinished(run);
         PersistentVolumeClaim claim = cluster.get(PersistentVolumeClaim.class, "files");
         cluster.delete(claim);
         cluster.awaitDeleted(claim);
-        shop.allow("cluster-admin");
-        Restore restore = home.apply("""
+        shop.grantRole("cluster-admin");
+        Restore restore = operatorNamespace.apply("""
                 apiVersion: davit.io/v1
                 kind: Restore
                 metadata: {name: lost}
@@ -319,7 +324,8 @@ class VolumeBackupTest {
                         each -> each.getStatus() != null && each.getStatus().completionTime() != null,
                         2,
                         TimeUnit.MINUTES);
-        assertThat(home.awaitReason(restore, "Incomplete").getMessage()).contains("no such snapshot");
+        assertThat(operatorNamespace.awaitReason(restore, "Incomplete").getMessage())
+                .contains("no such snapshot");
         driver.list("VolumeSnapshot").forEach(each -> client.resource(each).delete());
     }
 }

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 /** The pods, PVCs and Backup of a test's namespace, in which the operator has the role that the guide prescribes. */
 record Workload(TestCluster cluster, KubernetesClient client) {
 
-    void allow(String role) {
+    void grantRole(String role) {
         cluster.apply("""
                 apiVersion: rbac.authorization.k8s.io/v1
                 kind: RoleBinding
@@ -33,10 +33,10 @@ record Workload(TestCluster cluster, KubernetesClient client) {
                 metadata: {name: %s, %s}
                 spec: {resources: {requests: {storage: 1Mi}}, %s}
                 """.formatted(name, claimMetadata, claimSpec));
-        mount(name);
+        startPodWithPvc(name);
     }
 
-    void mount(String name) {
+    void startPodWithPvc(String name) {
         cluster.apply("""
                 apiVersion: v1
                 kind: Pod
@@ -62,7 +62,7 @@ record Workload(TestCluster cluster, KubernetesClient client) {
         }
     }
 
-    Backup define(String name, String spec) {
+    Backup createBackup(String name, String spec) {
         return cluster.apply("""
                 apiVersion: davit.io/v1
                 kind: Backup
@@ -73,7 +73,7 @@ record Workload(TestCluster cluster, KubernetesClient client) {
 
     /** Creates a Backup and a BackupRun with this name. */
     BackupRun backUp(String name, String spec) {
-        define(name, spec);
+        createBackup(name, spec);
         return cluster.apply("""
                 apiVersion: davit.io/v1
                 kind: BackupRun
@@ -82,7 +82,7 @@ record Workload(TestCluster cluster, KubernetesClient client) {
                 """.formatted(name));
     }
 
-    BackupRun.Status awaitEnd(BackupRun run) {
+    BackupRun.Status awaitFinished(BackupRun run) {
         return client.resource(run)
                 .waitUntilCondition(
                         each -> each.getStatus() != null

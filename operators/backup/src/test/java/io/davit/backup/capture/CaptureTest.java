@@ -40,7 +40,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class CaptureTest {
 
     private static final int KINDS = 32;
-    private static final int EACH = 150;
+    private static final int OBJECTS_PER_KIND = 150;
 
     @RegisterExtension
     static final DavitExtension davit = DavitExtension.builder().build();
@@ -52,7 +52,7 @@ class CaptureTest {
     static void connect() {
         RunningDavit running = davit.running();
         KubernetesJson json = new KubernetesJson();
-        client = Connections.to(running.config("admin"), json).build();
+        client = Connections.connect(running.config("admin"), json).build();
         api = ClusterClient.of(client, Duration.ofMinutes(1));
     }
 
@@ -61,7 +61,7 @@ class CaptureTest {
         client.close();
     }
 
-    private static void define(int kind) {
+    private static void createCrd(int kind) {
         api.send(
                 "POST",
                 "/apis/apiextensions.k8s.io/v1/customresourcedefinitions",
@@ -100,10 +100,11 @@ class CaptureTest {
     }
 
     /** As one plain list for each kind tells. */
-    private static Map<String, JsonNode> state(String revision) {
+    private static Map<String, JsonNode> objectsAt(String revision) {
         Map<String, JsonNode> state = new TreeMap<>();
         for (ApiResource resource : api.discover().resources()) {
-            if (resource.supports("create", "list") && !DefaultExclusions.isResource(ObjectPath.resource(resource))) {
+            if (resource.supports("create", "list")
+                    && !DefaultExclusions.excludesResource(ObjectPath.resource(resource))) {
                 String url = resource.path(null) + "?resourceVersionMatch=Exact&resourceVersion=" + revision;
                 for (JsonNode item : api.read(url, JsonNode.class).path("items")) {
                     JsonNode metadata = item.path("metadata");
@@ -111,7 +112,7 @@ class CaptureTest {
                             resource,
                             metadata.path("namespace").asText(null),
                             metadata.path("name").asText());
-                    if (!DefaultExclusions.isObject(path)
+                    if (!DefaultExclusions.excludesObject(path)
                             && !metadata.path("labels").has("kube-aggregator.kubernetes.io/automanaged")) {
                         state.put(path.path(), item);
                     }
@@ -125,19 +126,19 @@ class CaptureTest {
     @Tag("slow")
     void capturesOneRevisionDuringConcurrentWrites() {
         createNamespace("fleet");
-        IntStream.range(0, KINDS).forEach(CaptureTest::define);
-        assertThat(IntStream.range(0, KINDS * EACH).boxed().gather(Gatherers.mapConcurrent(16, i -> {
+        IntStream.range(0, KINDS).forEach(CaptureTest::createCrd);
+        assertThat(IntStream.range(0, KINDS * OBJECTS_PER_KIND).boxed().gather(Gatherers.mapConcurrent(16, i -> {
                     write(i % KINDS, i / KINDS, 0);
                     return i;
                 })))
-                .hasSize(KINDS * EACH);
+                .hasSize(KINDS * OBJECTS_PER_KIND);
         AtomicBoolean over = new AtomicBoolean();
         List<CompletableFuture<Void>> writers = IntStream.range(0, 3)
                 .mapToObj(writer -> CompletableFuture.runAsync(() -> {
                     for (int i = 1; !over.get(); i++) {
-                        write((i * 7 + writer) % KINDS, (i * 13) % (EACH + 20), i);
+                        write((i * 7 + writer) % KINDS, (i * 13) % (OBJECTS_PER_KIND + 20), i);
                         if (i % 5 == 0) {
-                            deleteBoat((i * 11) % KINDS, (i * 17) % EACH);
+                            deleteBoat((i * 11) % KINDS, (i * 17) % OBJECTS_PER_KIND);
                         }
                     }
                 }))
@@ -146,12 +147,12 @@ class CaptureTest {
         List<String> told = new ArrayList<>();
 
         CaptureResult captureResult =
-                new Capture(client, api).copy(BackupFixtures.of(BackupFixtures.cluster()), run, told::add);
+                new Capture(client, api).captureStandalone(BackupFixtures.of(BackupFixtures.cluster()), run, told::add);
 
         over.set(true);
         writers.forEach(CompletableFuture::join);
         assertThat(captureResult.skew()).isZero();
-        Map<String, JsonNode> expected = state(captureResult.revision().orElseThrow());
+        Map<String, JsonNode> expected = objectsAt(captureResult.revision().orElseThrow());
         Map<String, JsonNode> copied = new TreeMap<>();
         run.paths().forEach(path -> copied.put(path, ObjectJson.read(path, run.get(path))));
         assertThat(copied.keySet()).isEqualTo(expected.keySet());
@@ -162,7 +163,7 @@ class CaptureTest {
                             assertThat(copy.get(field.getKey())).as(path).isEqualTo(field.getValue()));
             assertThat(copy.path("kind").asText()).as(path).isNotEmpty();
         });
-        assertThat(captureResult.objects()).isEqualTo(expected.size()).isGreaterThan(4_000);
+        assertThat(captureResult.objectCount()).isEqualTo(expected.size()).isGreaterThan(4_000);
         assertThat(copied.keySet().stream()
                         .map(path -> ObjectPath.parse(path).orElseThrow().resource())
                         .distinct())
@@ -185,8 +186,8 @@ class CaptureTest {
     @Test
     void includesTheCrdsThatANamespaceUses() {
         createNamespace("pond");
-        define(100);
-        define(101);
+        createCrd(100);
+        createCrd(101);
         api.send(
                 "POST",
                 "/apis/example.com/v1/namespaces/pond/boats100",
@@ -197,7 +198,7 @@ class CaptureTest {
         InMemoryRun run = new InMemoryRun();
 
         CaptureResult captureResult = new Capture(client, api)
-                .copy(
+                .captureStandalone(
                         BackupFixtures.of(BackupFixtures.namespace("pond"), BackupFixtures.namespace("pond")),
                         run,
                         any -> {});
@@ -207,7 +208,7 @@ class CaptureTest {
                         "objects/apiextensions.k8s.io/v1/customresourcedefinitions/boats100.example.com",
                         "objects/core/v1/namespaces/pond",
                         "objects/example.com/v1/boats100/pond/a");
-        assertThat(captureResult.objects()).isEqualTo(3);
+        assertThat(captureResult.objectCount()).isEqualTo(3);
         assertThat(captureResult
                         .metadata()
                         .path("resources")
@@ -224,7 +225,7 @@ class CaptureTest {
         String existing = consistentLister.currentRevision();
 
         assertThatThrownBy(() -> consistentLister.read(parts, existing, true))
-                .isInstanceOf(ConsistentLister.Outdated.class);
+                .isInstanceOf(ConsistentLister.StaleRevisionException.class);
         assertThatThrownBy(() -> consistentLister.read(parts, existing, false))
                 .isInstanceOf(BackupException.class)
                 .hasMessageContaining("add wrecks.example.com to excludedResources");
@@ -233,7 +234,8 @@ class CaptureTest {
     @Test
     void failsForAMissingNamespace() {
         assertThatThrownBy(() -> new Capture(client, api)
-                        .copy(BackupFixtures.of(BackupFixtures.namespace("atlantis")), new InMemoryRun(), any -> {}))
+                        .captureStandalone(
+                                BackupFixtures.of(BackupFixtures.namespace("atlantis")), new InMemoryRun(), any -> {}))
                 .isInstanceOf(BackupException.class)
                 .hasMessageContaining("cannot back up namespace atlantis");
     }
@@ -249,7 +251,8 @@ class CaptureTest {
         api.send("DELETE", "/api/v1/namespaces/titanic", "application/json", null);
 
         assertThatThrownBy(() -> new Capture(client, api)
-                        .copy(BackupFixtures.of(BackupFixtures.namespace("titanic")), new InMemoryRun(), any -> {}))
+                        .captureStandalone(
+                                BackupFixtures.of(BackupFixtures.namespace("titanic")), new InMemoryRun(), any -> {}))
                 .isInstanceOf(BackupException.class)
                 .hasMessageContaining("titanic: it does not exist or is being deleted");
     }
@@ -260,7 +263,7 @@ class CaptureTest {
                 new Backup.Command("orders", null, null, null, "postgres", null, List.of("pg_dump"), null);
 
         assertThatThrownBy(() -> new Capture(client, api)
-                        .copy(
+                        .captureStandalone(
                                 BackupFixtures.of(BackupFixtures.command(dump), BackupFixtures.command(dump)),
                                 new InMemoryRun(),
                                 any -> {}))

@@ -51,7 +51,7 @@ class NamespaceScopeTest {
                         .unmarshal("resources: [secrets, namespaces]\n" + fields.replace("; ", "\n"), Source.class))
                 .toArray(Source[]::new);
         run.commit(new Capture(server.admin(), ClusterClient.of(server.admin()))
-                .copy(BackupFixtures.of(parsed), run, _ -> {})
+                .captureStandalone(BackupFixtures.of(parsed), run, _ -> {})
                 .metadata());
         return run;
     }

@@ -76,7 +76,7 @@ class SourceSelectorTest {
     }
 
     @Test
-    void aNamedResourceIsNeverLeftOut() {
+    void anExplicitlyIncludedResourceIsNeverExcluded() {
         assertThat(urls(source(null, true, List.of("events", "nodes"), null)))
                 .containsExactly("/api/v1/events?limit=1", "/api/v1/nodes?limit=1");
     }
@@ -123,13 +123,14 @@ class SourceSelectorTest {
         Source named = source(null, true, List.of("sails.boats.example.com"), null);
         SourceSelector.rejectUnknown(named, discovery);
         for (Source source : List.of(named, source(null, true, null, null))) {
-            assertThat(SourceSelector.undiscovered(source, discovery))
+            assertThat(SourceSelector.unavailableGroups(source, discovery))
                     .containsExactly(new MissingResource(
                             "*.boats.example.com", "boats.example.com/v1 cannot be discovered: check its APIService"));
         }
-        assertThat(SourceSelector.undiscovered(source(null, true, null, List.of("*.boats.example.com")), discovery))
+        assertThat(SourceSelector.unavailableGroups(
+                        source(null, true, null, List.of("*.boats.example.com")), discovery))
                 .isEmpty();
-        assertThat(SourceSelector.undiscovered(source(null, true, List.of("secrets"), null), discovery))
+        assertThat(SourceSelector.unavailableGroups(source(null, true, List.of("secrets"), null), discovery))
                 .isEmpty();
     }
 

@@ -54,7 +54,7 @@ class StoredRunsTest {
                 run("shop/etcd/hourly", "snapshot", 0, true));
 
         List<StoredRun> objects = StoredRuns.describe("offsite", runs).stream()
-                .map(run -> StoredRuns.object(location, run))
+                .map(run -> StoredRuns.toStoredRun(location, run))
                 .toList();
 
         assertThat(objects).extracting(each -> each.getMetadata().getName()).doesNotHaveDuplicates();

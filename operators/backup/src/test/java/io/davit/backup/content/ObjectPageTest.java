@@ -19,12 +19,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ObjectPageTest {
 
-    private static final ApiResource MAPS = new ApiResource("", "v1", "configmaps", "ConfigMap", true, Set.of("list"));
+    private static final ApiResource CONFIG_MAPS =
+            new ApiResource("", "v1", "configmaps", "ConfigMap", true, Set.of("list"));
 
-    private static Map<String, String> cut(String page) throws IOException {
+    private static Map<String, String> split(String page) throws IOException {
         Map<String, String> objects = new LinkedHashMap<>();
         ObjectPage.split(
-                MAPS, stream(page), (path, json) -> objects.put(path.path(), new String(json, StandardCharsets.UTF_8)));
+                CONFIG_MAPS,
+                stream(page),
+                (path, json) -> objects.put(path.path(), new String(json, StandardCharsets.UTF_8)));
         return objects;
     }
 
@@ -35,7 +38,7 @@ class ObjectPageTest {
                 {"metadata":{"name":"a","namespace":"shop","labels":{"name":"x"}},"data":{"price":"5 €"}},\
                 {"kind":"ConfigMap","apiVersion":"v1","metadata":{"namespace":"shop","name":"b"}}]}""";
 
-        assertThat(cut(page))
+        assertThat(split(page))
                 .containsEntry("objects/core/v1/configmaps/shop/a", """
                         {"kind":"ConfigMap","apiVersion":"v1",\
                         "metadata":{"name":"a","namespace":"shop","labels":{"name":"x"}},"data":{"price":"5 €"}}""")
@@ -49,8 +52,8 @@ class ObjectPageTest {
         String page = """
                 {"items":[{"metadata":{"name":"a"}}],"metadata":{"continue":"next","resourceVersion":"9"}}""";
 
-        assertThat(ObjectPage.split(MAPS, stream(page), (path, json) -> {}))
-                .isEqualTo(new ObjectPage.Head("9", "next"));
+        assertThat(ObjectPage.split(CONFIG_MAPS, stream(page), (path, json) -> {}))
+                .isEqualTo(new ObjectPage.ListMetadata("9", "next"));
     }
 
     private static InputStream stream(String page) {
@@ -64,7 +67,7 @@ class ObjectPageTest {
                         .formatted(i, "€x".repeat(i * i * i % 30_011)))
                 .toList();
 
-        assertThat(cut("{\"items\":[\n " + String.join(" ,\n", objects) + "]}\n")
+        assertThat(split("{\"items\":[\n " + String.join(" ,\n", objects) + "]}\n")
                         .values())
                 .containsExactlyElementsOf(objects);
     }
@@ -74,13 +77,13 @@ class ObjectPageTest {
         String page = "{\"metadata\":{\"resourceVersion\":\"7\"},\"items\":[{\"metadata\":{\"name\":\"a\"}}]}";
         for (int length = 0; length < page.length(); length++) {
             String truncated = page.substring(0, length);
-            assertThatThrownBy(() -> cut(truncated), "%s", truncated).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> split(truncated), "%s", truncated).isInstanceOf(IOException.class);
         }
     }
 
     @Test
     void rejectsNonListInput() {
-        assertThatThrownBy(() -> cut("[]"))
+        assertThatThrownBy(() -> split("[]"))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("expected a list of objects");
     }

@@ -45,7 +45,7 @@ class TruncatedArchivesTest {
     }
 
     @Test
-    void detectsACutAtAnyPosition() throws IOException {
+    void detectsTruncationAtAnyPosition() throws IOException {
         byte[] whole = archive("first", "second", "third");
 
         assertThat(whole.length % 10_240).as("not padded, as by BusyBox").isPositive();

@@ -24,18 +24,19 @@ class VolumeCoverageTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void keepsTheLastCopyOfASkippedVolumeButNotOfADeletedOne(boolean recorded, @TempDir Path folder) {
+    void keepsTheLastBackupOfASkippedVolumeButNotOfADeletedOne(boolean recorded, @TempDir Path folder) {
         Repository repository = Repository.open(
                 new FileBlobStore(folder), KeyEncryptionKey.of(KeyEncryptionKey.random()), InstantSource.system());
         ObjectNode copied = recorded ? metadata(List.of(DATA), List.of()) : Json.object();
-        Run older = write(repository, "older", DATA.description(), copied);
-        Run last = write(repository, "last", DATA.description(), copied);
+        Run older = write(repository, "older", DATA.descriptor(), copied);
+        Run last = write(repository, "last", DATA.descriptor(), copied);
         Run skipped = write(repository, "skipped", "other", metadata(List.of(), List.of(DATA)));
         Run deleted = write(repository, "deleted", "other", metadata(List.of(), List.of()));
 
-        assertThat(VolumeCoverage.withoutLastCopies(List.of(last, older), List.of(skipped, last, older), repository))
+        assertThat(VolumeCoverage.withoutLastVolumeBackups(
+                        List.of(last, older), List.of(skipped, last, older), repository))
                 .containsExactly(older);
-        assertThat(VolumeCoverage.withoutLastCopies(
+        assertThat(VolumeCoverage.withoutLastVolumeBackups(
                         List.of(skipped, last), List.of(deleted, skipped, last), repository))
                 .containsExactly(skipped, last);
     }
@@ -49,7 +50,8 @@ class VolumeCoverageTest {
     private static Run write(Repository repository, String name, String entry, ObjectNode metadata) {
         try (RunWriter writer = repository.begin(new RunId("shop/nightly", name))) {
             writer.add(entry, new byte[1]);
-            repository.add(writer.id(), new Verification(writer.commit(metadata).completed(), true, 1, "intact"));
+            repository.recordVerification(
+                    writer.id(), new Verification(writer.commit(metadata).completed(), true, 1, "intact"));
             return repository.run(writer.id()).orElseThrow();
         }
     }

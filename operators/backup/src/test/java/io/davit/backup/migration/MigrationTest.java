@@ -63,7 +63,7 @@ class MigrationTest {
     void mapsImagesAtPathBoundaries(String prefix, String image, String mapped) {
         Migration migration = migration("imageRegistryMapping: {'%s': new.io/mirror}".formatted(prefix));
 
-        assertThat(migration.image(image)).isEqualTo(mapped.replace("new.io", "new.io/mirror"));
+        assertThat(migration.mapImage(image)).isEqualTo(mapped.replace("new.io", "new.io/mirror"));
         assertThat(migration.unmatchedWarnings().isEmpty()).isEqualTo(!mapped.equals(image));
     }
 
@@ -71,8 +71,8 @@ class MigrationTest {
     void appliesTheLongestPrefixOnce() {
         Migration migration = migration("imageRegistryMapping: {a.io: b.io, a.io/team: c.io, b.io: d.io}");
 
-        assertThat(migration.image("a.io/team/app")).isEqualTo("c.io/app");
-        assertThat(migration.image("a.io/app")).isEqualTo("b.io/app");
+        assertThat(migration.mapImage("a.io/team/app")).isEqualTo("c.io/app");
+        assertThat(migration.mapImage("a.io/app")).isEqualTo("b.io/app");
         assertThat(migration.unmatchedWarnings()).containsExactly("imageRegistryMapping: b.io matches nothing");
     }
 

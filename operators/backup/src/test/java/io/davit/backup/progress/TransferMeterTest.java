@@ -18,7 +18,7 @@ class TransferMeterTest {
 
     @Test
     void estimatesTheRemainingTimeFromTheRateSinceTheFirstByte() {
-        meter.expect(2100);
+        meter.setExpectedBytes(2100);
         now = now.plusSeconds(600);
         meter.add(1);
         now = now.plusSeconds(10);
@@ -41,8 +41,8 @@ class TransferMeterTest {
 
     @Test
     void dropsTheEstimateOnceTheTotalIsExceeded() throws IOException {
-        meter.expect(10);
-        meter.counting(new ByteArrayInputStream(new byte[11])).readAllBytes();
+        meter.setExpectedBytes(10);
+        meter.countingStream(new ByteArrayInputStream(new byte[11])).readAllBytes();
         now = now.plusSeconds(10);
 
         assertThat(meter.current()).isEqualTo(new Transfer(11, null, null, null));

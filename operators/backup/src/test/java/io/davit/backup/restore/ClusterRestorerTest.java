@@ -99,7 +99,7 @@ class ClusterRestorerTest {
     private InMemoryRun capture(KubernetesClient client, Backup.Source... sources) {
         InMemoryRun run = new InMemoryRun();
         run.commit(new Capture(client, api)
-                .copy(BackupFixtures.of(sources), run, any -> {})
+                .captureStandalone(BackupFixtures.of(sources), run, any -> {})
                 .metadata());
         return run;
     }
@@ -116,7 +116,7 @@ class ClusterRestorerTest {
         return restore;
     }
 
-    private void shop(TestCluster cluster, String name) {
+    private void createShop(TestCluster cluster, String name) {
         cluster.apply(SHOP.formatted(name));
         cluster.in(name).await(Deployment.class, "web", each -> each.getStatus().getReadyReplicas() == 2);
         cluster.awaitIdle();
@@ -154,14 +154,14 @@ class ClusterRestorerTest {
                 .anyMatch(change -> String.valueOf(change.detail()).contains("mirror pod"));
     }
 
-    private static void leave(TestCluster cluster, KubernetesClient client, String name) {
+    private static void deleteNamespace(TestCluster cluster, KubernetesClient client, String name) {
         Namespace namespace = client.namespaces().withName(name).get();
         client.resource(namespace).delete();
         cluster.awaitDeleted(namespace);
     }
 
     /** All objects by their paths, without what a cluster sets itself. */
-    private static Map<String, JsonNode> comparable(InMemoryRun run) {
+    private static Map<String, JsonNode> normalizedObjects(InMemoryRun run) {
         Map<String, JsonNode> all = new TreeMap<>();
         run.paths().forEach(path -> {
             ObjectNode object = ObjectJson.read(path, run.get(path));
@@ -170,7 +170,7 @@ class ClusterRestorerTest {
             }
             JsonNode owners = object.path("metadata").path("ownerReferences");
             ServerPopulatedFields.removeCommon(object);
-            ServerPopulatedFields.removeSpecial(
+            ServerPopulatedFields.removeResourceSpecific(
                     ObjectPath.parse(path).orElseThrow().resource(), object);
             object.remove(ServerPopulatedFields.STATUS);
             object.withObject("/metadata").set("ownerReferences", owners);
@@ -181,9 +181,9 @@ class ClusterRestorerTest {
 
     @Test
     void restoresADeletedNamespace(TestCluster cluster, KubernetesClient client) {
-        shop(cluster, "lost");
+        createShop(cluster, "lost");
         InMemoryRun run = capture(client, BackupFixtures.namespace("lost"));
-        leave(cluster, client, "lost");
+        deleteNamespace(cluster, client, "lost");
 
         Restore.Status status =
                 new ClusterRestorer(client, api).restore(restore(ConflictPolicy.Skip, null, false), run, any -> {});
@@ -192,8 +192,8 @@ class ClusterRestorerTest {
         cluster.in("lost")
                 .await(Deployment.class, "web", each -> each.getStatus().getReadyReplicas() == 2);
         cluster.awaitIdle();
-        assertThat(comparable(capture(client, BackupFixtures.namespace("lost"))))
-                .isEqualTo(comparable(run));
+        assertThat(normalizedObjects(capture(client, BackupFixtures.namespace("lost"))))
+                .isEqualTo(normalizedObjects(run));
         assertThat(cluster.in("lost").list(Pod.class)).hasSize(2);
         assertThat(cluster.in("lost").list(ReplicaSet.class))
                 .singleElement()
@@ -222,9 +222,9 @@ class ClusterRestorerTest {
 
     @Test
     void resumesAfterAnInterruption(TestCluster cluster, KubernetesClient client) {
-        shop(cluster, "cut");
+        createShop(cluster, "cut");
         InMemoryRun run = capture(client, BackupFixtures.namespace("cut"));
-        leave(cluster, client, "cut");
+        deleteNamespace(cluster, client, "cut");
         ClusterRestorer clusterRestorer = new ClusterRestorer(client, api);
 
         assertThatThrownBy(() -> clusterRestorer.restore(restore(ConflictPolicy.Fail, null, false), run, status -> {
@@ -241,12 +241,13 @@ class ClusterRestorerTest {
         cluster.in("cut")
                 .await(Deployment.class, "web", each -> each.getStatus().getReadyReplicas() == 2);
         cluster.awaitIdle();
-        assertThat(comparable(capture(client, BackupFixtures.namespace("cut")))).isEqualTo(comparable(run));
+        assertThat(normalizedObjects(capture(client, BackupFixtures.namespace("cut"))))
+                .isEqualTo(normalizedObjects(run));
     }
 
     @Test
     void resolvesConflictsByPolicy(TestCluster cluster, KubernetesClient client) {
-        shop(cluster, "open");
+        createShop(cluster, "open");
         InMemoryRun run = capture(client, BackupFixtures.namespace("open"));
         TestCluster open = cluster.in("open");
         open.apply("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: prices}\ndata: {tea: \"4\", coffee: \"9\"}");
@@ -278,7 +279,7 @@ class ClusterRestorerTest {
 
     @Test
     void deletesNothingThatCannotBeRecreated(TestCluster cluster, KubernetesClient client) {
-        shop(cluster, "risky");
+        createShop(cluster, "risky");
         InMemoryRun run = capture(client, BackupFixtures.namespace("risky"));
         TestCluster risky = cluster.in("risky");
         risky.apply("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: prices}\ndata: {tea: \"4\"}");
@@ -353,7 +354,7 @@ class ClusterRestorerTest {
 
     @Test
     void restoresIntoAnotherNamespace(TestCluster cluster, KubernetesClient client) {
-        shop(cluster, "first");
+        createShop(cluster, "first");
         InMemoryRun run = capture(client, BackupFixtures.namespace("first"));
 
         Restore.Status status = new ClusterRestorer(client, api)
@@ -371,9 +372,9 @@ class ClusterRestorerTest {
 
     @Test
     void reportsUnrestorableObjectsAndContinues(TestCluster cluster, KubernetesClient client) {
-        shop(cluster, "partly");
+        createShop(cluster, "partly");
         InMemoryRun run = capture(client, BackupFixtures.namespace("partly"));
-        leave(cluster, client, "partly");
+        deleteNamespace(cluster, client, "partly");
         run.put("objects/example.org/v1/wrecks/partly/vasa", ObjectJson.write(ObjectJson.readAny("""
                         {"apiVersion":"example.org/v1","kind":"Wreck","metadata":{"name":"vasa","namespace":"partly"}}""")));
 
@@ -431,7 +432,7 @@ class ClusterRestorerTest {
         assertThatThrownBy(() -> capture(client, BackupFixtures.volume("data", "files")))
                 .isInstanceOf(BackupException.class)
                 .hasMessageContaining("data/files contains the files of a running database (PG_VERSION)");
-        leave(cluster, client, "data");
+        deleteNamespace(cluster, client, "data");
 
         Restore.Status status =
                 new ClusterRestorer(client, api).restore(restore(ConflictPolicy.Skip, null, false), run, any -> {});
@@ -439,7 +440,7 @@ class ClusterRestorerTest {
         assertThat(status.failed()).as(status.toString()).isZero();
         assertThat(run(client, "cat /files/letter /table")).isEqualTo("hello\n42\n");
         assertThat(data.get(PersistentVolumeClaim.class, "files").getMetadata().getAnnotations())
-                .doesNotContainKey(ServerPopulatedFields.AWAITS_FILES);
+                .doesNotContainKey(ServerPopulatedFields.AWAITS_FILES_ANNOTATION);
     }
 
     private static String run(KubernetesClient client, String script) {

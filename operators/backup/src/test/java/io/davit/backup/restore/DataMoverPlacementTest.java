@@ -115,7 +115,7 @@ class DataMoverPlacementTest {
     private List<String> restore(String more) {
         Restore.Status status = scenario.restore("namespaceMapping: {SOURCE: COPY}\n" + more);
         assertThat(status.failed()).as("%s", status).isZero();
-        return awaitNodes(scenario.copy);
+        return awaitNodes(scenario.target);
     }
 
     private void cordon(boolean unschedulable) {
@@ -172,7 +172,7 @@ class DataMoverPlacementTest {
 
     @Test
     @Tag("e2e")
-    void usesACordonedNodeForAVolumeThatIsOnlyThere() {
+    void usesACordonedNodeForItsLocalVolume() {
         backUp(1);
         client.apps().statefulSets().inNamespace(scenario.source).withName("db").scale(0);
         Await.atMost(Duration.ofMinutes(1))

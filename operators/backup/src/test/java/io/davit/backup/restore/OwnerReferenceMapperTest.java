@@ -63,13 +63,13 @@ class OwnerReferenceMapperTest {
 
         Map<String, ArrayNode> created = new HashMap<>();
         graph.forEach((uid, of) -> {
-            created.put(uid, owners.references(references(of), DEPENDENT));
+            created.put(uid, owners.restorableReferences(references(of), DEPENDENT));
             owners.put(uid, uid.replace("old", "new"));
         });
 
         graph.forEach((uid, of) -> {
             ArrayNode all = OwnerReferenceMapper.merge(
-                    Objects.requireNonNull(created.get(uid)), owners.references(references(of), DEPENDENT));
+                    Objects.requireNonNull(created.get(uid)), owners.restorableReferences(references(of), DEPENDENT));
             List<String> desired = of.stream()
                     .filter(owner -> inRun.contains(owner) || alive.contains(owner))
                     .map(owner -> owner.replace("old", "new"))
@@ -85,7 +85,7 @@ class OwnerReferenceMapperTest {
         ArrayNode reference = references(List.of("a"));
         ((com.fasterxml.jackson.databind.node.ObjectNode) reference.get(0)).put("controller", true);
 
-        JsonNode mapped = owners.references(reference, DEPENDENT).get(0);
+        JsonNode mapped = owners.restorableReferences(reference, DEPENDENT).get(0);
 
         assertThat(mapped.path("controller").asBoolean()).isTrue();
         assertThat(mapped.path("name").asText()).isEqualTo("na");

@@ -70,7 +70,7 @@ class RestoreHooksTest {
                 .formatted(name, namespace, script, more);
     }
 
-    private static String logging(String name, String namespace) {
+    private static String loggingHook(String name, String namespace) {
         return hook(name, namespace, "echo %s >> /tmp/log".formatted(name), "");
     }
 
@@ -89,8 +89,8 @@ class RestoreHooksTest {
     @Test
     void waitsForEveryReplicaAndResumesWithoutRepeatingACommand() throws IOException {
         backUp(2);
-        Restore restore =
-                scenario.of(MAPPED + "conflictPolicy: Recreate\n" + hooks(logging("a", "COPY"), logging("b", "COPY")));
+        Restore restore = scenario.of(
+                MAPPED + "conflictPolicy: Recreate\n" + hooks(loggingHook("a", "COPY"), loggingHook("b", "COPY")));
 
         Restore.Status status = scenario.restore(restore);
 
@@ -100,15 +100,15 @@ class RestoreHooksTest {
                 .containsExactly(
                         new RestoreHooks.Status("a", Phase.Succeeded, List.of("db-0", "db-1"), null, null),
                         new RestoreHooks.Status("b", Phase.Succeeded, List.of("db-0", "db-1"), null, null));
-        assertThat(log(scenario.copy, "db-1")).containsExactly("a", "b");
+        assertThat(log(scenario.target, "db-1")).containsExactly("a", "b");
 
         restore.setStatus(scenario.reports.stream()
                 .filter(report -> requireNonNull(report.progress()).endsWith("running hook b in pod db-1"))
                 .findFirst()
                 .orElseThrow());
         assertThat(scenario.restore(restore)).isEqualTo(status);
-        assertThat(log(scenario.copy, "db-0")).containsExactly("a", "b");
-        assertThat(log(scenario.copy, "db-1")).containsExactly("a", "b", "b");
+        assertThat(log(scenario.target, "db-0")).containsExactly("a", "b");
+        assertThat(log(scenario.target, "db-1")).containsExactly("a", "b", "b");
     }
 
     @Test
@@ -118,9 +118,9 @@ class RestoreHooksTest {
         Restore.Status status = scenario.restore(hooks(
                 hook("optional", "SOURCE", "echo no cache >&2; exit 3", "onError: Continue"),
                 hook("typo", "SOURCE", "true", "container: bd, onError: Continue"),
-                logging("first", "SOURCE"),
+                loggingHook("first", "SOURCE"),
                 hook("slow", "SOURCE", "sleep 600", "").replace("timeoutSeconds: 120", "timeoutSeconds: 1"),
-                logging("last", "SOURCE")));
+                loggingHook("last", "SOURCE")));
 
         assertThat(status.hooks())
                 .extracting(RestoreHooks.Status::phase)
@@ -138,7 +138,7 @@ class RestoreHooksTest {
     @Test
     void failsAHookWithoutPodsButNotItsDryRun() {
         backUp(0);
-        String spec = hooks(logging("a", "SOURCE")).replace("waitTimeoutSeconds: 120", "waitTimeoutSeconds: 1");
+        String spec = hooks(loggingHook("a", "SOURCE")).replace("waitTimeoutSeconds: 120", "waitTimeoutSeconds: 1");
 
         Restore.Status planned = scenario.restore(spec + "dryRun: true");
         assertThat(planned.failure()).isNull();
@@ -153,7 +153,7 @@ class RestoreHooksTest {
     @Test
     void rejectsHooksOutsideTheTargetNamespacesBeforeChangingAnything() {
         backUp(0);
-        String original = MAPPED + hooks(logging("a", "SOURCE"));
+        String original = MAPPED + hooks(loggingHook("a", "SOURCE"));
         Restore resumed = scenario.of(original + "namespaces: [SOURCE]");
         resumed.setStatus(new Restore.Status("", "run", null, null, null, null, null, null).withHooks("", List.of()));
 
@@ -161,9 +161,9 @@ class RestoreHooksTest {
             assertThatThrownBy(() -> scenario.restore(restore))
                     .hasMessageContaining("hook a: nothing is restored into namespace " + scenario.source);
         }
-        assertThatThrownBy(() -> scenario.restore(MAPPED + hooks(logging("a", "COPY"), logging("a", "COPY"))))
+        assertThatThrownBy(() -> scenario.restore(MAPPED + hooks(loggingHook("a", "COPY"), loggingHook("a", "COPY"))))
                 .hasMessageContaining("two hooks are named a");
-        assertThat(client.namespaces().withName(scenario.copy).get()).isNull();
+        assertThat(client.namespaces().withName(scenario.target).get()).isNull();
     }
 
     @Test
@@ -171,7 +171,7 @@ class RestoreHooksTest {
         backUp(1, dump("orders", List.of("sh", "-c", "cat > /tmp/orders; exit 1")), dump("unused", List.of()));
 
         Restore.Status status =
-                scenario.restore("conflictPolicies: {commands: Update}\n" + hooks(logging("a", "SOURCE")));
+                scenario.restore("conflictPolicies: {commands: Update}\n" + hooks(loggingHook("a", "SOURCE")));
 
         assertThat(scenario.reports).extracting(Restore.Status::transfer).contains(new Transfer(6, 12L, null, null));
         assertThat(status.transfer()).isEqualTo(new Transfer(6, 6L, null, null));

@@ -85,13 +85,13 @@ class RestoreMigrationTest {
 
     private Change change(Restore.Status status, String resource, String name) {
         return requireNonNull(status.changes()).stream()
-                .filter(each -> each.object().equals(resource + "/" + scenario.copy + "/" + name))
+                .filter(each -> each.object().equals(resource + "/" + scenario.target + "/" + name))
                 .findFirst()
                 .orElseThrow();
     }
 
-    private ConfigMap copy(String name) {
-        return client.configMaps().inNamespace(scenario.copy).withName(name).get();
+    private ConfigMap restoredConfigMap(String name) {
+        return client.configMaps().inNamespace(scenario.target).withName(name).get();
     }
 
     @Test
@@ -113,14 +113,16 @@ class RestoreMigrationTest {
                         "storageClassMapping: tape matches nothing",
                         "imageRegistryMapping: quay.io matches nothing",
                         "patches[2] matches nothing");
-        assertThat(client.namespaces().withName(scenario.copy).get()).isNull();
+        assertThat(client.namespaces().withName(scenario.target).get()).isNull();
 
         Restore.Status done = scenario.restore(MIGRATION);
 
         assertThat(done.failed()).isZero();
         assertThat(change(done, "statefulsets.apps", "db")).isEqualTo(change(planned, "statefulsets.apps", "db"));
-        var spec =
-                scenario.cluster.in(scenario.copy).get(StatefulSet.class, "db").getSpec();
+        var spec = scenario.cluster
+                .in(scenario.target)
+                .get(StatefulSet.class, "db")
+                .getSpec();
         assertThat(spec.getTemplate().getSpec().getContainers().getFirst().getImage())
                 .isEqualTo("mirror.example.com/hub/library/postgres:17");
         assertThat(spec.getTemplate().getSpec().getInitContainers()).hasSize(1);
@@ -137,7 +139,7 @@ class RestoreMigrationTest {
     }
 
     @Test
-    void failsOnlyTheObjectThatAPatchDoesNotFit() {
+    void failsOnlyTheObjectWhosePatchDoesNotApply() {
         backUpObjects();
 
         Restore.Status status = scenario.restore("""
@@ -153,8 +155,8 @@ class RestoreMigrationTest {
         assertThat(status.failed()).isEqualTo(2);
         assertThat(change(status, "configmaps", "b").detail()).contains("patches[0] does not apply", "debug");
         assertThat(change(status, "secrets", "login").detail()).contains("must not change metadata.namespace");
-        assertThat(copy("a").getData()).containsOnlyKeys("url");
-        assertThat(copy("b")).isNull();
+        assertThat(restoredConfigMap("a").getData()).containsOnlyKeys("url");
+        assertThat(restoredConfigMap("b")).isNull();
         assertThat(client.secrets().inNamespace("default").withName("login").get())
                 .isNull();
     }
@@ -166,17 +168,17 @@ class RestoreMigrationTest {
 
         assertThatThrownBy(() -> scenario.restore(spec.formatted("configmaps/SOURCE/a, configmaps/SOURCE/c")))
                 .hasMessageContaining("objects: configmaps/%s/c is not in the backup", scenario.source);
-        assertThat(copy("a")).isNull();
+        assertThat(restoredConfigMap("a")).isNull();
 
         assertThat(scenario.restore(spec.formatted("configmaps/SOURCE/a")).changes())
                 .extracting(Change::object, Change::action)
                 .containsExactlyInAnyOrder(
-                        tuple("namespaces/" + scenario.copy, "Created"),
-                        tuple("configmaps/" + scenario.copy + "/a", "Created"));
+                        tuple("namespaces/" + scenario.target, "Created"),
+                        tuple("configmaps/" + scenario.target + "/a", "Created"));
     }
 
     @Test
-    void doesNotBindAMappedClaimToItsFormerVolume() {
+    void doesNotBindAMappedPvcToItsFormerPv() {
         scenario.cluster.apply("""
                 apiVersion: storage.k8s.io/v1
                 kind: StorageClass

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class RestoreOrderTest {
 
     @Test
-    void eachKindComesAfterThoseThatItNeeds() {
+    void ordersEachKindAfterItsDependencies() {
         List<String> inOrder = List.of(
                 "customresourcedefinitions.apiextensions.k8s.io",
                 "namespaces",
@@ -36,7 +36,7 @@ class RestoreOrderTest {
     }
 
     @Test
-    void customResourcesOfKubernetesGroupsAreKnownAsSuch() {
+    void recognizesCustomResourcesInKubernetesGroups() {
         int custom = RestoreOrder.of("boats.example.com");
 
         assertThat(Stream.of("gateways.gateway.networking.k8s.io", "verticalpodautoscalers.autoscaling.k8s.io")

@@ -73,7 +73,7 @@ class RestoreSafetyTest {
     private InMemoryRun backUp() {
         InMemoryRun run = new InMemoryRun();
         run.commit(new Capture(client, api)
-                .copy(BackupFixtures.of(BackupFixtures.namespace(namespace)), run, any -> {})
+                .captureStandalone(BackupFixtures.of(BackupFixtures.namespace(namespace)), run, any -> {})
                 .metadata());
         return run;
     }
@@ -149,7 +149,7 @@ class RestoreSafetyTest {
     }
 
     @Test
-    void bindsAClaimToItsAvailableVolume() {
+    void bindsAPvcToItsAvailablePv() {
         InMemoryRun run = backUpClaim();
         deleteClaim();
         patchVolume("{\"claimRef\":null}");
@@ -170,7 +170,7 @@ class RestoreSafetyTest {
     }
 
     @Test
-    void reportsAClaimWhoseVolumeBelongsToAnother() {
+    void reportsAPvcWhosePvIsBoundElsewhere() {
         InMemoryRun run = backUpClaim();
         deleteClaim();
         patchVolume("{\"claimRef\":{\"name\":\"other\"}}");
@@ -183,7 +183,7 @@ class RestoreSafetyTest {
     }
 
     @Test
-    void aMappedClaimTakesNeitherTheOriginalVolumeNorAnother() {
+    void aMappedPvcBindsToNoExistingPv() {
         InMemoryRun run = backUpClaim();
         String path = "/api/v1/persistentvolumes/" + namespace;
         ObjectNode volume = ObjectJson.read(path, api.readBytes(path));

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 final class RestoreScenario {
 
     final String source;
-    final String copy;
+    final String target;
     final TestCluster cluster;
     final InMemoryRun run = new InMemoryRun();
     final List<Restore.Status> reports = new CopyOnWriteArrayList<>();
@@ -39,7 +39,7 @@ final class RestoreScenario {
                 .create()
                 .getMetadata()
                 .getName();
-        copy = source + "-copy";
+        target = source + "-copy";
         cluster = testCluster.in(source);
         cluster.await(ServiceAccount.class, "default", _ -> true);
     }
@@ -49,7 +49,8 @@ final class RestoreScenario {
         Backup.Source objects = new Backup.Source(List.of(source), false, null, resources, null, null, null);
         Backup backup = BackupFixtures.of(
                 Stream.concat(Stream.of(objects), Stream.of(data)).toArray(Backup.Source[]::new));
-        run.commit(new Capture(client, api).copy(backup, run, _ -> {}).metadata());
+        run.commit(
+                new Capture(client, api).captureStandalone(backup, run, _ -> {}).metadata());
     }
 
     Restore of(String spec) {
@@ -59,7 +60,7 @@ final class RestoreScenario {
                         "apiVersion: davit.io/v1\nkind: Restore\nmetadata: {name: back, namespace: default}\nspec:\n"
                                 + ("backup: nightly\n" + spec)
                                         .replace("SOURCE", source)
-                                        .replace("COPY", copy)
+                                        .replace("COPY", target)
                                         .indent(2),
                         Restore.class);
     }

@@ -74,17 +74,17 @@ class BackupVerifierTest {
     private static InMemoryRun run;
 
     @BeforeAll
-    static void copy() {
+    static void takeBackup() {
         run = new InMemoryRun();
         KubernetesJson json = new KubernetesJson();
         try (KubernetesClient client =
-                Connections.to(davit.running().config("admin"), json).build()) {
+                Connections.connect(davit.running().config("admin"), json).build()) {
             ClusterClient api = ClusterClient.of(client, Duration.ofMinutes(1));
             for (String object : OBJECTS.split("\n(?=\\{)")) {
                 create(api, ObjectJson.readAny(object));
             }
             run.commit(new Capture(client, api)
-                    .copy(BackupFixtures.of(BackupFixtures.cluster()), run, any -> {})
+                    .captureStandalone(BackupFixtures.of(BackupFixtures.cluster()), run, any -> {})
                     .metadata());
         }
     }
@@ -117,7 +117,7 @@ class BackupVerifierTest {
 
         assertThat(verification.message()).endsWith("objects were restored unchanged");
         assertThat(verification.passed()).isTrue();
-        assertThat(verification.compared()).isEqualTo(run.entries().count());
+        assertThat(verification.comparedCount()).isEqualTo(run.entries().count());
     }
 
     @Test
@@ -191,7 +191,7 @@ class BackupVerifierTest {
     }
 
     @Test
-    void ignoresWhatTheSourceClusterAddedAndItsNetwork() {
+    void ignoresServerPopulatedAndNetworkFields() {
         Verification verification = new BackupVerifier().verify(runOf(FOREIGN_OBJECTS));
 
         assertThat(verification.unrestorableObjects()).isEmpty();
@@ -199,12 +199,12 @@ class BackupVerifierTest {
     }
 
     @Test
-    void namesUnrestorableObjectsAndKeepsTheRunUsable(@TempDir Path directory) {
+    void reportsUnrestorableObjectsAndKeepsTheRunUsable(@TempDir Path directory) {
         InMemoryRun objects = runOf(STRICTER_SCHEMA);
         Verification verification = new BackupVerifier().verify(objects);
 
         assertThat(verification.passed()).isTrue();
-        assertThat(verification.unrestorable()).isEqualTo(3);
+        assertThat(verification.unrestorableCount()).isEqualTo(3);
         assertThat(verification.message()).startsWith("2 of 5 objects were restored unchanged; 3 cannot be recreated");
         assertThat(verification.unrestorableObjects())
                 .map(each -> each.object() + ": " + each.cause())
@@ -221,7 +221,7 @@ class BackupVerifierTest {
             try (RunWriter writer = repository.begin(objects.id())) {
                 writer.commit(objects.run().metadata());
             }
-            repository.add(objects.id(), verification);
+            repository.recordVerification(objects.id(), verification);
             assertThat(repository.run(objects.id()).orElseThrow().verification())
                     .contains(verification);
         }

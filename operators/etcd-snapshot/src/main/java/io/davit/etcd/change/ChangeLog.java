@@ -73,8 +73,8 @@ public final class ChangeLog {
     /** The location of a segment. */
     private record SegmentLocation(Journal journal, long number) {}
 
-    private NavigableSet<Long> numbers() {
-        return journal.numbers().headSet(CLOSE_RECORD, false);
+    private NavigableSet<Long> segmentNumbers() {
+        return journal.recordNumbers().headSet(CLOSE_RECORD, false);
     }
 
     /**
@@ -82,7 +82,7 @@ public final class ChangeLog {
      * still have its changes.
      */
     public Optional<Long> lastRevision() {
-        NavigableSet<Long> numbers = numbers();
+        NavigableSet<Long> numbers = segmentNumbers();
         if (numbers.isEmpty()) {
             return Optional.empty();
         }
@@ -103,21 +103,21 @@ public final class ChangeLog {
     }
 
     public boolean isClosed() {
-        return journal.numbers().contains(CLOSE_RECORD);
+        return journal.recordNumbers().contains(CLOSE_RECORD);
     }
 
     /** Deletes all segments, including the record that closes the log. */
     public void delete() {
-        markers.delete(markers.numbers());
-        merged.delete(merged.numbers());
-        journal.delete(journal.numbers());
+        markers.delete(markers.recordNumbers());
+        merged.delete(merged.recordNumbers());
+        journal.delete(journal.recordNumbers());
     }
 
     /**
      * @return false if another writer has already written the segment after that revision
      */
     boolean add(ChangeLogSegment changeLogSegment) {
-        boolean added = journal.add(changeLogSegment.after(), changeLogSegment.bytes());
+        boolean added = journal.add(changeLogSegment.afterRevision(), changeLogSegment.toBytes());
         if (added) {
             mark(changeLogSegment.lastRevision());
         }
@@ -132,7 +132,7 @@ public final class ChangeLog {
     private Iterable<Optional<ChangeLogSegment>> read(List<SegmentLocation> locations) {
         return () -> new Iterator<>() {
             private int next;
-            private Iterator<Optional<byte[]>> ofOneJournal = Collections.emptyIterator();
+            private Iterator<Optional<byte[]>> currentJournalRecords = Collections.emptyIterator();
 
             @Override
             public boolean hasNext() {
@@ -141,9 +141,9 @@ public final class ChangeLog {
 
             @Override
             public Optional<ChangeLogSegment> next() {
-                if (!ofOneJournal.hasNext()) {
+                if (!currentJournalRecords.hasNext()) {
                     Journal journal = locations.get(next).journal();
-                    ofOneJournal = journal.read(locations.subList(next, locations.size()).stream()
+                    currentJournalRecords = journal.read(locations.subList(next, locations.size()).stream()
                                     .takeWhile(location -> location.journal() == journal)
                                     .limit(journal == merged ? MERGED_READ_AHEAD : READ_AHEAD)
                                     .map(SegmentLocation::number)
@@ -151,7 +151,7 @@ public final class ChangeLog {
                             .iterator();
                 }
                 next++;
-                return ofOneJournal.next().map(ChangeLogSegment::read);
+                return currentJournalRecords.next().map(ChangeLogSegment::read);
             }
         };
     }
@@ -161,16 +161,18 @@ public final class ChangeLog {
      * first.
      */
     private List<SegmentLocation> segmentsAfter(long revision) {
-        NavigableSet<Long> numbers = numbers();
+        NavigableSet<Long> numbers = segmentNumbers();
         NavigableSet<Long> mergedNumbers =
-                merged.numbers(); // Listed second, so that a concurrently merged segment appears in both listings
+                merged.recordNumbers(); // Listed second, so that a concurrently merged segment appears in both listings
         // rather than
         // in neither.
         Long first = numbers.headSet(revision, true).descendingSet().stream()
                 .limit(LOOKBACK_SEGMENTS)
                 .reduce((_, previous) -> previous)
                 .orElse(null);
-        return Stream.concat(from(merged, mergedNumbers, mergedNumbers.floor(revision)), from(journal, numbers, first))
+        return Stream.concat(
+                        segmentsFrom(merged, mergedNumbers, mergedNumbers.floor(revision)),
+                        segmentsFrom(journal, numbers, first))
                 .sorted(Comparator.comparing(SegmentLocation::number))
                 .toList();
     }
@@ -178,7 +180,8 @@ public final class ChangeLog {
     /**
      * @param first null for all segments
      */
-    private static Stream<SegmentLocation> from(Journal journal, NavigableSet<Long> numbers, @Nullable Long first) {
+    private static Stream<SegmentLocation> segmentsFrom(
+            Journal journal, NavigableSet<Long> numbers, @Nullable Long first) {
         return (first == null ? numbers : numbers.tailSet(first, true))
                 .stream().map(number -> new SegmentLocation(journal, number));
     }
@@ -189,9 +192,9 @@ public final class ChangeLog {
      * @param revision the snapshot's revision
      * @param until the last revision to include
      */
-    public ChangeSet after(long revision, long until) {
+    public ChangeSet changesAfter(long revision, long until) {
         // List the markers first, so that the segment of every listed marker already exists.
-        NavigableSet<Long> marked = markers.numbers();
+        NavigableSet<Long> marked = markers.recordNumbers();
         long recorded = marked.isEmpty() ? 0 : marked.last();
         List<SegmentLocation> locations = segmentsAfter(revision);
         for (int i = 0; i < MAX_ATTEMPTS; i++) {
@@ -233,18 +236,22 @@ public final class ChangeLog {
             if (segment.isPresent() && segment.get().lastRevision() > last) {
                 ChangeLogSegment changeLogSegment = segment.get();
                 parts.add(new Part(location, last));
-                leases.putAll(changeLogSegment.leases());
+                leases.putAll(changeLogSegment.leaseTtls());
                 last = Math.min(changeLogSegment.lastRevision(), until);
                 received = changeLogSegment.receivedAt(last);
             }
         }
         last = Math.min(last, until);
         return new StoredChangeSet(
-                parts, last, leases, received, last == until ? null : damage(locations, last, unreadable, recorded));
+                parts,
+                last,
+                leases,
+                received,
+                last == until ? null : describeLoss(locations, last, unreadable, recorded));
     }
 
     /** Describes the lost changes; null if there is no evidence of a revision after the last one read. */
-    private static @Nullable String damage(
+    private static @Nullable String describeLoss(
             List<SegmentLocation> locations, long last, @Nullable SegmentLocation unreadable, long recorded) {
         long highest =
                 Math.max(recorded, locations.isEmpty() ? 0 : locations.getLast().number());
@@ -272,9 +279,9 @@ public final class ChangeLog {
     }
 
     /**
-     * @param after the revision up to which earlier segments contain all changes
+     * @param afterRevision the revision up to which earlier segments contain all changes
      */
-    private record Part(SegmentLocation location, long after) {}
+    private record Part(SegmentLocation location, long afterRevision) {}
 
     /** Reads its segments again when the changes are requested, because holding them all would take too much memory. */
     private final class StoredChangeSet implements ChangeSet {
@@ -314,11 +321,11 @@ public final class ChangeLog {
         }
 
         @Override
-        public void each(Reader reader) throws IOException {
+        public void forEach(Reader reader) throws IOException {
             int next = 0;
             for (Optional<ChangeLogSegment> link :
                     read(parts.stream().map(Part::location).toList())) {
-                long after = parts.get(next++).after();
+                long after = parts.get(next++).afterRevision();
                 for (KeyChange change : link.orElseThrow(ChangeLog::damaged).changes()) {
                     if (change.revision() > after && change.revision() <= last) {
                         reader.read(change);
@@ -328,7 +335,7 @@ public final class ChangeLog {
         }
 
         @Override
-        public Map<Long, Long> leases() {
+        public Map<Long, Long> leaseTtls() {
             return leases;
         }
     }
@@ -341,8 +348,8 @@ public final class ChangeLog {
      * Merges all segments except the last, from which the log continues. Must not run concurrently with another merge.
      */
     public void merge() {
-        deleteBefore(Long.MAX_VALUE, markers, markers.numbers());
-        NavigableSet<Long> numbers = numbers();
+        deleteBefore(Long.MAX_VALUE, markers, markers.recordNumbers());
+        NavigableSet<Long> numbers = segmentNumbers();
         if (numbers.size() < 3) {
             return;
         }
@@ -354,10 +361,10 @@ public final class ChangeLog {
         for (Optional<ChangeLogSegment> segment : read(locations)) {
             boolean fits = segment.isPresent()
                     && !batch.isEmpty()
-                    && segment.get().after() == batch.getLast().lastRevision()
+                    && segment.get().afterRevision() == batch.getLast().lastRevision()
                     && size < MERGED_SEGMENT_BYTES;
             if (!fits) {
-                replace(batch);
+                replaceWithMerged(batch);
                 batch.clear();
                 size = 0;
             }
@@ -366,14 +373,15 @@ public final class ChangeLog {
                 size += segment.get().size();
             }
         }
-        replace(batch);
+        replaceWithMerged(batch);
     }
 
-    private void replace(List<ChangeLogSegment> links) {
+    private void replaceWithMerged(List<ChangeLogSegment> links) {
         if (links.size() > 1) {
             ChangeLogSegment sum = ChangeLogSegment.of(links);
-            if (isMerged(sum) || merged.add(sum.after(), sum.bytes())) {
-                journal.delete(links.stream().map(ChangeLogSegment::after).toList());
+            if (isMerged(sum) || merged.add(sum.afterRevision(), sum.toBytes())) {
+                journal.delete(
+                        links.stream().map(ChangeLogSegment::afterRevision).toList());
             }
         }
     }
@@ -383,7 +391,7 @@ public final class ChangeLog {
      * input, or a writer may have written the segment again.
      */
     private boolean isMerged(ChangeLogSegment changeLogSegment) {
-        Long before = merged.numbers().floor(changeLogSegment.after());
+        Long before = merged.recordNumbers().floor(changeLogSegment.afterRevision());
         return before != null
                 && merged.read(List.of(before))
                         .flatMap(Optional::stream)
@@ -393,8 +401,8 @@ public final class ChangeLog {
 
     /** Deletes the segments that no snapshot at or after the revision needs. */
     public void deleteBefore(long revision) {
-        deleteBefore(revision, merged, merged.numbers());
-        deleteBefore(revision, journal, numbers());
+        deleteBefore(revision, merged, merged.recordNumbers());
+        deleteBefore(revision, journal, segmentNumbers());
     }
 
     private static void deleteBefore(long revision, Journal journal, NavigableSet<Long> numbers) {

@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A contiguous range of changes.
  *
- * @param after the revision before the first change
+ * @param afterRevision the revision before the first change
  * @param lastRevision the revision of the last change
- * @param leases the granted TTL in seconds of each lease that keys were written with
+ * @param leaseTtls the granted TTL in seconds of each lease that keys were written with
  */
-record ChangeLogSegment(long after, long lastRevision, List<KeyChange> changes, Map<Long, Long> leases) {
+record ChangeLogSegment(long afterRevision, long lastRevision, List<KeyChange> changes, Map<Long, Long> leaseTtls) {
 
     /** Merges consecutive segments into one. */
     static ChangeLogSegment of(List<ChangeLogSegment> links) {
@@ -32,9 +32,10 @@ record ChangeLogSegment(long after, long lastRevision, List<KeyChange> changes, 
         Map<Long, Long> leases = new TreeMap<>();
         for (ChangeLogSegment changeLogSegment : links) {
             changes.addAll(changeLogSegment.changes());
-            leases.putAll(changeLogSegment.leases());
+            leases.putAll(changeLogSegment.leaseTtls());
         }
-        return new ChangeLogSegment(links.getFirst().after(), links.getLast().lastRevision(), changes, leases);
+        return new ChangeLogSegment(
+                links.getFirst().afterRevision(), links.getLast().lastRevision(), changes, leases);
     }
 
     /** Returns the approximate heap size in bytes. */
@@ -52,9 +53,11 @@ record ChangeLogSegment(long after, long lastRevision, List<KeyChange> changes, 
                 .orElse(null);
     }
 
-    byte[] bytes() {
-        var stored =
-                StoredLink.newBuilder().setAfter(after).setLast(lastRevision).putAllLeaseTtls(leases);
+    byte[] toBytes() {
+        var stored = StoredLink.newBuilder()
+                .setAfter(afterRevision)
+                .setLast(lastRevision)
+                .putAllLeaseTtls(leaseTtls);
         changes.forEach(change -> stored.addChanges(toStored(change)));
         return stored.build().toByteArray();
     }
@@ -66,7 +69,7 @@ record ChangeLogSegment(long after, long lastRevision, List<KeyChange> changes, 
         try {
             StoredLink stored = StoredLink.parseFrom(in);
             List<KeyChange> changes = stored.getChangesList().stream()
-                    .map(ChangeLogSegment::change)
+                    .map(ChangeLogSegment::fromStored)
                     .toList();
             return new ChangeLogSegment(
                     stored.getAfter(), stored.getLast(), changes, new TreeMap<>(stored.getLeaseTtlsMap()));
@@ -79,14 +82,14 @@ record ChangeLogSegment(long after, long lastRevision, List<KeyChange> changes, 
     private static StoredChange toStored(KeyChange change) {
         Instant received = change.received();
         return StoredChange.newBuilder()
-                .setRevisionKey(ByteString.copyFrom(change.at().bytes()))
+                .setRevisionKey(ByteString.copyFrom(change.revisionKey().bytes()))
                 .setKeyValue(change.keyValue())
                 .setReceivedUnixNanos(received == null ? 0 : ChronoUnit.NANOS.between(Instant.EPOCH, received))
                 .setLive(change.live())
                 .build();
     }
 
-    private static KeyChange change(StoredChange stored) {
+    private static KeyChange fromStored(StoredChange stored) {
         return new KeyChange(
                 RevisionKey.read(stored.getRevisionKey().toByteArray()),
                 stored.getKeyValue(),

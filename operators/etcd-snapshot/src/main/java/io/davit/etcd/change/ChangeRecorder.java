@@ -39,12 +39,12 @@ public final class ChangeRecorder implements AutoCloseable {
      * The maximum size of a segment. A revision cannot span segments, but only a range deletion of very many keys can
      * exceed this.
      */
-    private static final int MAX_LINK = 48 << 20;
+    private static final int MAX_SEGMENT_BYTES = 48 << 20;
 
     private static final int MAX_KNOWN_LEASES = 10_000;
 
     /** The TTL to record for a lease that has expired by the time it is queried, and so had little time left. */
-    private static final long SHORT_LEASE = 60;
+    private static final long EXPIRED_LEASE_TTL = 60;
 
     private final MemberClient member;
     private final ChangeLog changeLog;
@@ -65,13 +65,13 @@ public final class ChangeRecorder implements AutoCloseable {
      * The revision of etcd when the watch started; 0 until its first response. Changes up to this revision were made at
      * an unknown earlier time.
      */
-    private long backlog;
+    private long startRevision;
 
-    private long since;
+    private long pendingSince;
     private long lastResponseTime = System.nanoTime();
 
     /** When the member was last known to have every recorded revision. */
-    private long level = System.nanoTime();
+    private long lastInSyncTime = System.nanoTime();
 
     private List<KeyChange> changes = new ArrayList<>();
     private Map<Long, Long> leases = new HashMap<>();
@@ -126,23 +126,24 @@ public final class ChangeRecorder implements AutoCloseable {
         } catch (EtcdException e) {
             // The changes that etcd sent before it failed may exist nowhere else.
             if (e.reason() != Reason.Overtaken) {
-                write();
+                flush();
             }
             throw e;
         }
-        if (!changes.isEmpty() && (size > SEGMENT_BYTES || System.nanoTime() - since >= flushInterval)) {
-            write();
+        if (!changes.isEmpty() && (size > SEGMENT_BYTES || System.nanoTime() - pendingSince >= flushInterval)) {
+            flush();
         }
     }
 
     private void receive() throws InterruptedException {
-        long left = changes.isEmpty() || fragmented ? flushInterval : flushInterval - (System.nanoTime() - since);
+        long left =
+                changes.isEmpty() || fragmented ? flushInterval : flushInterval - (System.nanoTime() - pendingSince);
         Optional<WatchResponse> response = left > 0 ? watch.next(Duration.ofNanos(left)) : Optional.empty();
         if (response.isPresent()) {
             lastResponseTime = System.nanoTime();
             long revision = response.get().getHeader().getRevision();
-            backlog = backlog == 0 ? revision : backlog;
-            rejectThePast(revision);
+            startRevision = startRevision == 0 ? revision : startRevision;
+            rejectRollback(revision);
         } else if (System.nanoTime() - lastResponseTime > IDLE_TIMEOUT.toNanos()) {
             throw new EtcdException(Reason.Unavailable, "etcd at %s stopped responding".formatted(member.endpoint()));
         } else {
@@ -169,10 +170,10 @@ public final class ChangeRecorder implements AutoCloseable {
      * Fails if etcd's revision has gone backward. An etcd that was restored from an old snapshot would send nothing
      * until it reached this revision again, with different changes.
      */
-    private void rejectThePast(long revision) {
+    private void rejectRollback(long revision) {
         if (revision >= writtenRevision) {
-            level = System.nanoTime();
-        } else if (System.nanoTime() - level > MAX_LAG.toNanos()) {
+            lastInSyncTime = System.nanoTime();
+        } else if (System.nanoTime() - lastInSyncTime > MAX_LAG.toNanos()) {
             throw new EtcdException(
                     Reason.WentBack,
                     "etcd at %s is at revision %d, but changes up to %d are recorded: it was restored to an earlier state"
@@ -191,20 +192,20 @@ public final class ChangeRecorder implements AutoCloseable {
         }
         if (revision != observedRevision && size > SEGMENT_BYTES) {
             fragmented = false;
-            write();
+            flush();
         }
         fragmented = true;
         subRevision = revision == observedRevision ? subRevision + 1 : 0;
         observedRevision = revision;
         if (changes.isEmpty()) {
-            since = System.nanoTime();
+            pendingSince = System.nanoTime();
         }
         KeyChange change = event.getType() == Event.EventType.DELETE
-                ? KeyChange.deleted(revision, subRevision, keyValue.getKey())
-                : KeyChange.written(revision, subRevision, keyValue.toByteString());
-        changes.add(change.receivedAt(clock.instant(), revision > backlog));
+                ? KeyChange.delete(revision, subRevision, keyValue.getKey())
+                : KeyChange.put(revision, subRevision, keyValue.toByteString());
+        changes.add(change.withReceivedTime(clock.instant(), revision > startRevision));
         size += changes.getLast().size();
-        if (size > MAX_LINK) {
+        if (size > MAX_SEGMENT_BYTES) {
             throw new EtcdException(
                     Reason.Gap,
                     "revision %d of etcd at %s changes too many keys to be recorded"
@@ -212,17 +213,17 @@ public final class ChangeRecorder implements AutoCloseable {
         }
         long lease = keyValue.getLease();
         if (lease != 0) {
-            leases.put(lease, leaseTtls.getOrDefault(lease, SHORT_LEASE));
+            leases.put(lease, leaseTtls.getOrDefault(lease, EXPIRED_LEASE_TTL));
         }
     }
 
     private long ttl(long lease) {
         long seconds = member.grantedTtl(lease);
-        return seconds > 0 ? seconds : SHORT_LEASE;
+        return seconds > 0 ? seconds : EXPIRED_LEASE_TTL;
     }
 
     /** Writes the revisions that have been received completely. */
-    private void write() {
+    private void flush() {
         long last = fragmented ? observedRevision - 1 : observedRevision;
         if (last <= writtenRevision) {
             return;

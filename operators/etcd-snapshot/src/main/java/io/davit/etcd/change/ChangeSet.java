@@ -16,10 +16,10 @@ public interface ChangeSet {
         }
 
         @Override
-        public void each(Reader reader) {}
+        public void forEach(Reader reader) {}
 
         @Override
-        public Map<Long, Long> leases() {
+        public Map<Long, Long> leaseTtls() {
             return Map.of();
         }
     };
@@ -33,10 +33,10 @@ public interface ChangeSet {
     long lastRevision();
 
     /** Visits the changes in revision order. The snapshot may already contain the first ones. */
-    void each(Reader reader) throws IOException;
+    void forEach(Reader reader) throws IOException;
 
     /** Returns the granted TTL in seconds of each lease that keys were written with. */
-    Map<Long, Long> leases();
+    Map<Long, Long> leaseTtls();
 
     /** Returns when the last change was received, if that was recorded. */
     default Optional<Instant> lastReceived() {

@@ -9,25 +9,28 @@ import org.jspecify.annotations.Nullable;
 /**
  * A put or delete of one key, as an entry of etcd's database.
  *
- * @param at the entry's key in the database
+ * @param revisionKey the entry's key in the database
  * @param keyValue the entry's value
  * @param received when the operator received the change, which is after it was made; null if an earlier release
  *     recorded it
  * @param live whether it was received in real time, rather than while the recording was catching up
  */
 public record KeyChange(
-        RevisionKey at, ByteString keyValue, @Nullable Instant received, boolean live) {
+        RevisionKey revisionKey,
+        ByteString keyValue,
+        @Nullable Instant received,
+        boolean live) {
 
     private static final int OVERHEAD_BYTES = 200;
 
     /**
      * @param subRevision the index within the transaction, from 0
      */
-    static KeyChange written(long revision, long subRevision, ByteString keyValue) {
+    static KeyChange put(long revision, long subRevision, ByteString keyValue) {
         return new KeyChange(new RevisionKey(revision, subRevision, false), keyValue, null, false);
     }
 
-    static KeyChange deleted(long revision, long subRevision, ByteString key) {
+    static KeyChange delete(long revision, long subRevision, ByteString key) {
         return new KeyChange(
                 new RevisionKey(revision, subRevision, true),
                 KeyValue.newBuilder().setKey(key).build().toByteString(),
@@ -35,8 +38,8 @@ public record KeyChange(
                 false);
     }
 
-    KeyChange receivedAt(Instant time, boolean isLive) {
-        return new KeyChange(at, keyValue, time, isLive);
+    KeyChange withReceivedTime(Instant time, boolean isLive) {
+        return new KeyChange(revisionKey, keyValue, time, isLive);
     }
 
     /** Returns the approximate heap size in bytes. */
@@ -45,6 +48,6 @@ public record KeyChange(
     }
 
     public long revision() {
-        return at.revision();
+        return revisionKey.revision();
     }
 }

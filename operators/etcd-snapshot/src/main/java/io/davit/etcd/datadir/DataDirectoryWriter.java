@@ -32,23 +32,23 @@ import tools.jackson.databind.node.ObjectNode;
 public final class DataDirectoryWriter {
 
     /** The default revision bump, as etcd's documentation recommends. It is more than a cluster writes in days. */
-    public static final long DEFAULT_RAISE = 1_000_000_000;
+    public static final long DEFAULT_REVISION_BUMP = 1_000_000_000;
 
     private static final String MEMBER = "member";
 
     private final EtcdDatabase snapshot;
     private final ChangeSet changes;
     private final InitialCluster cluster;
-    private final long raise;
+    private final long revisionBump;
 
     /**
-     * @param raise the amount by which to bump the revision
+     * @param revisionBump the amount by which to bump the revision
      */
-    public DataDirectoryWriter(EtcdDatabase snapshot, ChangeSet changes, InitialCluster cluster, long raise) {
+    public DataDirectoryWriter(EtcdDatabase snapshot, ChangeSet changes, InitialCluster cluster, long revisionBump) {
         this.snapshot = snapshot;
         this.changes = changes;
         this.cluster = cluster;
-        this.raise = raise;
+        this.revisionBump = revisionBump;
     }
 
     /**
@@ -97,10 +97,10 @@ public final class DataDirectoryWriter {
         RaftFiles raft = new RaftFiles(cluster);
         raft.writeLog(wal, self);
         raft.writeSnapshot(snap);
-        long revision = Math.max(snapshot.revision(), changes.lastRevision()) + raise;
+        long revision = Math.max(snapshot.revision(), changes.lastRevision()) + revisionBump;
         try (BoltWriter database = new BoltWriter(snap.resolve("db"))) {
             for (String bucket : snapshot.buckets()) {
-                try (BoltWriter.Bucket copy = database.bucket(bucket)) {
+                try (BoltWriter.Bucket copy = database.startBucket(bucket)) {
                     write(bucket, copy, revision, raft.index());
                 }
             }
@@ -115,30 +115,30 @@ public final class DataDirectoryWriter {
     private void write(String bucket, BoltWriter.Bucket copy, long revision, long index) throws IOException {
         switch (bucket) {
             case "key" -> {
-                snapshot.each(bucket, copy::put);
+                snapshot.forEachEntry(bucket, copy::put);
                 long last = snapshot.revision();
-                changes.each(change -> {
+                changes.forEach(change -> {
                     if (change.revision() > last) {
-                        copy.put(change.at().bytes(), change.keyValue().toByteArray());
+                        copy.put(change.revisionKey().bytes(), change.keyValue().toByteArray());
                     }
                 });
             }
-            case "meta" -> writeAll(copy, with(bucket, meta(revision, index)));
-            case "lease" -> writeAll(copy, with(bucket, leases()));
-            case "members" -> writeAll(copy, members());
+            case "meta" -> writeAll(copy, mergedBucket(bucket, metaBucket(revision, index)));
+            case "lease" -> writeAll(copy, mergedBucket(bucket, leaseBucket()));
+            case "members" -> writeAll(copy, membersBucket());
             case "members_removed", "alarm" -> {} // These belong to the lost cluster.
-            default -> snapshot.each(bucket, copy::put);
+            default -> snapshot.forEachEntry(bucket, copy::put);
         }
     }
 
     /** Returns a map in the database's key order. */
-    private static Map<byte[], byte[]> sorted() {
+    private static Map<byte[], byte[]> newSortedMap() {
         return new TreeMap<>(Arrays::compareUnsigned);
     }
 
-    private Map<byte[], byte[]> with(String bucket, Map<byte[], byte[]> others) throws IOException {
-        Map<byte[], byte[]> all = sorted();
-        snapshot.each(bucket, all::put);
+    private Map<byte[], byte[]> mergedBucket(String bucket, Map<byte[], byte[]> others) throws IOException {
+        Map<byte[], byte[]> all = newSortedMap();
+        snapshot.forEachEntry(bucket, all::put);
         all.putAll(others);
         return all;
     }
@@ -149,13 +149,13 @@ public final class DataDirectoryWriter {
         }
     }
 
-    private Map<byte[], byte[]> meta(long revision, long index) {
+    private Map<byte[], byte[]> metaBucket(long revision, long index) {
         byte[] compacted = new RevisionKey(revision, 0, false).bytes();
         ObjectNode voters = Json.object();
         cluster.members().forEach(peer -> voters.withArray("voters").add(RaftFiles.unsigned(peer.id())));
-        Map<byte[], byte[]> meta = sorted();
-        meta.put(ascii("consistent_index"), number(index));
-        meta.put(ascii("term"), number(RaftFiles.TERM));
+        Map<byte[], byte[]> meta = newSortedMap();
+        meta.put(ascii("consistent_index"), toBytes(index));
+        meta.put(ascii("term"), toBytes(RaftFiles.TERM));
         meta.put(ascii("confState"), Json.bytes(voters.put("auto_leave", false)));
         meta.put(ascii("scheduledCompactRev"), compacted);
         meta.put(ascii("finishedCompactRev"), compacted);
@@ -165,19 +165,20 @@ public final class DataDirectoryWriter {
     /**
      * Returns the leases to write. Without them, keys whose leases were granted after the snapshot would never expire.
      */
-    private Map<byte[], byte[]> leases() throws IOException {
-        Map<byte[], byte[]> leases = sorted();
-        changes.leases()
+    private Map<byte[], byte[]> leaseBucket() throws IOException {
+        Map<byte[], byte[]> leases = newSortedMap();
+        changes.leaseTtls()
                 .forEach((id, seconds) -> leases.put(
-                        number(id),
+                        toBytes(id),
                         Lease.newBuilder().setId(id).setTtl(seconds).build().toByteArray()));
         return leases;
     }
 
-    private Map<byte[], byte[]> members() {
-        Map<byte[], byte[]> members = sorted();
+    private Map<byte[], byte[]> membersBucket() {
+        Map<byte[], byte[]> members = newSortedMap();
         cluster.members()
-                .forEach(peer -> members.put(ascii(Long.toHexString(peer.id())), Json.bytes(RaftFiles.describe(peer))));
+                .forEach(peer ->
+                        members.put(ascii(Long.toHexString(peer.id())), Json.bytes(RaftFiles.memberJson(peer))));
         return members;
     }
 
@@ -185,7 +186,7 @@ public final class DataDirectoryWriter {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
-    private static byte[] number(long number) {
+    private static byte[] toBytes(long number) {
         return ByteBuffer.allocate(Long.BYTES).putLong(number).array();
     }
 }

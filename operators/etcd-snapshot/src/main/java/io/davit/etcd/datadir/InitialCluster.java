@@ -34,7 +34,7 @@ public record InitialCluster(Map<String, List<String>> peers, String token) {
         Map<String, List<String>> peers = new TreeMap<>();
         for (String part : text.split(",", -1)) {
             int equals = part.indexOf('=');
-            if (equals < 1 || EtcdUrl.read(part.substring(equals + 1)).isEmpty()) {
+            if (equals < 1 || EtcdUrl.parse(part.substring(equals + 1)).isEmpty()) {
                 throw new EtcdException(
                         Reason.InvalidCluster,
                         "'%s' is not a valid member: use NAME=URL, such as m1=https://10.0.0.1:2380".formatted(part));
@@ -54,7 +54,8 @@ public record InitialCluster(Map<String, List<String>> peers, String token) {
                 .map(peer -> new Peer(
                         peer.getKey(),
                         peer.getValue(),
-                        first8(String.join("", peer.getValue()).concat(token).getBytes(StandardCharsets.UTF_8))))
+                        truncatedSha1(
+                                String.join("", peer.getValue()).concat(token).getBytes(StandardCharsets.UTF_8))))
                 .sorted(Comparator.comparing(Peer::id, Long::compareUnsigned))
                 .toList();
     }
@@ -63,10 +64,10 @@ public record InitialCluster(Map<String, List<String>> peers, String token) {
         List<Peer> members = members();
         ByteBuffer ids = ByteBuffer.allocate(members.size() * Long.BYTES);
         members.forEach(member -> ids.putLong(member.id()));
-        return first8(ids.array());
+        return truncatedSha1(ids.array());
     }
 
-    private static long first8(byte[] bytes) {
+    private static long truncatedSha1(byte[] bytes) {
         try {
             byte[] hash = MessageDigest.getInstance("SHA-1").digest(bytes);
             return ByteBuffer.wrap(Arrays.copyOf(hash, Long.BYTES)).getLong();

@@ -42,10 +42,10 @@ final class RaftFiles {
     static final long TERM = 1;
 
     /** The Raft entry type of membership changes ({@code EntryConfChange}). */
-    private static final int MEMBERS_CHANGE = 1;
+    private static final int ENTRY_CONF_CHANGE = 1;
 
     private static final int ADD_NODE = 0;
-    private static final String NEVER = "0001-01-01T00:00:00Z";
+    private static final String ZERO_TIME = "0001-01-01T00:00:00Z";
 
     private final InitialCluster cluster;
     private final List<Peer> members;
@@ -61,7 +61,7 @@ final class RaftFiles {
     }
 
     void writeLog(Path folder, Peer self) throws IOException {
-        Log log = new Log();
+        WalWriter log = new WalWriter();
         log.add(CHECKSUM, ByteString.EMPTY);
         log.add(METADATA, WalMetadata.newBuilder().setNodeId(self.id()).setClusterId(cluster.id()));
         log.add(SNAPSHOT, WalSnapshot.newBuilder().setIndex(0).setTerm(0));
@@ -72,13 +72,13 @@ final class RaftFiles {
                     .setId(0)
                     .setType(ADD_NODE)
                     .setNodeId(member.id())
-                    .setContext(json(describe(member)))
+                    .setContext(json(memberJson(member)))
                     .build()
                     .toByteString();
             log.add(
                     ENTRY,
                     Entry.newBuilder()
-                            .setType(MEMBERS_CHANGE)
+                            .setType(ENTRY_CONF_CHANGE)
                             .setTerm(TERM)
                             .setIndex(index)
                             .setData(join));
@@ -93,7 +93,7 @@ final class RaftFiles {
         var metadata = SnapshotMetadata.newBuilder().setIndex(index()).setTerm(TERM);
         members.forEach(member -> metadata.getConfStateBuilder().addVoters(member.id()));
         ByteString snapshot = RaftSnapshot.newBuilder()
-                .setData(json(store()))
+                .setData(json(v2Store()))
                 .setMetadata(metadata)
                 .build()
                 .toByteString();
@@ -106,7 +106,7 @@ final class RaftFiles {
     }
 
     /** Returns a member as it is stored in the log and in the database. */
-    static ObjectNode describe(Peer member) {
+    static ObjectNode memberJson(Peer member) {
         ObjectNode json = Json.object().put("id", unsigned(member.id()));
         member.urls().forEach(json.putArray("peerURLs")::add);
         return json.put("name", member.name());
@@ -122,7 +122,7 @@ final class RaftFiles {
     }
 
     /** Returns the v2 store, from which etcd reads the membership at startup. */
-    private ObjectNode store() {
+    private ObjectNode v2Store() {
         ObjectNode root = folder("/", 0);
         ObjectNode cluster = folder("/0", 0);
         ObjectNode folder = folder("/0/members", 1);
@@ -161,7 +161,7 @@ final class RaftFiles {
                 .put("Path", path)
                 .put("CreatedIndex", index)
                 .put("ModifiedIndex", index)
-                .put("ExpireTime", NEVER)
+                .put("ExpireTime", ZERO_TIME)
                 .put("Value", value);
     }
 
@@ -176,7 +176,7 @@ final class RaftFiles {
     }
 
     /** Writes WAL records in frames, each with a cumulative checksum and padded to a multiple of eight bytes. */
-    private static final class Log {
+    private static final class WalWriter {
 
         private static final int FRAME_SIZE = 8;
 

@@ -12,12 +12,12 @@ import java.util.zip.CRC32C;
  * Computes etcd's {@code HashKV} for a revision from a database file. The hash covers every key with its history,
  * except what compaction removes.
  *
- * @param writes the number of entries hashed
+ * @param entryCount the number of entries hashed
  * @see <a href="https://github.com/etcd-io/etcd/blob/main/server/storage/mvcc/hash.go">etcd's implementation</a>
  */
-public record RevisionHash(int hash, long writes) {
+public record RevisionHash(int hash, long entryCount) {
 
-    private static final String KEYS = "key";
+    private static final String KEY_BUCKET = "key";
 
     /**
      * @param like etcd's hash, whose revisions determine the range to hash
@@ -27,8 +27,8 @@ public record RevisionHash(int hash, long writes) {
         CRC32C hash = new CRC32C();
         long[] writes = {0};
         int[] position = {0};
-        hash.update(KEYS.getBytes(StandardCharsets.US_ASCII));
-        database.each(KEYS, (name, value) -> {
+        hash.update(KEY_BUCKET.getBytes(StandardCharsets.US_ASCII));
+        database.forEachEntry(KEY_BUCKET, (name, value) -> {
             RevisionKey at = RevisionKey.read(name);
             boolean current = value.length > 0 && retained.get(position[0]++);
             boolean counts = at.revision() > like.compactedRevision() || retained.isEmpty() || current;

@@ -18,24 +18,24 @@ public final class MaintenanceTask {
 
     private final List<MemberClient> members;
     private final long defragmentThreshold;
-    private final boolean endNoSpace;
+    private final boolean clearNoSpaceAlarm;
     private final boolean wasFull;
     private final Consumer<String> progress;
 
     /**
      * @param defragmentThreshold the minimum number of bytes that a defragmentation must reclaim
-     * @param endNoSpace whether the key history may be compacted to clear a {@code NOSPACE} alarm
+     * @param clearNoSpaceAlarm whether the key history may be compacted to clear a {@code NOSPACE} alarm
      * @param wasFull whether the previous {@link Result} reported a full database
      */
     public MaintenanceTask(
             List<MemberClient> members,
             long defragmentThreshold,
-            boolean endNoSpace,
+            boolean clearNoSpaceAlarm,
             boolean wasFull,
             Consumer<String> progress) {
         this.members = members;
         this.defragmentThreshold = defragmentThreshold;
-        this.endNoSpace = endNoSpace;
+        this.clearNoSpaceAlarm = clearNoSpaceAlarm;
         this.wasFull = wasFull;
         this.progress = progress;
     }
@@ -66,7 +66,7 @@ public final class MaintenanceTask {
         if (noSpace.isEmpty()) {
             return new Result(observed, defragment(observed, defragmentThreshold), false);
         }
-        if (!endNoSpace) {
+        if (!clearNoSpaceAlarm) {
             throw new EtcdException(Reason.NoSpace, "etcd rejects writes, because a database has reached its quota");
         }
         return reclaimSpace(observed, noSpace);

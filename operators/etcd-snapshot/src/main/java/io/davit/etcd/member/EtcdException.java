@@ -50,15 +50,15 @@ public final class EtcdException extends RuntimeException {
         InvalidCluster(false),
         InvalidEndpoint(false);
 
-        private final boolean passes;
+        private final boolean retryable;
 
-        Reason(boolean passes) {
-            this.passes = passes;
+        Reason(boolean retryable) {
+            this.retryable = retryable;
         }
 
         /** Returns whether a retry may succeed. Other failures persist until a user intervenes. */
-        public boolean passes() {
-            return passes;
+        public boolean retryable() {
+            return retryable;
         }
     }
 

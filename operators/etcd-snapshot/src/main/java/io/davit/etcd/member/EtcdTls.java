@@ -15,9 +15,9 @@ import java.util.Optional;
  * The TLS settings of an etcd client.
  *
  * @param caData the CA that issued the members' certificates
- * @param user the client certificate, if etcd requests one
+ * @param clientCertificate the client certificate, if etcd requests one
  */
-public record EtcdTls(byte[] caData, Optional<Credential> user) {
+public record EtcdTls(byte[] caData, Optional<Credential> clientCertificate) {
 
     /**
      * Parses the PEM files that etcd's tools accept.
@@ -39,10 +39,12 @@ public record EtcdTls(byte[] caData, Optional<Credential> user) {
         TlsChannelCredentials.Builder tls = TlsChannelCredentials.newBuilder();
         try {
             tls.trustManager(new ByteArrayInputStream(caData));
-            if (user.isPresent()) {
+            if (clientCertificate.isPresent()) {
                 tls.keyManager(
-                        new ByteArrayInputStream(user.get().certificatePem().getBytes(StandardCharsets.US_ASCII)),
-                        new ByteArrayInputStream(user.get().keyPem().getBytes(StandardCharsets.US_ASCII)));
+                        new ByteArrayInputStream(
+                                clientCertificate.get().certificatePem().getBytes(StandardCharsets.US_ASCII)),
+                        new ByteArrayInputStream(
+                                clientCertificate.get().keyPem().getBytes(StandardCharsets.US_ASCII)));
             }
             return tls.build();
         } catch (IOException e) {

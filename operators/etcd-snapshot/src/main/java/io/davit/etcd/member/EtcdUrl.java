@@ -10,7 +10,7 @@ public final class EtcdUrl {
     private EtcdUrl() {}
 
     /** Parses a URL; empty if it is invalid. etcd requires a port. */
-    public static Optional<URI> read(String text) {
+    public static Optional<URI> parse(String text) {
         try {
             URI uri = new URI(text);
             boolean complete = uri.getHost() != null

@@ -67,7 +67,7 @@ public final class EtcdWatch implements AutoCloseable {
                 .setKey(ALL_KEYS)
                 .setRangeEnd(ALL_KEYS)
                 .setStartRevision(revision)
-                .setUnknownFields(MemberClient.flag(REQUEST_FRAGMENT));
+                .setUnknownFields(MemberClient.unknownBoolField(REQUEST_FRAGMENT));
         call.sendMessage(
                 WatchRequest.newBuilder().setCreateRequest(createRequest).build());
     }

@@ -84,15 +84,15 @@ public final class MemberClient implements AutoCloseable {
     /**
      * @param tls required for {@code https}
      */
-    public static MemberClient at(String endpoint, @Nullable EtcdTls tls) {
-        return at(endpoint, tls, null);
+    public static MemberClient forEndpoint(String endpoint, @Nullable EtcdTls tls) {
+        return forEndpoint(endpoint, tls, null);
     }
 
     /**
      * @param user required if etcd has authentication enabled, unless the client certificate identifies one
      */
-    public static MemberClient at(String endpoint, @Nullable EtcdTls tls, @Nullable EtcdUser user) {
-        URI uri = EtcdUrl.read(endpoint)
+    public static MemberClient forEndpoint(String endpoint, @Nullable EtcdTls tls, @Nullable EtcdUser user) {
+        URI uri = EtcdUrl.parse(endpoint)
                 .orElseThrow(() -> new EtcdException(
                         Reason.InvalidEndpoint,
                         "'%s' is not a client URL such as https://10.0.0.1:2379".formatted(endpoint)));
@@ -200,11 +200,11 @@ public final class MemberClient implements AutoCloseable {
         return call(MaintenanceGrpc.getAlarmMethod(), AlarmRequest.getDefaultInstance(), SHORT_TIMEOUT)
                 .getAlarmsList()
                 .stream()
-                .map(alarm -> new Alarm(alarm.getMemberID(), type(alarm.getAlarmValue())))
+                .map(alarm -> new Alarm(alarm.getMemberID(), alarmType(alarm.getAlarmValue())))
                 .toList();
     }
 
-    private static Alarm.Type type(int number) {
+    private static Alarm.Type alarmType(int number) {
         return number >= 0 && number < Alarm.Type.values().length ? Alarm.Type.values()[number] : Alarm.Type.CORRUPT;
     }
 
@@ -225,7 +225,7 @@ public final class MemberClient implements AutoCloseable {
 
     /** Lists all members of the cluster, including lost ones. */
     public List<MemberInfo> members() {
-        var request = MemberListRequest.newBuilder().setUnknownFields(flag(LINEARIZABLE_FIELD));
+        var request = MemberListRequest.newBuilder().setUnknownFields(unknownBoolField(LINEARIZABLE_FIELD));
         return call(ClusterGrpc.getMemberListMethod(), request.build(), SHORT_TIMEOUT).getMembersList().stream()
                 .map(member -> new MemberInfo(
                         member.getID(),
@@ -294,7 +294,7 @@ public final class MemberClient implements AutoCloseable {
     }
 
     /** Encodes {@code true} for a field that jetcd's message does not declare. */
-    static UnknownFieldSet flag(int field) {
+    static UnknownFieldSet unknownBoolField(int field) {
         return UnknownFieldSet.newBuilder()
                 .addField(field, UnknownFieldSet.Field.newBuilder().addVarint(1).build())
                 .build();

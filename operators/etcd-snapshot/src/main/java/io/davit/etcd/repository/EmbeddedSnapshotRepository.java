@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 /** Stores and verifies the snapshots of an {@linkplain EmbeddedStoreSource embedded store} in one repository. */
 public final class EmbeddedSnapshotRepository {
 
-    private static final String SAVED = "store.zip";
+    private static final String ARCHIVE_NAME = "store.zip";
 
     private final Repository repository;
     private final EmbeddedStoreSource store;
@@ -42,22 +42,23 @@ public final class EmbeddedSnapshotRepository {
 
     /** Takes a snapshot of the store, and stores it if it can be opened. */
     public Run take(RunId id, String objectUid, Consumer<String> progress) throws IOException {
-        try (ScratchDirectory folder = ScratchDirectory.in(scratch);
+        try (ScratchDirectory folder = ScratchDirectory.create(scratch);
                 RunWriter run = repository.begin(id)) {
             progress.accept("taking the snapshot");
-            Path file = folder.file(SAVED);
+            Path file = folder.file(ARCHIVE_NAME);
             try (OutputStream out = Files.newOutputStream(file)) {
                 store.save(out);
             }
             progress.accept("storing the snapshot");
             try (InputStream saved = Files.newInputStream(file)) {
-                run.add(SAVED, saved);
+                run.add(ARCHIVE_NAME, saved);
             }
             try (InputStream saved = Files.newInputStream(file)) {
                 KeyValueHash keyValueHash = store.read(saved, folder.file("store"));
                 return LatestSnapshot.record(
                         repository,
-                        run.commit(SnapshotMetadata.ofStore(objectUid, run.id().name(), keyValueHash)
+                        run.commit(SnapshotMetadata.forEmbeddedStore(
+                                        objectUid, run.id().name(), keyValueHash)
                                 .toJson()));
             }
         }
@@ -66,7 +67,7 @@ public final class EmbeddedSnapshotRepository {
     /** Opens the stored snapshot, and compares its contents with what was saved. */
     public Verification verify(Run run) throws IOException {
         long revision = SnapshotMetadata.of(run).revision();
-        try (ScratchDirectory folder = ScratchDirectory.in(scratch);
+        try (ScratchDirectory folder = ScratchDirectory.create(scratch);
                 RunReader reader = repository.read(run.id());
                 InputStream saved = open(reader)) {
             boolean same = store.read(saved, folder.file("store"))
@@ -90,7 +91,7 @@ public final class EmbeddedSnapshotRepository {
     /** Streams what {@link EmbeddedStoreSource#save} wrote. */
     public static InputStream open(RunReader run) {
         Entry entry = run.entries()
-                .filter(each -> each.path().equals(SAVED))
+                .filter(each -> each.path().equals(ARCHIVE_NAME))
                 .findFirst()
                 .orElseThrow(() -> new EtcdException(
                         Reason.NoSnapshot, run.run().id() + " is not a snapshot of the embedded store"));

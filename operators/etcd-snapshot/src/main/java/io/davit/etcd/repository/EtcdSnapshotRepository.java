@@ -32,7 +32,7 @@ import java.util.function.Consumer;
 /** Stores, verifies and restores the etcd snapshots in one repository, with their subsequent changes. */
 public final class EtcdSnapshotRepository {
 
-    private static final String SNAPSHOT = "snapshot.db";
+    private static final String SNAPSHOT_FILE = "snapshot.db";
     private static final InitialCluster SINGLE_MEMBER = InitialCluster.of("test=http://127.0.0.1:2380", "test");
     private static final String MEMBER = "test";
 
@@ -51,17 +51,17 @@ public final class EtcdSnapshotRepository {
 
     /** Takes a snapshot of a member, and stores it if it matches the hash that the member reports. */
     public Run take(MemberClient member, RunId id, String objectUid, Consumer<String> progress) throws IOException {
-        try (ScratchDirectory folder = ScratchDirectory.in(scratch)) {
-            Path file = folder.file(SNAPSHOT);
+        try (ScratchDirectory folder = ScratchDirectory.create(scratch)) {
+            Path file = folder.file(SNAPSHOT_FILE);
             MemberStatus status = member.status();
             Optional<String> history = history(id, member, status.clusterId());
             member.saveSnapshot(file, bytes -> progress.accept("taking the snapshot: %d MB".formatted(bytes >> 20)));
             progress.accept("comparing the snapshot with etcd");
-            KeyValueHash keyValueHash = compare(member, file);
+            KeyValueHash keyValueHash = verifyHash(member, file);
             progress.accept("storing the snapshot");
             try (RunWriter run = repository.begin(id);
                     InputStream content = Files.newInputStream(file)) {
-                run.add(SNAPSHOT, content);
+                run.add(SNAPSHOT_FILE, content);
                 return LatestSnapshot.record(
                         repository,
                         run.commit(new SnapshotMetadata(
@@ -83,11 +83,11 @@ public final class EtcdSnapshotRepository {
     private Optional<String> history(RunId id, MemberClient member, long cluster) {
         Optional<Run> before = repository.localRuns(id.series()).stream()
                 .findFirst()
-                .filter(run -> SnapshotMetadata.of(run).cluster() == cluster);
+                .filter(run -> SnapshotMetadata.of(run).clusterId() == cluster);
         if (before.isEmpty()) {
             return Optional.empty();
         }
-        ChangeLog changeLog = chain(repository, before.get());
+        ChangeLog changeLog = changeLog(repository, before.get());
         long retained = Math.max(
                 SnapshotMetadata.of(before.get()).revision(),
                 changeLog.lastRevision().orElse(0L));
@@ -100,7 +100,7 @@ public final class EtcdSnapshotRepository {
                 : Optional.of(SnapshotMetadata.of(before.get()).history());
     }
 
-    private static KeyValueHash compare(MemberClient member, Path file) throws IOException {
+    private static KeyValueHash verifyHash(MemberClient member, Path file) throws IOException {
         try (EtcdDatabase snapshot = EtcdDatabase.open(file)) {
             KeyValueHash keyValueHash = member.hash(snapshot.revision());
             if (RevisionHash.of(snapshot, keyValueHash).hash() != keyValueHash.hash()) {
@@ -127,13 +127,14 @@ public final class EtcdSnapshotRepository {
         return verify(
                 previous,
                 keyValueHash,
-                chain(repository, previous).after(SnapshotMetadata.of(previous).revision(), keyValueHash.revision()));
+                changeLog(repository, previous)
+                        .changesAfter(SnapshotMetadata.of(previous).revision(), keyValueHash.revision()));
     }
 
     private Verification verify(Run run, KeyValueHash expected, ChangeSet changes) throws IOException {
-        try (ScratchDirectory folder = ScratchDirectory.in(scratch)) {
+        try (ScratchDirectory folder = ScratchDirectory.create(scratch)) {
             Path data = folder.file("data");
-            try (EtcdDatabase snapshot = open(run, folder.file(SNAPSHOT))) {
+            try (EtcdDatabase snapshot = open(run, folder.file(SNAPSHOT_FILE))) {
                 long reached = Math.max(snapshot.revision(), changes.lastRevision());
                 if (reached != expected.revision()) {
                     return result(
@@ -146,11 +147,11 @@ public final class EtcdSnapshotRepository {
                 return hash.hash() == expected.hash()
                         ? result(
                                 true,
-                                hash.writes(),
+                                hash.entryCount(),
                                 "the restored hash matches etcd's at revision " + expected.revision())
                         : result(
                                 false,
-                                hash.writes(),
+                                hash.entryCount(),
                                 "the restored hash differs from etcd's at revision " + expected.revision());
             }
         } catch (RepositoryException | EtcdException e) {
@@ -169,7 +170,7 @@ public final class EtcdSnapshotRepository {
     private EtcdDatabase open(Run run, Path file) throws IOException {
         try (RunReader reader = repository.read(run.id())) {
             Entry entry = reader.entries()
-                    .filter(each -> each.path().equals(SNAPSHOT))
+                    .filter(each -> each.path().equals(SNAPSHOT_FILE))
                     .findFirst()
                     .orElseThrow(() -> new EtcdException(Reason.NoSnapshot, run.id() + " is not an etcd snapshot"));
             try (InputStream content = reader.open(entry)) {
@@ -188,7 +189,7 @@ public final class EtcdSnapshotRepository {
     /**
      * @param revision the last restored revision
      */
-    public record Restored(Run run, long revision, long continued) {}
+    public record RestoreResult(Run run, long revision, long bumpedRevision) {}
 
     /**
      * Writes the data directory of one member.
@@ -196,17 +197,17 @@ public final class EtcdSnapshotRepository {
      * @param until the last revision to restore; empty for all
      * @throws EtcdException with the reason {@code Damaged} if requested changes are lost
      */
-    public Restored restore(
+    public RestoreResult restore(
             Run run, Optional<Long> until, InitialCluster cluster, String member, long raise, Path directory)
             throws IOException {
         DataDirectoryWriter.requireEmpty(directory);
         long first = SnapshotMetadata.of(run).revision();
-        ChangeSet changes = chain(repository, run).after(first, until.orElse(Long.MAX_VALUE));
+        ChangeSet changes = changeLog(repository, run).changesAfter(first, until.orElse(Long.MAX_VALUE));
         if (changes.damage().isPresent()) {
             throw RecoveryPoint.damaged(changes.damage().get(), run, changes.lastRevision());
         }
-        try (ScratchDirectory folder = ScratchDirectory.in(scratch);
-                EtcdDatabase snapshot = open(run, folder.file(SNAPSHOT))) {
+        try (ScratchDirectory folder = ScratchDirectory.create(scratch);
+                EtcdDatabase snapshot = open(run, folder.file(SNAPSHOT_FILE))) {
             long revision = Math.max(snapshot.revision(), changes.lastRevision());
             if (until.isPresent() && until.get() != revision) {
                 throw new EtcdException(
@@ -215,36 +216,41 @@ public final class EtcdSnapshotRepository {
                                 .formatted(until.get(), run.id(), first, revision));
             }
             long continued = new DataDirectoryWriter(snapshot, changes, cluster, raise).write(member, directory);
-            return new Restored(run, revision, continued);
+            return new RestoreResult(run, revision, continued);
         }
     }
 
     /** Consumes a data directory, which is deleted afterward. */
-    public interface Receiver {
+    public interface DirectoryConsumer {
         void take(Path directory) throws IOException;
     }
 
     /** Writes a temporary data directory and passes it to the receiver. */
-    public Restored restore(
-            Run run, Optional<Long> until, InitialCluster cluster, String member, long raise, Receiver receiver)
+    public RestoreResult restore(
+            Run run,
+            Optional<Long> until,
+            InitialCluster cluster,
+            String member,
+            long raise,
+            DirectoryConsumer receiver)
             throws IOException {
-        try (ScratchDirectory folder = ScratchDirectory.in(scratch)) {
+        try (ScratchDirectory folder = ScratchDirectory.create(scratch)) {
             Path data = folder.file("data");
-            Restored restored = restore(run, until, cluster, member, raise, data);
+            RestoreResult restored = restore(run, until, cluster, member, raise, data);
             receiver.take(data);
             return restored;
         }
     }
 
     /** Returns the change log of a snapshot, which all snapshots of the same history share. */
-    public static ChangeLog chain(Repository repository, Run run) {
+    public static ChangeLog changeLog(Repository repository, Run run) {
         return new ChangeLog(
                 repository, run.id().series() + "/" + SnapshotMetadata.of(run).history());
     }
 
     /** Deletes an expired snapshot, so that a restore does not report it as lost. */
     public static void delete(Repository repository, Run run) {
-        LatestSnapshot.forget(repository, run);
+        LatestSnapshot.delete(repository, run);
         repository.delete(run.id());
     }
 }

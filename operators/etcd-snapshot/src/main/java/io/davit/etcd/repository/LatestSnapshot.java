@@ -23,7 +23,7 @@ record LatestSnapshot(String name, Instant started, String history, long revisio
     static Run record(Repository repository, Run run) {
         LatestSnapshot latest = of(run);
         Journal journal = journal(repository, run.id().series());
-        NavigableSet<Long> before = journal.numbers();
+        NavigableSet<Long> before = journal.recordNumbers();
         byte[] bytes = Json.bytes(Json.object()
                 .put("name", latest.name)
                 .put("started", latest.started.toString())
@@ -43,9 +43,9 @@ record LatestSnapshot(String name, Instant started, String history, long revisio
     }
 
     /** Deletes the record of this run, if there is one. */
-    static void forget(Repository repository, Run run) {
+    static void delete(Repository repository, Run run) {
         Journal journal = journal(repository, run.id().series());
-        journal.delete(journal.numbers().stream()
+        journal.delete(journal.recordNumbers().stream()
                 .filter(each -> read(journal, each).equals(Optional.of(of(run))))
                 .toList());
     }
@@ -53,7 +53,7 @@ record LatestSnapshot(String name, Instant started, String history, long revisio
     /** Returns the readable records, newest first. Earlier releases wrote none. */
     static List<LatestSnapshot> read(Repository repository, String series) {
         Journal journal = journal(repository, series);
-        return journal.numbers().descendingSet().stream()
+        return journal.recordNumbers().descendingSet().stream()
                 .flatMap(number -> read(journal, number).stream())
                 .toList();
     }

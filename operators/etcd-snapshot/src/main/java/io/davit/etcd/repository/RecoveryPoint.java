@@ -10,10 +10,10 @@ public record RecoveryPoint(Run run, long revision) {
     static EtcdException damaged(String damage, Run run, long intact) {
         return new EtcdException(
                 Reason.Damaged,
-                "%s. The last intact revision is %d. %s".formatted(damage, intact, advice(run, intact)));
+                "%s. The last intact revision is %d. %s".formatted(damage, intact, restoreHint(run, intact)));
     }
 
-    static String advice(Run run, long revision) {
+    static String restoreHint(Run run, long revision) {
         return "To restore it and omit later changes, specify snapshot %s and set --to-revision (spec.toRevision in an EtcdRestore) to %d"
                 .formatted(run.id().name(), revision);
     }

@@ -26,7 +26,7 @@ public final class RecoveryPoints {
         this.repository = repository;
         this.series = series;
         this.latest = LatestSnapshot.read(repository, series);
-        this.runs = repository.runsWithUntested(series);
+        this.runs = repository.readableRuns(series);
     }
 
     private RecoveryPoints(RecoveryPoints all, ClusterChoice choice) {
@@ -91,10 +91,10 @@ public final class RecoveryPoints {
         }
         Run run = runs.stream().filter(target::canStartFrom).findFirst().orElseThrow(() -> noSnapshot(target));
         if (revision != null) {
-            return new RecoveryPoint(run, atRevision(run, revision));
+            return new RecoveryPoint(run, resolveRevision(run, revision));
         }
         ChangeSet changes = changes(run, Long.MAX_VALUE);
-        long reached = time == null ? atEnd(run, changes) : atTime(run, changes, time);
+        long reached = time == null ? resolveLatest(run, changes) : resolveTime(run, changes, time);
         if (target.snapshot() == null) {
             rejectLostSnapshot(run, reached, target);
         }
@@ -102,23 +102,26 @@ public final class RecoveryPoints {
     }
 
     private ChangeSet changes(Run run, long until) {
-        return EtcdSnapshotRepository.chain(repository, run)
-                .after(SnapshotMetadata.of(run).revision(), until);
+        return EtcdSnapshotRepository.changeLog(repository, run)
+                .changesAfter(SnapshotMetadata.of(run).revision(), until);
     }
 
-    private long atRevision(Run run, long revision) {
+    private long resolveRevision(Run run, long revision) {
         ChangeSet changes = changes(run, revision);
         if (changes.lastRevision() < revision) {
             throw new EtcdException(
                     Reason.NoRevision,
                     "revision %d cannot be restored from %s, which covers revisions %d to %d"
                             .formatted(
-                                    revision, run.id(), SnapshotMetadata.of(run).revision(), atEnd(run, changes)));
+                                    revision,
+                                    run.id(),
+                                    SnapshotMetadata.of(run).revision(),
+                                    resolveLatest(run, changes)));
         }
         return revision;
     }
 
-    private long atEnd(Run run, ChangeSet changes) {
+    private long resolveLatest(Run run, ChangeSet changes) {
         if (changes.damage().isPresent() && !haveExpired(run, changes)) {
             throw RecoveryPoint.damaged(changes.damage().get(), run, changes.lastRevision());
         }
@@ -141,14 +144,14 @@ public final class RecoveryPoints {
                         >= 2;
     }
 
-    private long atTime(Run run, ChangeSet changes, Instant time) throws IOException {
+    private long resolveTime(Run run, ChangeSet changes, Instant time) throws IOException {
         Cutoff cutoff = new Cutoff(SnapshotMetadata.of(run).revision(), time);
-        changes.each(cutoff);
+        changes.forEach(cutoff);
         if (cutoff.pastCutoff && cutoff.exact) {
             return cutoff.revision;
         }
         boolean unknown = cutoff.revision < changes.lastRevision()
-                || atEnd(run, changes)
+                || resolveLatest(run, changes)
                         < lastSnapshotRevision(SnapshotMetadata.of(run).history());
         // The time that davit etcd list shows for a snapshot is rounded up to the second.
         if (unknown && time.isAfter(cutoff.lastKnownTime(run).plusSeconds(1))) {
@@ -159,7 +162,7 @@ public final class RecoveryPoints {
                                     time,
                                     cutoff.revision,
                                     cutoff.lastKnownTime(run),
-                                    RecoveryPoint.advice(run, cutoff.revision)));
+                                    RecoveryPoint.restoreHint(run, cutoff.revision)));
         }
         return cutoff.revision;
     }
@@ -195,9 +198,9 @@ public final class RecoveryPoints {
      * Returns an unreadable manifest. Without the record of the latest snapshot, any such manifest could be the latest.
      */
     private Optional<String> unreadableManifest() {
-        List<RepositoryException> problems = repository.unreadableRuns(series);
-        int untested = repository.runsWithUntested(series).size()
-                - repository.runs(series).size();
+        List<RepositoryException> problems = repository.unreadableRunErrors(series);
+        int untested =
+                repository.readableRuns(series).size() - repository.runs(series).size();
         return problems.size() > untested
                 ? Optional.of("a snapshot that may be newer is damaged (%s)"
                         .formatted(problems.getFirst().getMessage()))

@@ -39,7 +39,7 @@ final class ScratchDirectory implements AutoCloseable {
     /**
      * @param parent needs space for a snapshot and for the database that is restored from it
      */
-    static ScratchDirectory in(Path parent) throws IOException {
+    static ScratchDirectory create(Path parent) throws IOException {
         Files.createDirectories(parent);
         deleteLeftovers(parent);
         Path path = Files.createTempDirectory(parent, PREFIX);

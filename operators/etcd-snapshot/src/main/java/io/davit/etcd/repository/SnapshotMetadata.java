@@ -12,26 +12,26 @@ import tools.jackson.databind.node.ObjectNode;
  * @param objectUid the UID of the EtcdSnapshot
  * @param endpoint the endpoint of the source member
  * @param version the etcd version
- * @param cluster the etcd cluster ID
+ * @param clusterId the etcd cluster ID
  * @param history the name of the change log that follows the snapshot; a restored etcd starts a new history
  * @param reportedHash the hash that etcd reported at the snapshot's revision
  */
 public record SnapshotMetadata(
-        String objectUid, String endpoint, String version, long cluster, String history, KeyValueHash reportedHash) {
+        String objectUid, String endpoint, String version, long clusterId, String history, KeyValueHash reportedHash) {
 
     private static final String ETCD = "etcd";
 
     /** Replaces the etcd version in snapshots of the embedded store. */
-    private static final String DAVIT = "davit";
+    private static final String EMBEDDED_STORE_VERSION = "davit";
 
     /** Returns the metadata for a snapshot of an {@linkplain EmbeddedStoreSource embedded store}. */
-    static SnapshotMetadata ofStore(String objectUid, String history, KeyValueHash reportedHash) {
-        return new SnapshotMetadata(objectUid, "", DAVIT, 0, history, reportedHash);
+    static SnapshotMetadata forEmbeddedStore(String objectUid, String history, KeyValueHash reportedHash) {
+        return new SnapshotMetadata(objectUid, "", EMBEDDED_STORE_VERSION, 0, history, reportedHash);
     }
 
     /** Returns whether the snapshot is of an {@linkplain EmbeddedStoreSource embedded store} rather than of etcd. */
-    public boolean isOfStore() {
-        return version.equals(DAVIT);
+    public boolean isFromEmbeddedStore() {
+        return version.equals(EMBEDDED_STORE_VERSION);
     }
 
     public long revision() {
@@ -44,7 +44,7 @@ public record SnapshotMetadata(
                 .put("about", objectUid)
                 .put("endpoint", endpoint)
                 .put("version", version)
-                .put("cluster", cluster)
+                .put("cluster", clusterId)
                 .put("history", history)
                 .put("revision", reportedHash.revision())
                 .put("compactedRevision", reportedHash.compactedRevision())

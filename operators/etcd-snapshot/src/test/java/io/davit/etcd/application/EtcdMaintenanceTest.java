@@ -45,7 +45,7 @@ class EtcdMaintenanceTest {
     @Test
     void clearsTheNoSpaceAlarmWhileStatusWritesFail(TestCluster cluster) throws Exception {
         try (EtcdServer etcd = EtcdServer.start(folder, "--quota-backend-bytes=2000000");
-                MemberClient member = MemberClient.at(etcd.url(), null)) {
+                MemberClient member = MemberClient.forEndpoint(etcd.url(), null)) {
             assertThatThrownBy(() -> {
                         for (int i = 0; i < 100; i++) {
                             etcd.run("put", "key", LARGE);

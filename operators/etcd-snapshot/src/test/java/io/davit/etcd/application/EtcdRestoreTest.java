@@ -65,7 +65,7 @@ class EtcdRestoreTest {
     }
 
     /** The chart grants no right to run commands in pods: an administrator binds one for a restore. */
-    private static void allowCommands(TestCluster cluster) {
+    private static void allowExec(TestCluster cluster) {
         cluster.apply("""
                 apiVersion: rbac.authorization.k8s.io/v1
                 kind: RoleBinding
@@ -92,7 +92,7 @@ class EtcdRestoreTest {
                 metadata: {name: data-etcd-0}
                 spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
                 """);
-        allowCommands(cluster);
+        allowExec(cluster);
         String members = "snapshot: last, members: [{name: etcd-0, peerURLs: ['http://127.0.0.1:2380'],"
                 + " claimName: data-etcd-0, directory: default.etcd}]";
 
@@ -174,7 +174,7 @@ class EtcdRestoreTest {
             for (String file : FILES) {
                 Path target = into.resolve(file);
                 Files.createDirectories(target.getParent());
-                List<String> command = List.of("cat", HelperPodSpecs.FILES + "/default.etcd/" + file);
+                List<String> command = List.of("cat", HelperPodSpecs.MOUNT_PATH + "/default.etcd/" + file);
                 try (RunningCommand running = RunningCommand.start(client, pod.container(), command, false);
                         InputStream content = running.output()) {
                     Files.copy(content, target);
@@ -186,7 +186,8 @@ class EtcdRestoreTest {
     @Test
     void replacesALostMemberWithoutDowntime(TestCluster cluster) throws Exception {
         List<LocalEtcd> members = LocalEtcd.startCluster(3, folder.resolve("three"));
-        try (MemberClient first = MemberClient.at(members.getFirst().url().toString(), null);
+        try (MemberClient first =
+                        MemberClient.forEndpoint(members.getFirst().url().toString(), null);
                 ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             List<MemberInfo> before = first.members();
             MemberInfo lost = before.stream()

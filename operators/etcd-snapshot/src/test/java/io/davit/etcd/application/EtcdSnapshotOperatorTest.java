@@ -190,12 +190,13 @@ class EtcdSnapshotOperatorTest {
         try (Repository repository = repository()) {
             Run first = repository.runs(namespace + "/etcd/main").getFirst();
             long snapshot = SnapshotMetadata.of(first).revision();
-            ChangeLog changeLog = EtcdSnapshotRepository.chain(repository, first);
+            ChangeLog changeLog = EtcdSnapshotRepository.changeLog(repository, first);
             Await.atMost(Duration.ofMinutes(1))
                     .pollInterval(Duration.ofMillis(100))
                     .alias("a change is recorded")
                     .until(() -> changeLog.lastRevision().isPresent());
-            assertThat(changeLog.after(snapshot, Long.MAX_VALUE).lastRevision()).isEqualTo(snapshot + 1);
+            assertThat(changeLog.changesAfter(snapshot, Long.MAX_VALUE).lastRevision())
+                    .isEqualTo(snapshot + 1);
 
             cluster.advance(Duration.ofMinutes(1)); // past the periodic checks of a running recording
             etcd.run("put", "ship", "changed again");
@@ -279,7 +280,8 @@ class EtcdSnapshotOperatorTest {
         }
         String series = cluster.namespace() + "/etcd/few";
         try (Repository repository = repository()) {
-            repository.add(new RunId(series, "third"), new Verification(Instant.now(), false, 0, "damaged since"));
+            repository.recordVerification(
+                    new RunId(series, "third"), new Verification(Instant.now(), false, 0, "damaged since"));
 
             cluster.apply("""
                     apiVersion: davit.io/v1

@@ -57,12 +57,15 @@ class SharedCrdTest {
         assertThat(owners()).containsExactly(first, first, first);
 
         helm.run("uninstall", second);
-        shared().forEach(object ->
-                DAVIT.client().resource(object).withTimeoutInMillis(30_000).delete());
+        sharedObjects()
+                .forEach(object -> DAVIT.client()
+                        .resource(object)
+                        .withTimeoutInMillis(30_000)
+                        .delete());
     }
 
     @Test
-    void theUmbrellaChartRendersThemOnceWithEitherOperator() throws Exception {
+    void theUmbrellaChartRendersTheCrdsOnceWithEitherOperator() throws Exception {
         for (String values : List.of("backup.enabled=true", "backup.enabled=false", "etcd-snapshot.enabled=false")) {
             assertThat(new Helm(home)
                             .run("template", CHARTS + "operators", "--set", values)
@@ -73,7 +76,7 @@ class SharedCrdTest {
         }
     }
 
-    private static Stream<HasMetadata> shared() {
+    private static Stream<HasMetadata> sharedObjects() {
         KubernetesClient client = DAVIT.client();
         return Stream.of(
                 client.apiextensions()
@@ -94,7 +97,8 @@ class SharedCrdTest {
     }
 
     private static List<String> owners() {
-        return shared().map(object ->
+        return sharedObjects()
+                .map(object ->
                         String.valueOf(object.getMetadata().getAnnotations().get("meta.helm.sh/release-name")))
                 .toList();
     }

@@ -18,12 +18,12 @@ class ChangeLogSegmentTest {
 
     @Test
     void readsAndWritesTheStoredFormat() {
-        KeyChange put = KeyChange.written(5, 0, ByteString.copyFromUtf8("kv"))
-                .receivedAt(Instant.parse("2026-01-01T00:00:00Z"), true);
-        KeyChange delete = KeyChange.deleted(6, 1, ByteString.copyFromUtf8("k"));
+        KeyChange put = KeyChange.put(5, 0, ByteString.copyFromUtf8("kv"))
+                .withReceivedTime(Instant.parse("2026-01-01T00:00:00Z"), true);
+        KeyChange delete = KeyChange.delete(6, 1, ByteString.copyFromUtf8("k"));
         ChangeLogSegment changeLogSegment = new ChangeLogSegment(4, 6, List.of(put, delete), Map.of(-7L, 60L));
 
-        assertThat(changeLogSegment.bytes()).isEqualTo(STORED);
+        assertThat(changeLogSegment.toBytes()).isEqualTo(STORED);
         assertThat(ChangeLogSegment.read(STORED)).isEqualTo(changeLogSegment);
     }
 }

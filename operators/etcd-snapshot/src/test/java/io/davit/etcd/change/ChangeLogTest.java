@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ChangeLogTest {
 
-    private static final int LINKS = 40;
+    private static final int SEGMENTS = 40;
 
     @TempDir
     private Path folder;
@@ -35,22 +35,22 @@ class ChangeLogTest {
         Repository repository =
                 Repository.open(blobStore, KeyEncryptionKey.of(KeyEncryptionKey.random()), InstantSource.system());
         changeLog = new ChangeLog(repository, "shop/etcd");
-        for (long after = 10; after < 10 + LINKS; after++) {
-            assertThat(changeLog.add(link(after, after + 1))).isTrue();
+        for (long after = 10; after < 10 + SEGMENTS; after++) {
+            assertThat(changeLog.add(segment(after, after + 1))).isTrue();
         }
     }
 
-    private static ChangeLogSegment link(long after, long last) {
+    private static ChangeLogSegment segment(long after, long last) {
         List<KeyChange> changes = LongStream.rangeClosed(after + 1, last)
-                .mapToObj(revision -> KeyChange.written(revision, 0, ByteString.copyFromUtf8("value " + revision)))
+                .mapToObj(revision -> KeyChange.put(revision, 0, ByteString.copyFromUtf8("value " + revision)))
                 .toList();
         return new ChangeLogSegment(after, last, changes, Map.of(after, 60L));
     }
 
     private List<Long> revisions(long after, long until) throws IOException {
         List<Long> found = new ArrayList<>();
-        ChangeSet changes = changeLog.after(after, until);
-        changes.each(change -> found.add(change.revision()));
+        ChangeSet changes = changeLog.changesAfter(after, until);
+        changes.forEach(change -> found.add(change.revision()));
         assertThat(changes.lastRevision()).isEqualTo(found.isEmpty() ? after : found.getLast());
         return found;
     }
@@ -70,17 +70,17 @@ class ChangeLogTest {
         assertThat(files()).as("two links and a marker").isEqualTo(3);
         assertThat(revisions(10, Long.MAX_VALUE)).isEqualTo(range(11, 50));
         assertThat(revisions(23, 30)).isEqualTo(range(24, 30));
-        assertThat(changeLog.after(10, Long.MAX_VALUE).leases()).hasSize(LINKS);
+        assertThat(changeLog.changesAfter(10, Long.MAX_VALUE).leaseTtls()).hasSize(SEGMENTS);
         assertThat(changeLog.lastRevision()).contains(50L);
-        assertThat(changeLog.add(link(50, 51))).isTrue();
+        assertThat(changeLog.add(segment(50, 51))).isTrue();
         assertThat(revisions(49, Long.MAX_VALUE)).isEqualTo(range(50, 51));
     }
 
     @Test
     void theLogEndsAtAMissingSegmentEvenIfMerged() throws IOException {
-        assertThat(changeLog.add(link(60, 70))).isTrue();
-        assertThat(changeLog.add(link(70, 80))).isTrue();
-        assertThat(changeLog.add(link(80, 81))).isTrue();
+        assertThat(changeLog.add(segment(60, 70))).isTrue();
+        assertThat(changeLog.add(segment(70, 80))).isTrue();
+        assertThat(changeLog.add(segment(80, 81))).isTrue();
         changeLog.merge();
 
         assertThat(revisions(20, Long.MAX_VALUE)).isEqualTo(range(21, 50));
@@ -91,8 +91,8 @@ class ChangeLogTest {
     @Test
     void deduplicatesSegmentsRewrittenAfterAMerge() throws IOException {
         changeLog.merge();
-        assertThat(changeLog.add(link(20, 33))).isTrue();
-        assertThat(changeLog.add(link(33, 34))).isTrue();
+        assertThat(changeLog.add(segment(20, 33))).isTrue();
+        assertThat(changeLog.add(segment(33, 34))).isTrue();
 
         assertThat(revisions(10, Long.MAX_VALUE)).isEqualTo(range(11, 50));
         assertThat(revisions(25, Long.MAX_VALUE)).isEqualTo(range(26, 50));
@@ -104,7 +104,7 @@ class ChangeLogTest {
     void resumesAnInterruptedMerge() throws IOException {
         changeLog.merge();
         for (long after = 10; after < 20; after++) {
-            changeLog.add(link(after, after + 1));
+            changeLog.add(segment(after, after + 1));
         }
         changeLog.merge();
 
@@ -114,38 +114,38 @@ class ChangeLogTest {
 
     @Test
     void reportsTheRevisionsOfAMissingSegment() {
-        blobStore.delete(link(20));
+        blobStore.delete(segment(20));
 
-        assertThat(changeLog.after(10, Long.MAX_VALUE).lastRevision()).isEqualTo(20);
-        assertThat(changeLog.after(10, Long.MAX_VALUE).damage())
+        assertThat(changeLog.changesAfter(10, Long.MAX_VALUE).lastRevision()).isEqualTo(20);
+        assertThat(changeLog.changesAfter(10, Long.MAX_VALUE).damage())
                 .contains("the changes of revisions 21 to 21 are missing");
-        assertThat(changeLog.after(10, 20).damage()).isEmpty();
-        assertThat(changeLog.after(21, Long.MAX_VALUE).damage()).isEmpty();
+        assertThat(changeLog.changesAfter(10, 20).damage()).isEmpty();
+        assertThat(changeLog.changesAfter(21, Long.MAX_VALUE).damage()).isEmpty();
     }
 
     @Test
     void detectsAMissingLastSegmentEvenIfMerged() {
-        String last = link(49);
+        String last = segment(49);
         changeLog.merge();
         blobStore.delete(last);
 
-        assertThat(changeLog.after(10, Long.MAX_VALUE).damage())
+        assertThat(changeLog.changesAfter(10, Long.MAX_VALUE).damage())
                 .contains("the changes of revisions 50 to 50 are missing");
     }
 
     @Test
     void reportsACorruptSegmentOnlyIfNeeded() {
-        String file = link(20);
+        String file = segment(20);
         blobStore.delete(file);
         blobStore.create(file, new byte[100]);
 
-        assertThat(changeLog.after(10, Long.MAX_VALUE).damage().orElseThrow())
+        assertThat(changeLog.changesAfter(10, Long.MAX_VALUE).damage().orElseThrow())
                 .contains("the changes after revision 20 are damaged", file);
-        assertThat(changeLog.after(21, Long.MAX_VALUE).damage()).isEmpty();
+        assertThat(changeLog.changesAfter(21, Long.MAX_VALUE).damage()).isEmpty();
     }
 
     /** The file of the link after a revision, which is larger than the marker of that revision. */
-    private String link(long after) {
+    private String segment(long after) {
         return blobStore.list("journals/").stream()
                 .filter(file -> file.name().endsWith("%016x".formatted(after)))
                 .max(Comparator.comparing(BlobStore.BlobInfo::size))
@@ -157,7 +157,7 @@ class ChangeLogTest {
     void deletesSegmentsThatNoSnapshotNeeds() throws IOException {
         changeLog.merge();
         for (long after = 50; after < 60; after++) {
-            changeLog.add(link(after, after + 1));
+            changeLog.add(segment(after, after + 1));
         }
         changeLog.merge();
         changeLog.deleteBefore(55);

@@ -66,7 +66,7 @@ class RecoveryTest {
     @BeforeEach
     void start() throws Exception {
         etcd = EtcdServer.start(folder);
-        member = MemberClient.at(etcd.url(), null);
+        member = MemberClient.forEndpoint(etcd.url(), null);
         repository = Repository.open(new FileBlobStore(folder.resolve("copies")), key, InstantSource.system());
     }
 
@@ -77,18 +77,18 @@ class RecoveryTest {
         etcd.close();
     }
 
-    private EtcdSnapshotRepository copies(Repository of) {
+    private EtcdSnapshotRepository snapshotRepository(Repository of) {
         return new EtcdSnapshotRepository(of, folder.resolve("scratch"), InstantSource.system());
     }
 
     private Run takeSnapshot(String name) throws IOException {
-        Run run = copies(repository).take(member, new RunId(SERIES, name), name, _ -> {});
-        repository.add(run.id(), copies(repository).verify(run));
+        Run run = snapshotRepository(repository).take(member, new RunId(SERIES, name), name, _ -> {});
+        repository.recordVerification(run.id(), snapshotRepository(repository).verify(run));
         return run;
     }
 
     private ChangeRecorder recorder(Run run) throws InterruptedException {
-        ChangeLog changeLog = EtcdSnapshotRepository.chain(repository, run);
+        ChangeLog changeLog = EtcdSnapshotRepository.changeLog(repository, run);
         ChangeRecorder recorder = new ChangeRecorder(
                 member,
                 changeLog,
@@ -121,7 +121,8 @@ class RecoveryTest {
                 Repository.openExisting(new FileBlobStore(folder.resolve("copies")), key, InstantSource.system())) {
             RecoveryPoint point = new RecoveryPoints(repository, SERIES).find(target, Instant.now());
             InitialCluster cluster = InitialCluster.of("m1=http://127.0.0.1:2380", "restored");
-            copies(repository).restore(point.run(), Optional.of(point.revision()), cluster, "m1", 1000, data);
+            snapshotRepository(repository)
+                    .restore(point.run(), Optional.of(point.revision()), cluster, "m1", 1000, data);
             return state(data.resolve("member/snap/db"), point.revision());
         } finally {
             Archive.delete(data);
@@ -131,14 +132,15 @@ class RecoveryTest {
     private static State state(Path file, long revision) throws IOException {
         List<ByteString> keys = new ArrayList<>();
         try (EtcdDatabase database = EtcdDatabase.open(file)) {
-            database.each("key", (at, value) -> keys.add(ByteString.copyFrom(at).concat(ByteString.copyFrom(value))));
+            database.forEachEntry(
+                    "key", (at, value) -> keys.add(ByteString.copyFrom(at).concat(ByteString.copyFrom(value))));
         }
         return new State(revision, keys);
     }
 
     @ParameterizedTest(name = "with changes: {0}")
     @ValueSource(booleans = {true, false})
-    void isExactOrNamesTheDamageWhicheverFileIsDamagedOrRemoved(boolean withChanges) throws Exception {
+    void restoresExactlyOrReportsAnyCorruptOrMissingFile(boolean withChanges) throws Exception {
         put();
         Run first = takeSnapshot("first");
         if (withChanges) {
@@ -147,7 +149,7 @@ class RecoveryTest {
                 takeSnapshot("second");
                 record(recorder);
                 record(recorder);
-                EtcdSnapshotRepository.chain(repository, first).merge();
+                EtcdSnapshotRepository.changeLog(repository, first).merge();
                 record(recorder);
                 record(recorder);
             }
@@ -213,7 +215,7 @@ class RecoveryTest {
     }
 
     @Test
-    void restoresNoChangeThatWasCreatedAfterTheTime() throws Exception {
+    void restoresNoChangeAfterTheTargetTime() throws Exception {
         Instant before = Instant.now();
         Run first = takeSnapshot("first");
         List<Instant> times = new ArrayList<>();
@@ -226,7 +228,7 @@ class RecoveryTest {
                 }
             }
         }
-        EtcdSnapshotRepository.chain(repository, first).merge();
+        EtcdSnapshotRepository.changeLog(repository, first).merge();
 
         for (int i = 0; i < times.size(); i++) {
             assertThat(revisionAt(times.get(i))).isEqualTo(i + 1);
@@ -239,12 +241,12 @@ class RecoveryTest {
     }
 
     @Test
-    void rejectsATimeAtWhichNothingWasRecording() throws Exception {
+    void rejectsATargetTimeInARecordingGap() throws Exception {
         Run first = takeSnapshot("first");
         long revision = put();
         Instant later = Instant.now().plusSeconds(3600);
         try (ChangeRecorder late = new ChangeRecorder(
-                member, EtcdSnapshotRepository.chain(repository, first), 1, InstantSource.fixed(later))) {
+                member, EtcdSnapshotRepository.changeLog(repository, first), 1, InstantSource.fixed(later))) {
             while (late.writtenRevision() < revision) {
                 late.poll();
             }
@@ -266,7 +268,7 @@ class RecoveryTest {
             record(recorder);
             takeSnapshot("third");
         }
-        EtcdSnapshotRepository.chain(repository, first).deleteBefore(2);
+        EtcdSnapshotRepository.changeLog(repository, first).deleteBefore(2);
 
         assertThat(restore(new RecoveryTarget("first", null, null)).revision()).isEqualTo(1);
         assertThat(restore(new RecoveryTarget("second", null, null)).revision()).isEqualTo(3);

@@ -38,9 +38,9 @@ final class SmallHeapTest {
     void recordsAndVerifiesMoreChangesThanFitIntoTheHeap(@TempDir Path folder) throws Exception {
         Files.write(folder.resolve("key"), KeyEncryptionKey.random());
         try (EtcdServer etcd = EtcdServer.start(folder)) {
-            try (MemberClient member = MemberClient.at(etcd.url(), null);
+            try (MemberClient member = MemberClient.forEndpoint(etcd.url(), null);
                     Repository repository = repository(folder)) {
-                copies(repository, folder).take(member, new RunId(SERIES, "first"), "test", _ -> {});
+                snapshotRepository(repository, folder).take(member, new RunId(SERIES, "first"), "test", _ -> {});
             }
             // Three keys in a revision, so that fragments end in the middle of revisions.
             Random random = new Random(1);
@@ -97,7 +97,7 @@ final class SmallHeapTest {
                 InstantSource.system());
     }
 
-    private static EtcdSnapshotRepository copies(Repository repository, Path folder) {
+    private static EtcdSnapshotRepository snapshotRepository(Repository repository, Path folder) {
         return new EtcdSnapshotRepository(repository, folder.resolve("scratch"), InstantSource.system());
     }
 
@@ -108,11 +108,11 @@ final class SmallHeapTest {
 
         static void main(String... arguments) throws Exception {
             Path folder = Path.of(arguments[1]);
-            try (MemberClient member = MemberClient.at(arguments[0], null);
+            try (MemberClient member = MemberClient.forEndpoint(arguments[0], null);
                     Repository repository = repository(folder)) {
-                EtcdSnapshotRepository snapshotRepository = copies(repository, folder);
+                EtcdSnapshotRepository snapshotRepository = snapshotRepository(repository, folder);
                 Run first = repository.runs(SERIES).getFirst();
-                ChangeLog changeLog = EtcdSnapshotRepository.chain(repository, first);
+                ChangeLog changeLog = EtcdSnapshotRepository.changeLog(repository, first);
                 long end = member.status().revision();
                 try (ChangeRecorder recorder = new ChangeRecorder(
                         member, changeLog, SnapshotMetadata.of(first).revision())) {
@@ -125,7 +125,7 @@ final class SmallHeapTest {
                 System.out.println("merged");
                 Run second = snapshotRepository.take(member, new RunId(SERIES, "second"), "test", _ -> {});
                 var result = snapshotRepository.verifyChanges(first, second);
-                System.out.println("passed: " + result.passed() + ", writes: " + result.compared());
+                System.out.println("passed: " + result.passed() + ", writes: " + result.comparedCount());
             }
             System.exit(0);
         }

@@ -29,7 +29,7 @@ class DataDirectoryWriterTest {
         Path file = folder.resolve("snapshot.db");
         long revision;
         try (EtcdServer etcd = EtcdServer.start(Files.createDirectory(folder.resolve("lost")));
-                MemberClient member = MemberClient.at(etcd.url(), null)) {
+                MemberClient member = MemberClient.forEndpoint(etcd.url(), null)) {
             for (int i = 0; i < 300; i++) {
                 etcd.run("put", "key" + i % 100, "value " + i + "x".repeat(i * 20));
             }

@@ -26,7 +26,7 @@ class MaintenanceTaskTest {
     @Test
     void clearsTheNoSpaceAlarmAndSkipsSmallDatabases() throws Exception {
         try (EtcdServer etcd = EtcdServer.start(folder, "--quota-backend-bytes=2000000");
-                MemberClient member = MemberClient.at(etcd.url(), null)) {
+                MemberClient member = MemberClient.forEndpoint(etcd.url(), null)) {
             assertThatThrownBy(() -> {
                         for (int i = 0; i < 100; i++) {
                             etcd.run("put", "key", LARGE);
@@ -56,7 +56,7 @@ class MaintenanceTaskTest {
     @Test
     void defragmentsAFullDatabaseOnlyAfterSomethingWasDeleted() throws Exception {
         try (EtcdServer etcd = EtcdServer.start(folder, "--quota-backend-bytes=2000000");
-                MemberClient member = MemberClient.at(etcd.url(), null)) {
+                MemberClient member = MemberClient.forEndpoint(etcd.url(), null)) {
             int keys = 0;
             boolean full = false;
             for (int round = 0; round < 20 && !full; round++) {
@@ -75,7 +75,7 @@ class MaintenanceTaskTest {
             etcd.run("del", "--prefix", "key");
             // etcd counts what a compaction has freed a moment later, and with the next write.
             Await.atMost(Duration.ofMinutes(1)).until(() -> {
-                isWritten(etcd, "one more");
+                tryPut(etcd, "one more");
                 return !runMaintenance(member, true, done).isFull();
             });
             assertThat(done).contains("defragmenting " + etcd.url());
@@ -85,13 +85,13 @@ class MaintenanceTaskTest {
     /** Writes until etcd takes no more, and returns the next number. */
     private static int fill(EtcdServer etcd, int from) throws Exception {
         int number = from;
-        while (isWritten(etcd, "key" + number)) {
+        while (tryPut(etcd, "key" + number)) {
             number++;
         }
         return number;
     }
 
-    private static boolean isWritten(EtcdServer etcd, String key) throws Exception {
+    private static boolean tryPut(EtcdServer etcd, String key) throws Exception {
         try {
             etcd.run("put", key, MEDIUM);
             return true;

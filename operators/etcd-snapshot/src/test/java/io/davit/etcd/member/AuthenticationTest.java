@@ -64,7 +64,7 @@ class AuthenticationTest {
     @Test
     void snapshotsChangesAndMaintenanceOutliveTheirToken() throws Exception {
         try (EtcdServer etcd = start();
-                MemberClient member = MemberClient.at(etcd.url(), null, ROOT);
+                MemberClient member = MemberClient.forEndpoint(etcd.url(), null, ROOT);
                 Repository repository = Repository.open(
                         new FileBlobStore(folder.resolve("copies")),
                         KeyEncryptionKey.of(KeyEncryptionKey.random()),
@@ -74,7 +74,7 @@ class AuthenticationTest {
                     new EtcdSnapshotRepository(repository, folder.resolve("scratch"), InstantSource.system());
             Run first = snapshotRepository.take(member, new RunId("shop/etcd/main", "first"), "test", _ -> {});
             try (ChangeRecorder recorder =
-                    new ChangeRecorder(member, EtcdSnapshotRepository.chain(repository, first), 1)) {
+                    new ChangeRecorder(member, EtcdSnapshotRepository.changeLog(repository, first), 1)) {
                 Instant expired = Instant.now().plus(TTL).plusSeconds(1);
                 while (Instant.now().isBefore(expired)) {
                     recorder.poll();
@@ -95,9 +95,9 @@ class AuthenticationTest {
                     .hasSize(1);
             Run second = snapshotRepository.take(member, new RunId("shop/etcd/main", "second"), "test", _ -> {});
             assertThat(snapshotRepository.verify(second).passed()).isTrue();
-            assertThat(EtcdSnapshotRepository.chain(repository, first)
-                            .after(1, 2)
-                            .leases())
+            assertThat(EtcdSnapshotRepository.changeLog(repository, first)
+                            .changesAfter(1, 2)
+                            .leaseTtls())
                     .containsValue(3600L);
         }
     }
@@ -105,10 +105,10 @@ class AuthenticationTest {
     @Test
     void reportsWhyCredentialsAreRejected() throws Exception {
         try (EtcdServer etcd = start();
-                MemberClient root = MemberClient.at(etcd.url(), null, ROOT);
-                MemberClient nobody = MemberClient.at(etcd.url(), null);
-                MemberClient guest = MemberClient.at(etcd.url(), null, new EtcdUser("guest", "welcome"));
-                MemberClient wrong = MemberClient.at(etcd.url(), null, new EtcdUser("root", "guessed"))) {
+                MemberClient root = MemberClient.forEndpoint(etcd.url(), null, ROOT);
+                MemberClient nobody = MemberClient.forEndpoint(etcd.url(), null);
+                MemberClient guest = MemberClient.forEndpoint(etcd.url(), null, new EtcdUser("guest", "welcome"));
+                MemberClient wrong = MemberClient.forEndpoint(etcd.url(), null, new EtcdUser("root", "guessed"))) {
             assertThat(root.snapshot()).as("before authentication is enabled").hasNext();
             etcd.run("auth", "enable");
 

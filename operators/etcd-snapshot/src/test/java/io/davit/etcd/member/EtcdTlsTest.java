@@ -44,18 +44,19 @@ class EtcdTlsTest {
     }
 
     @Test
-    void getsInWithACertificate() throws IOException {
+    void authenticatesWithAClientCertificate() throws IOException {
         EtcdTls tls =
                 EtcdTls.of(read("etcd/ca.crt"), read("apiserver-etcd-client.crt"), read("apiserver-etcd-client.key"));
-        try (MemberClient member = MemberClient.at(etcd.url(), tls)) {
+        try (MemberClient member = MemberClient.forEndpoint(etcd.url(), tls)) {
             assertThat(member.status().isLeader()).isTrue();
         }
     }
 
     @Test
-    void reportsWhoDoesNotTrustWhom() throws IOException {
-        try (MemberClient stranger = MemberClient.at(etcd.url(), EtcdTls.of(read("ca.crt"), NONE, NONE));
-                MemberClient nobody = MemberClient.at(etcd.url(), EtcdTls.of(read("etcd/ca.crt"), NONE, NONE))) {
+    void reportsWhichCertificateIsUntrusted() throws IOException {
+        try (MemberClient stranger = MemberClient.forEndpoint(etcd.url(), EtcdTls.of(read("ca.crt"), NONE, NONE));
+                MemberClient nobody =
+                        MemberClient.forEndpoint(etcd.url(), EtcdTls.of(read("etcd/ca.crt"), NONE, NONE))) {
             assertThatThrownBy(stranger::status)
                     .hasMessageContaining(etcd.url())
                     .hasMessageContaining("certif");
@@ -64,7 +65,7 @@ class EtcdTlsTest {
     }
 
     @Test
-    void rejectsWhatIsNoCertificate() {
+    void rejectsAnInvalidCertificate() {
         assertThatThrownBy(() -> EtcdTls.of(new byte[] {1, 2, 3}, NONE, NONE))
                 .isInstanceOf(EtcdException.class)
                 .hasMessageContaining("invalid etcd certificates");

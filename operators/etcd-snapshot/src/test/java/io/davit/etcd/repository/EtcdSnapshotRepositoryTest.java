@@ -49,7 +49,7 @@ class EtcdSnapshotRepositoryTest {
     @BeforeEach
     void start() throws Exception {
         etcd = EtcdServer.start(Files.createDirectory(folder.resolve("lost")));
-        member = MemberClient.at(etcd.url(), null);
+        member = MemberClient.forEndpoint(etcd.url(), null);
         blobStore = blobStore();
         repository = Repository.open(blobStore, KeyEncryptionKey.of(KeyEncryptionKey.random()), InstantSource.system());
         snapshotRepository = new EtcdSnapshotRepository(repository, folder.resolve("scratch"), InstantSource.system());
@@ -71,13 +71,13 @@ class EtcdSnapshotRepositoryTest {
         return snapshotRepository.take(member, new RunId(SERIES, name), "test", action -> {});
     }
 
-    private static void follow(ChangeRecorder recorder, long revision) throws InterruptedException {
+    private static void recordUntil(ChangeRecorder recorder, long revision) throws InterruptedException {
         while (recorder.writtenRevision() < revision) {
             recorder.poll();
         }
     }
 
-    private EtcdServer restored(Run run, Optional<Long> until, Path directory) throws Exception {
+    private EtcdServer restoreAndStart(Run run, Optional<Long> until, Path directory) throws Exception {
         snapshotRepository.restore(run, until, CLUSTER, "m1", 1000, directory.resolve("data"));
         return EtcdServer.start(directory);
     }
@@ -96,7 +96,7 @@ class EtcdSnapshotRepositoryTest {
         put("kept", "1");
         put("gone", "1");
         Run first = takeSnapshot("first");
-        ChangeLog changeLog = EtcdSnapshotRepository.chain(repository, first);
+        ChangeLog changeLog = EtcdSnapshotRepository.changeLog(repository, first);
         assertThat(snapshotRepository.verify(first)).matches(Verification::passed, "is restored for a test");
 
         long middle;
@@ -109,19 +109,19 @@ class EtcdSnapshotRepositoryTest {
             etcd.run("del", "gone");
             etcd.run("put", "ends", "soon", "--lease=" + lease);
             etcd.run("lease", "revoke", lease);
-            follow(recorder, put("last", "1"));
+            recordUntil(recorder, put("last", "1"));
             second = takeSnapshot("second");
         }
         assertThat(snapshotRepository.verifyChanges(first, second))
                 .matches(Verification::passed, "the chain leads there");
         etcd.close();
 
-        try (EtcdServer server = restored(first, Optional.empty(), folder.resolve("all"))) {
+        try (EtcdServer server = restoreAndStart(first, Optional.empty(), folder.resolve("all"))) {
             assertThat(server.run("get", "", "--prefix", "--keys-only").split("\\s+"))
                     .containsExactly("kept", "last");
             assertThat(server.run("get", "kept", "--print-value-only")).isEqualTo("2\n");
         }
-        try (EtcdServer server = restored(first, Optional.of(middle), folder.resolve("earlier"))) {
+        try (EtcdServer server = restoreAndStart(first, Optional.of(middle), folder.resolve("earlier"))) {
             assertThat(server.run("get", "", "--prefix", "--keys-only").split("\\s+"))
                     .containsExactly("gone", "kept", "leased");
             assertThat(server.run("lease", "list"))
@@ -156,14 +156,14 @@ class EtcdSnapshotRepositoryTest {
             assertThat(members.getLast().run("get", "", "--prefix", "--print-value-only"))
                     .isEqualTo("1\n2\n");
             members.getFirst().close();
-            putWithoutOne(members.getLast());
+            putWithRetry(members.getLast());
         } finally {
             members.forEach(EtcdServer::close);
         }
     }
 
     /** What is sent to the leader that has just gone is lost: clients try again. */
-    private static void putWithoutOne(EtcdServer member) throws Exception {
+    private static void putWithRetry(EtcdServer member) throws Exception {
         for (int attempts = 1; true; attempts++) {
             try {
                 member.run("put", "new", "written by the other two");
@@ -183,19 +183,19 @@ class EtcdSnapshotRepositoryTest {
     @Test
     void onlyOneOfTwoLeadersWritesTheChangeLog() throws Exception {
         Run first = takeSnapshot("first");
-        ChangeLog changeLog = EtcdSnapshotRepository.chain(repository, first);
+        ChangeLog changeLog = EtcdSnapshotRepository.changeLog(repository, first);
         long start = SnapshotMetadata.of(first).revision();
         try (ChangeRecorder old = new ChangeRecorder(member, changeLog, start);
                 ChangeRecorder successor = new ChangeRecorder(member, changeLog, start)) {
-            follow(old, put("a", "1"));
+            recordUntil(old, put("a", "1"));
             long last = put("a", "2");
-            assertThatThrownBy(() -> follow(successor, last))
+            assertThatThrownBy(() -> recordUntil(successor, last))
                     .isInstanceOfSatisfying(
                             EtcdException.class, e -> assertThat(e.reason()).isEqualTo(Reason.Overtaken));
         }
         try (ChangeRecorder next =
                 new ChangeRecorder(member, changeLog, changeLog.lastRevision().orElseThrow())) {
-            follow(next, put("a", "3"));
+            recordUntil(next, put("a", "3"));
         }
         assertThat(snapshotRepository.verifyChanges(first, takeSnapshot("second")))
                 .matches(Verification::passed, "without a gap");
@@ -204,25 +204,25 @@ class EtcdSnapshotRepositoryTest {
     @Test
     void neverSkipsAGap() throws Exception {
         Run first = takeSnapshot("first");
-        ChangeLog changeLog = EtcdSnapshotRepository.chain(repository, first);
+        ChangeLog changeLog = EtcdSnapshotRepository.changeLog(repository, first);
         long start = SnapshotMetadata.of(first).revision();
         put("a", "1");
         long last = put("a", "2");
         etcd.run("compact", Long.toString(last));
         try (ChangeRecorder late = new ChangeRecorder(member, changeLog, start)) {
-            assertThatThrownBy(() -> follow(late, last))
+            assertThatThrownBy(() -> recordUntil(late, last))
                     .isInstanceOfSatisfying(
                             EtcdException.class, e -> assertThat(e.reason()).isEqualTo(Reason.Compacted));
         }
         Run second = takeSnapshot("second");
         try (ChangeRecorder anew = new ChangeRecorder(
                 member, changeLog, SnapshotMetadata.of(second).revision())) {
-            follow(anew, put("a", "3"));
+            recordUntil(anew, put("a", "3"));
         }
-        assertThat(changeLog.after(start, Long.MAX_VALUE).lastRevision()).isEqualTo(start);
+        assertThat(changeLog.changesAfter(start, Long.MAX_VALUE).lastRevision()).isEqualTo(start);
         assertThat(snapshotRepository.verifyChanges(first, second).passed()).isFalse();
         assertThat(changeLog
-                        .after(SnapshotMetadata.of(second).revision(), Long.MAX_VALUE)
+                        .changesAfter(SnapshotMetadata.of(second).revision(), Long.MAX_VALUE)
                         .lastRevision())
                 .isEqualTo(last + 1);
     }
@@ -230,26 +230,26 @@ class EtcdSnapshotRepositoryTest {
     @Test
     void aRolledBackEtcdStartsANewHistory() throws Exception {
         Run first = takeSnapshot("first");
-        ChangeLog changeLog = EtcdSnapshotRepository.chain(repository, first);
+        ChangeLog changeLog = EtcdSnapshotRepository.changeLog(repository, first);
         long start = SnapshotMetadata.of(first).revision();
         put("a", "1");
         put("a", "2");
         long last = put("a", "3");
         try (ChangeRecorder recorder = new ChangeRecorder(member, changeLog, start)) {
-            follow(recorder, last);
+            recordUntil(recorder, last);
         }
         etcd.close();
         Path old = folder.resolve("old");
         snapshotRepository.restore(first, Optional.of(start), CLUSTER, "m1", 1, old.resolve("data"));
 
         try (EtcdServer restored = EtcdServer.start(old);
-                MemberClient back = MemberClient.at(restored.url(), null);
+                MemberClient back = MemberClient.forEndpoint(restored.url(), null);
                 ChangeRecorder recorder = new ChangeRecorder(back, changeLog, last)) {
-            assertThatThrownBy(() -> follow(recorder, Long.MAX_VALUE))
+            assertThatThrownBy(() -> recordUntil(recorder, Long.MAX_VALUE))
                     .isInstanceOfSatisfying(
                             EtcdException.class, e -> assertThat(e.reason()).isEqualTo(Reason.WentBack));
             Run second = snapshotRepository.take(back, new RunId(SERIES, "second"), "test", action -> {});
-            assertThat(EtcdSnapshotRepository.chain(repository, second).lastRevision())
+            assertThat(EtcdSnapshotRepository.changeLog(repository, second).lastRevision())
                     .as("nothing of the old one")
                     .isEmpty();
             assertThat(changeLog.lastRevision()).contains(last);
@@ -259,10 +259,12 @@ class EtcdSnapshotRepositoryTest {
     @Test
     void aNewChangeLogFollowsAClosedOne() throws Exception {
         Run first = takeSnapshot("first");
-        EtcdSnapshotRepository.chain(repository, first).close();
+        EtcdSnapshotRepository.changeLog(repository, first).close();
         Run second = takeSnapshot("second");
-        assertThat(EtcdSnapshotRepository.chain(repository, first).isClosed()).isTrue();
-        assertThat(EtcdSnapshotRepository.chain(repository, second).isClosed()).isFalse();
+        assertThat(EtcdSnapshotRepository.changeLog(repository, first).isClosed())
+                .isTrue();
+        assertThat(EtcdSnapshotRepository.changeLog(repository, second).isClosed())
+                .isFalse();
         assertThat(SnapshotMetadata.of(takeSnapshot("third")).history())
                 .isEqualTo(SnapshotMetadata.of(second).history());
     }
@@ -270,16 +272,16 @@ class EtcdSnapshotRepositoryTest {
     @Test
     void corruptionEndsTheChangeLog() throws Exception {
         Run first = takeSnapshot("first");
-        ChangeLog changeLog = EtcdSnapshotRepository.chain(repository, first);
+        ChangeLog changeLog = EtcdSnapshotRepository.changeLog(repository, first);
         long start = SnapshotMetadata.of(first).revision();
         long middle = put("a", "1");
         long last;
         try (ChangeRecorder recorder = new ChangeRecorder(member, changeLog, start)) {
-            follow(recorder, middle);
+            recordUntil(recorder, middle);
             last = put("a", "2");
-            follow(recorder, last);
+            recordUntil(recorder, last);
         }
-        assertThat(changeLog.after(start, Long.MAX_VALUE).lastRevision()).isEqualTo(last);
+        assertThat(changeLog.changesAfter(start, Long.MAX_VALUE).lastRevision()).isEqualTo(last);
         List<String> links = blobStore.list("journals/").stream()
                 .filter(file -> file.size() > 45) // markers are empty
                 .map(BlobStore.BlobInfo::name)
@@ -288,21 +290,21 @@ class EtcdSnapshotRepositoryTest {
                 .toList();
         assertThat(links).hasSize(2);
 
-        damage(links.getLast());
-        assertThat(changeLog.after(start, Long.MAX_VALUE).lastRevision()).isEqualTo(middle);
+        corrupt(links.getLast());
+        assertThat(changeLog.changesAfter(start, Long.MAX_VALUE).lastRevision()).isEqualTo(middle);
         assertThat(changeLog.lastRevision())
                 .as("goes on where the damaged link began")
                 .contains(middle);
         try (ChangeRecorder recorder = new ChangeRecorder(member, changeLog, middle)) {
-            follow(recorder, last);
+            recordUntil(recorder, last);
         }
-        assertThat(changeLog.after(start, Long.MAX_VALUE).lastRevision()).isEqualTo(last);
+        assertThat(changeLog.changesAfter(start, Long.MAX_VALUE).lastRevision()).isEqualTo(last);
 
-        damage(links.getFirst());
-        assertThat(changeLog.after(start, Long.MAX_VALUE).lastRevision()).isEqualTo(start);
+        corrupt(links.getFirst());
+        assertThat(changeLog.changesAfter(start, Long.MAX_VALUE).lastRevision()).isEqualTo(start);
     }
 
-    private void damage(String file) {
+    private void corrupt(String file) {
         blobStore.delete(file);
         blobStore.create(file, new byte[100]);
     }

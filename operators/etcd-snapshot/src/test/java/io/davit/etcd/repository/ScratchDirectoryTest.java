@@ -14,14 +14,14 @@ class ScratchDirectoryTest {
     private Path folder;
 
     @Test
-    void deletesWhatAKilledProcessHasLeft() throws IOException {
+    void deletesLeftoversOfAKilledProcess() throws IOException {
         Path left = Files.createDirectory(folder.resolve("davit-etcd-snapshot-1"));
         Files.createFile(left.resolve("lock"));
         Files.writeString(left.resolve("snapshot.db"), "every Secret");
         Path another = Files.createDirectory(folder.resolve("somebody-else"));
 
-        try (ScratchDirectory used = ScratchDirectory.in(folder);
-                ScratchDirectory next = ScratchDirectory.in(folder)) {
+        try (ScratchDirectory used = ScratchDirectory.create(folder);
+                ScratchDirectory next = ScratchDirectory.create(folder)) {
             assertThat(left).doesNotExist();
             assertThat(another).exists();
             assertThat(used.file("")).exists();

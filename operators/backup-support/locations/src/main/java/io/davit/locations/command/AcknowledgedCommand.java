@@ -24,16 +24,17 @@ import java.util.stream.Collectors;
 public final class AcknowledgedCommand implements AutoCloseable {
 
     /** Added to the exit code in the trailer, so that it always has three digits. */
-    private static final int CODE_OFFSET = 100;
+    private static final int EXIT_CODE_OFFSET = 100;
 
-    private static final int CODE_LENGTH = 3;
+    private static final int EXIT_CODE_LENGTH = 3;
 
-    private final RunningCommand running;
+    private final RunningCommand runningCommand;
     private final InputStream output;
 
-    private AcknowledgedCommand(RunningCommand running, String marker) {
-        this.running = running;
-        this.output = new TrailerInputStream(running.output(), marker.getBytes(US_ASCII), CODE_LENGTH, new Receipt());
+    private AcknowledgedCommand(RunningCommand runningCommand, String marker) {
+        this.runningCommand = runningCommand;
+        this.output = new TrailerInputStream(
+                runningCommand.output(), marker.getBytes(US_ASCII), EXIT_CODE_LENGTH, new TrailerListener());
     }
 
     /**
@@ -44,7 +45,7 @@ public final class AcknowledgedCommand implements AutoCloseable {
     public static boolean isSupported(KubernetesClient client, PodContainer container) throws IOException {
         try (RunningCommand probe = RunningCommand.start(client, container, List.of("sh", "-c", "exit 0"), false)) {
             try {
-                probe.await();
+                probe.awaitSuccess();
                 return true;
             } catch (IOException e) {
                 if (e instanceof InterruptedIOException || !probe.hasStatus()) {
@@ -74,7 +75,7 @@ public final class AcknowledgedCommand implements AutoCloseable {
                 "sh",
                 "-c",
                 "%s < /dev/null; code=$?; printf %s$((%d + $code)); read -r _; exit $code"
-                        .formatted(inChildShell(command), marker, CODE_OFFSET));
+                        .formatted(inChildShell(command), marker, EXIT_CODE_OFFSET));
     }
 
     /**
@@ -103,24 +104,24 @@ public final class AcknowledgedCommand implements AutoCloseable {
 
     @Override
     public void close() {
-        running.close();
+        runningCommand.close();
     }
 
-    private final class Receipt implements TrailerInputStream.Listener {
+    private final class TrailerListener implements TrailerInputStream.Listener {
 
-        private String code = "";
+        private String exitCode = "";
 
         @Override
         public void onTrailer(byte[] value) throws IOException {
-            code = new String(value, US_ASCII);
-            running.send(new byte[] {'\n'});
+            exitCode = new String(value, US_ASCII);
+            runningCommand.send(new byte[] {'\n'});
         }
 
         @Override
         public void onEnd() throws IOException {
-            if (!code.equals(Integer.toString(CODE_OFFSET + running.exitCode()))) {
+            if (!exitCode.equals(Integer.toString(EXIT_CODE_OFFSET + runningCommand.exitCode()))) {
                 throw new ConnectionLostException(
-                        running.name() + ": the connection closed before the output was complete", null);
+                        runningCommand.name() + ": the connection closed before the output was complete", null);
             }
         }
     }

@@ -16,7 +16,7 @@ final class CommandOutputStream extends InputStream {
 
     private static final int HIGH_WATERMARK = 1 << 20;
 
-    private final Runnable more;
+    private final Runnable requestMore;
     private final Deque<ByteBuffer> buffers = new ArrayDeque<>();
     private int size;
     private boolean paused;
@@ -25,10 +25,10 @@ final class CommandOutputStream extends InputStream {
     private @Nullable IOException failure;
 
     /**
-     * @param more requests the next message
+     * @param requestMore requests the next message
      */
-    CommandOutputStream(Runnable more) {
-        this.more = more;
+    CommandOutputStream(Runnable requestMore) {
+        this.requestMore = requestMore;
     }
 
     synchronized void add(ByteBuffer message) {
@@ -38,7 +38,7 @@ final class CommandOutputStream extends InputStream {
         }
         notifyAll();
         if (size < HIGH_WATERMARK) {
-            more.run();
+            requestMore.run();
         } else {
             paused = true;
         }
@@ -51,7 +51,7 @@ final class CommandOutputStream extends InputStream {
         size = 0;
         if (paused) {
             paused = false;
-            more.run();
+            requestMore.run();
         }
     }
 
@@ -97,7 +97,7 @@ final class CommandOutputStream extends InputStream {
         }
         if (paused && size < HIGH_WATERMARK / 2) {
             paused = false;
-            more.run();
+            requestMore.run();
         }
         return read;
     }

@@ -12,14 +12,14 @@ public record ExcludedPaths(List<String> patterns) {
 
     public static final ExcludedPaths NONE = new ExcludedPaths(List.of());
 
-    List<String> options(String root) {
+    List<String> excludeOptions(String root) {
         return patterns.stream()
                 .map(pattern -> "--exclude=" + root + "/" + pattern)
                 .toList();
     }
 
     /** Returns the start of an expression for {@code find}, whose wildcards match slashes unless the depth is limited. */
-    String prune() {
+    String pruneExpression() {
         return patterns.stream()
                 .map(pattern -> "-path %s ! -path './%s/*' -prune -o "
                         .formatted(AcknowledgedCommand.quote("./" + pattern), pattern.replaceAll("[^/]+", "*")))

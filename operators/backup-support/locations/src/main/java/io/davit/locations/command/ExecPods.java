@@ -31,12 +31,12 @@ public final class ExecPods {
     public static final String HELPER_LABEL = "davit.io/backup-pod";
 
     /** Identifies the run or restore that a helper pod belongs to. */
-    private static final String OWNER = "davit.io/backup-pod-owner";
+    private static final String OWNER_LABEL = "davit.io/backup-pod-owner";
 
     /** Identifies the resource that a helper pod was started for, as {@code KIND/NAMESPACE/NAME}. */
-    private static final String REQUESTER = "davit.io/backup-pod-requester";
+    private static final String REQUESTER_ANNOTATION = "davit.io/backup-pod-requester";
 
-    static final String DEFAULT_CONTAINER = "kubectl.kubernetes.io/default-container";
+    static final String DEFAULT_CONTAINER_ANNOTATION = "kubectl.kubernetes.io/default-container";
 
     /** The operator's CPU architecture, as in the label {@code kubernetes.io/arch}. */
     private static final String ARCHITECTURE =
@@ -81,8 +81,8 @@ public final class ExecPods {
      *
      * @param timeout how long to wait for one
      */
-    public Pod ready(String namespace, LabelSelector selector, Duration timeout) {
-        accessChecker.requireCommands(namespace);
+    public Pod awaitReadyPod(String namespace, LabelSelector selector, Duration timeout) {
+        accessChecker.requireExecPermission(namespace);
         long end = System.nanoTime() + timeout.toNanos();
         while (true) {
             Optional<Pod> found =
@@ -115,7 +115,7 @@ public final class ExecPods {
 
     public static Optional<Requester> requester(Pod pod) {
         return Optional.ofNullable(pod.getMetadata().getAnnotations())
-                .map(annotations -> annotations.get(REQUESTER))
+                .map(annotations -> annotations.get(REQUESTER_ANNOTATION))
                 .map(text -> text.split("/", -1))
                 .filter(parts -> parts.length == 3)
                 .map(parts -> new Requester(parts[0], parts[1], parts[2]));
@@ -139,16 +139,16 @@ public final class ExecPods {
         while (true) {
             Optional<Pod> found = podsMounting(namespace, claim)
                     .filter(pod -> !isHelperPod(pod)
-                            || !owner.equals(pod.getMetadata().getLabels().get(OWNER)))
-                    .min(Comparator.comparing(ExecPods::isLeaving));
-            if (found.filter(ExecPods::isLeaving).isEmpty() || System.nanoTime() >= end) {
+                            || !owner.equals(pod.getMetadata().getLabels().get(OWNER_LABEL)))
+                    .min(Comparator.comparing(ExecPods::isHelperOrTerminating));
+            if (found.filter(ExecPods::isHelperOrTerminating).isEmpty() || System.nanoTime() >= end) {
                 return found;
             }
             sleep();
         }
     }
 
-    private static boolean isLeaving(Pod pod) {
+    private static boolean isHelperOrTerminating(Pod pod) {
         return isHelperPod(pod) || pod.getMetadata().getDeletionTimestamp() != null;
     }
 
@@ -166,7 +166,7 @@ public final class ExecPods {
     }
 
     /** Returns the names of the PVCs that the pod mounts. */
-    public static Stream<String> claims(Pod pod) {
+    public static Stream<String> claimNames(Pod pod) {
         return pod.getSpec().getVolumes().stream().flatMap(volume -> claimOf(pod, volume).stream());
     }
 
@@ -199,7 +199,7 @@ public final class ExecPods {
 
     private static String defaultContainer(Pod pod) {
         return Optional.ofNullable(pod.getMetadata().getAnnotations())
-                .map(annotations -> annotations.get(DEFAULT_CONTAINER))
+                .map(annotations -> annotations.get(DEFAULT_CONTAINER_ANNOTATION))
                 .filter(name -> hasContainer(pod, name))
                 .orElseGet(() -> pod.getSpec().getContainers().getFirst().getName());
     }
@@ -238,11 +238,11 @@ public final class ExecPods {
     }
 
     private PodAdmission admission(@Nullable PodUser user) {
-        return new PodAdmission(mover.resources(), user, pod -> HelperPodStarter.getsUser(client, pod));
+        return new PodAdmission(mover.resources(), user, pod -> HelperPodStarter.isUserAssigned(client, pod));
     }
 
     private HelperPod start(Pod desired, Supplier<PodAdmission> admissions, boolean anyNode, Duration timeout) {
-        accessChecker.requireCommands(desired.getMetadata().getNamespace());
+        accessChecker.requireExecPermission(desired.getMetadata().getNamespace());
         client.pods()
                 .inNamespace(desired.getMetadata().getNamespace())
                 .withLabel(HELPER_LABEL)
@@ -257,12 +257,12 @@ public final class ExecPods {
     private Pod applySettings(Pod desired) {
         Pod pod = new PodBuilder(desired)
                 .editMetadata()
-                .addToLabels(OWNER, owner)
+                .addToLabels(OWNER_LABEL, owner)
                 .addToAnnotations(
                         requester == null
                                 ? Map.of()
                                 : Map.of(
-                                        REQUESTER,
+                                        REQUESTER_ANNOTATION,
                                         String.join("/", requester.kind(), requester.namespace(), requester.name())))
                 .endMetadata()
                 .build();
@@ -291,7 +291,8 @@ public final class ExecPods {
             PodPlacement.tolerateAll(pod.getSpec());
         } else if (pod.getSpec().getContainers().getFirst().getImage().equals(mover.image())) {
             // The image is built with the operator's, possibly for no other architecture.
-            PodPlacement.prefer(pod.getSpec(), PodPlacement.term("kubernetes.io/arch", "In", List.of(ARCHITECTURE)));
+            PodPlacement.addPreferredTerm(
+                    pod.getSpec(), PodPlacement.term("kubernetes.io/arch", "In", List.of(ARCHITECTURE)));
         }
         mover.template().applyTo(pod);
         return pod;
@@ -299,14 +300,18 @@ public final class ExecPods {
 
     /** Deletes the pods that a killed operator started for the same owner, because they keep their volumes attached. */
     public void deleteLeftovers() {
-        delete(client.pods().inAnyNamespace().withLabel(OWNER, owner).list().getItems());
+        delete(client.pods()
+                .inAnyNamespace()
+                .withLabel(OWNER_LABEL, owner)
+                .list()
+                .getItems());
     }
 
     /** Like {@link #deleteLeftovers()}, for one namespace. */
     public void deleteLeftovers(String namespace) {
         delete(client.pods()
                 .inNamespace(namespace)
-                .withLabel(OWNER, owner)
+                .withLabel(OWNER_LABEL, owner)
                 .list()
                 .getItems());
     }

@@ -14,20 +14,20 @@ public final class FileProblems {
     public static final String NOT_RESTORED = "missing or incomplete";
 
     static final String REMOVED = "removed or renamed before they were read";
-    static final String OWNER = "restored with another owner or group";
-    static final String MODE = "restored with another mode or time";
-    static final String ATTRIBUTES = "restored without an extended attribute, ACL or capability";
+    static final String OWNER_CHANGED = "restored with another owner or group";
+    static final String MODE_CHANGED = "restored with another mode or time";
+    static final String ATTRIBUTES_LOST = "restored without an extended attribute, ACL or capability";
 
     private static final int MAX_LENGTH = 200;
 
-    private final int listedCount;
+    private final int maxListed;
     private final Map<String, Long> counts = new LinkedHashMap<>();
     private final Map<String, Set<String>> names = new HashMap<>();
     private String previous = "";
     private String firstCause = "";
 
-    private FileProblems(int listedCount) {
-        this.listedCount = listedCount;
+    private FileProblems(int maxListed) {
+        this.maxListed = maxListed;
     }
 
     static FileProblems warnings() {
@@ -40,10 +40,10 @@ public final class FileProblems {
 
     void add(String problem, String file) {
         Set<String> paths = names.computeIfAbsent(problem, _ -> new LinkedHashSet<>());
-        if (!paths.contains(shorten(file)) && !previous.equals(problem + file)) {
+        if (!paths.contains(truncate(file)) && !previous.equals(problem + file)) {
             counts.merge(problem, 1L, Long::sum);
-            if (paths.size() < listedCount) {
-                paths.add(shorten(file));
+            if (paths.size() < maxListed) {
+                paths.add(truncate(file));
             }
         }
         previous = problem + file;
@@ -51,29 +51,29 @@ public final class FileProblems {
 
     public void add(String problem, String file, String cause) {
         add(problem, file);
-        firstCause = firstCause.isEmpty() ? shorten(cause) : firstCause;
+        firstCause = firstCause.isEmpty() ? truncate(cause) : firstCause;
     }
 
-    static String shorten(String text) {
+    static String truncate(String text) {
         return text.substring(0, Math.min(text.length(), MAX_LENGTH));
     }
 
     /** Returns one sentence for each kind of problem. */
-    List<String> sentences() {
+    List<String> messages() {
         return counts.entrySet().stream()
                 .map(each -> "files %s (%d): %s%s"
                         .formatted(
                                 each.getKey(),
                                 each.getValue(),
                                 String.join(", ", names.getOrDefault(each.getKey(), Set.of())),
-                                each.getValue() > listedCount ? ", …" : ""))
+                                each.getValue() > maxListed ? ", …" : ""))
                 .toList();
     }
 
     /** @throws IOException that names the files, if there are any */
     public void requireNone() throws IOException {
         if (!counts.isEmpty()) {
-            throw new IOException(String.join("; ", sentences()) + "; first cause: " + firstCause);
+            throw new IOException(String.join("; ", messages()) + "; first cause: " + firstCause);
         }
     }
 }

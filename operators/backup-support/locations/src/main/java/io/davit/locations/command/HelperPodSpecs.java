@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
 public final class HelperPodSpecs {
 
     /** The path at which a helper pod mounts the volume. */
-    public static final String FILES = "/data";
+    public static final String MOUNT_PATH = "/data";
 
     /** The name of a helper pod's own container. Admission may add others, also in front of it. */
     static final String CONTAINER = "commands";
 
     /** The path of an emptyDir volume for restic's cache and for the packs that it has yet to upload. */
-    static final String SCRATCH = "/scratch";
+    static final String SCRATCH_PATH = "/scratch";
 
     private static final String VOLUME = "data";
     private static final String SCRATCH_VOLUME = "scratch";
@@ -51,7 +51,7 @@ public final class HelperPodSpecs {
                 .withNamespace(namespace)
                 .withGenerateName("davit-backup-")
                 .addToLabels(ExecPods.HELPER_LABEL, "true")
-                .addToAnnotations(ExecPods.DEFAULT_CONTAINER, CONTAINER)
+                .addToAnnotations(ExecPods.DEFAULT_CONTAINER_ANNOTATION, CONTAINER)
                 .endMetadata()
                 .withNewSpec()
                 .addToNodeSelector("kubernetes.io/os", "linux")
@@ -100,7 +100,7 @@ public final class HelperPodSpecs {
                         .build())
                 .addNewVolumeMount()
                 .withName(VOLUME)
-                .withMountPath(FILES)
+                .withMountPath(MOUNT_PATH)
                 .withReadOnly(readOnly)
                 .endVolumeMount()
                 .endContainer()
@@ -142,7 +142,7 @@ public final class HelperPodSpecs {
                 .editFirstContainer()
                 .addNewVolumeMount()
                 .withName(SCRATCH_VOLUME)
-                .withMountPath(SCRATCH)
+                .withMountPath(SCRATCH_PATH)
                 .endVolumeMount()
                 .endContainer()
                 .build());

@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
 final class HelperPodStarter {
 
     /** The status codes with which admission plugins, policies and webhooks reject a request. */
-    private static final Set<Integer> REJECTED = Set.of(400, 403, 422);
+    private static final Set<Integer> REJECTION_CODES = Set.of(400, 403, 422);
 
-    private static final Set<String> STUCK = Set.of(
+    private static final Set<String> STUCK_REASONS = Set.of(
             "ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName", "CreateContainerConfigError");
 
     /** Long enough for the kubelet to retry a failed pull. */
@@ -46,13 +46,13 @@ final class HelperPodStarter {
     }
 
     /** Returns whether the namespace admits the pod and assigns it a user, using a dry run. */
-    static boolean getsUser(KubernetesClient client, Pod pod) {
+    static boolean isUserAssigned(KubernetesClient client, Pod pod) {
         try {
             return new HelperPod(client, client.resource(pod).dryRun().create())
                     .nonRootUser()
                     .isPresent();
         } catch (KubernetesClientException e) {
-            if (!REJECTED.contains(e.getCode())) {
+            if (!REJECTION_CODES.contains(e.getCode())) {
                 throw e;
             }
             return false;
@@ -88,7 +88,7 @@ final class HelperPodStarter {
                 && (statuses(pod).findAny().isEmpty() || pod.getStatus().getReason() != null);
         throw new BackupException(
                 nodeFailed ? Disruptions.REASON : "PodNotStarted",
-                name + " did not start: " + pendingReason(pod) + imageAdvice(pod));
+                name + " did not start: " + pendingReason(pod) + imagePullHint(pod));
     }
 
     private Pod create(Pod desired) {
@@ -104,12 +104,12 @@ final class HelperPodStarter {
                 if (temporary && System.nanoTime() < end) {
                     ExecPods.sleep();
                 } else if (temporary
-                        || !REJECTED.contains(e.getCode())
+                        || !REJECTION_CODES.contains(e.getCode())
                         || message.contains("cannot create resource")
                         || message.contains("is being terminated")) {
                     throw e;
                 } else {
-                    pod = admission.next(pod, message);
+                    pod = admission.nextCandidate(pod, message);
                 }
             }
         }
@@ -160,7 +160,7 @@ final class HelperPodStarter {
     }
 
     private static boolean isStuck(Pod pod) {
-        return waitingStates(pod).anyMatch(state -> STUCK.contains(String.valueOf(state.getReason())));
+        return waitingStates(pod).anyMatch(state -> STUCK_REASONS.contains(String.valueOf(state.getReason())));
     }
 
     private static Stream<ContainerStatus> statuses(Pod pod) {
@@ -172,7 +172,7 @@ final class HelperPodStarter {
                 .flatMap(status -> Optional.ofNullable(status.getState()).map(ContainerState::getWaiting).stream());
     }
 
-    private static String imageAdvice(Pod pod) {
+    private static String imagePullHint(Pod pod) {
         return waitingStates(pod)
                         .anyMatch(state -> String.valueOf(state.getReason()).contains("Image"))
                 ? ". Check that the registry has the image, and that its pull secret exists in namespace "

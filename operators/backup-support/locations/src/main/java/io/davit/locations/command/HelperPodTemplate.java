@@ -47,8 +47,8 @@ public record HelperPodTemplate(
         }
         // A volume that is in use can be read only on its node, whose kubelet would reject a selector that excludes it.
         if (spec.getNodeName() == null) {
-            PodPlacement.select(spec, Objects.requireNonNullElse(nodeSelector, Map.of()));
-            PodPlacement.add(spec, nodeAffinity);
+            PodPlacement.addNodeSelector(spec, Objects.requireNonNullElse(nodeSelector, Map.of()));
+            PodPlacement.addNodeAffinity(spec, nodeAffinity);
         }
     }
 }

@@ -11,11 +11,11 @@ import java.util.Optional;
 public final class LiveDatabases {
 
     /** Marker files in the data directories of PostgreSQL, MySQL and MongoDB. */
-    private static final String SERVERS =
+    private static final String SERVER_MARKER_FILES =
             "PG_VERSION ibdata1 WiredTiger */PG_VERSION */ibdata1 */WiredTiger */*/PG_VERSION";
 
     /** Prints the first argument that belongs to a database. SQLite files can have any name, so their header is read. */
-    private static final String FIRST_DATABASE = """
+    private static final String FIND_DATABASE_SCRIPT = """
             for file; do
               case $file in */diagnostic.data/* | */pg_stat_tmp/* | *.log) continue ;; esac
               main=${file%-wal}; main=${main%-journal}
@@ -45,9 +45,9 @@ public final class LiveDatabases {
         this.timestamp = timestamp;
         this.excluded = excluded;
         String search = excluded.patterns().isEmpty()
-                ? "ls -d " + SERVERS
+                ? "ls -d " + SERVER_MARKER_FILES
                 : "find . -maxdepth 3 %s'(' -name PG_VERSION -o -name ibdata1 -o -name WiredTiger ')' -print"
-                        .formatted(excluded.prune());
+                        .formatted(excluded.pruneExpression());
         this.server = firstLine("touch %s 2> /dev/null; %s".formatted(timestamp, search));
     }
 
@@ -59,16 +59,16 @@ public final class LiveDatabases {
     /** Returns a database file that has been written since this object was created. */
     public Optional<String> findModified() throws IOException {
         return firstLine("find . %s-type f -newer %s -exec sh -c '%s' sh {} +"
-                .formatted(excluded.prune(), timestamp, FIRST_DATABASE));
+                .formatted(excluded.pruneExpression(), timestamp, FIND_DATABASE_SCRIPT));
     }
 
     /** Returns a warning if any file or directory has been modified since this object was created. */
-    public List<String> changes() throws IOException {
+    public List<String> modificationWarnings() throws IOException {
         FileProblems changed = FileProblems.warnings();
-        shell.run("find . %s-newer %s -print 2> /dev/null; true".formatted(excluded.prune(), timestamp))
+        shell.run("find . %s-newer %s -print 2> /dev/null; true".formatted(excluded.pruneExpression(), timestamp))
                 .lines()
                 .forEach(file -> changed.add("or directories changed during the backup", file));
-        return changed.sentences();
+        return changed.messages();
     }
 
     private Optional<String> firstLine(String script) throws IOException {

@@ -24,14 +24,14 @@ final class PodAdmission {
     private final ResourceRequirements resources;
     private final @Nullable PodUser user;
 
-    private final Predicate<Pod> getsUser;
+    private final Predicate<Pod> isUserAssigned;
 
     /**
      * @param user the user to run as if root is rejected; null if unknown
-     * @param getsUser tests whether a pod without a user may run as one that admission assigns
+     * @param isUserAssigned tests whether a pod without a user may run as one that admission assigns
      */
-    PodAdmission(ResourceRequirements resources, @Nullable PodUser user, Predicate<Pod> getsUser) {
-        this.getsUser = getsUser;
+    PodAdmission(ResourceRequirements resources, @Nullable PodUser user, Predicate<Pod> isUserAssigned) {
+        this.isUserAssigned = isUserAssigned;
         this.resources = resources;
         this.user = user;
     }
@@ -48,22 +48,22 @@ final class PodAdmission {
      *
      * @throws BackupException if no change can help
      */
-    Pod next(Pod rejected, String message) {
+    Pod nextCandidate(Pod rejected, String message) {
         boolean quota = message.contains("exceeded quota") || message.contains("failed quota");
         boolean limitRange = message.contains(" per Container is ") || message.contains(" per Pod is ");
         if (quota && message.contains("must specify") && attempted.add(Change.LIMITS)) {
-            return with(rejected, resources);
+            return withResources(rejected, resources);
         }
         if (limitRange && attempted.add(Change.NO_RESOURCES)) {
             // The LimitRange then applies its own defaults.
-            return with(rejected, new ResourceRequirements());
+            return withResources(rejected, new ResourceRequirements());
         }
         if (!quota && !limitRange && user != null && attempted.add(Change.NON_ROOT)) {
             return HelperPodSpecs.restricted(rejected, user);
         }
         if (!quota && !limitRange && attempted.add(Change.ASSIGNED_USER)) {
             Pod assigned = HelperPodSpecs.withAssignedUser(rejected);
-            if (getsUser.test(assigned)) {
+            if (isUserAssigned.test(assigned)) {
                 return assigned;
             }
         }
@@ -85,7 +85,7 @@ final class PodAdmission {
                         .formatted(rejected.getMetadata().getNamespace(), message, advice));
     }
 
-    private static Pod with(Pod pod, ResourceRequirements resources) {
+    private static Pod withResources(Pod pod, ResourceRequirements resources) {
         Pod changed = new PodBuilder(pod).build();
         Container container = changed.getSpec().getContainers().getFirst();
         container.setResources(resources);

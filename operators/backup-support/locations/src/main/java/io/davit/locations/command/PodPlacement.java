@@ -52,24 +52,24 @@ public final class PodPlacement {
     }
 
     /** Adds a node selector. For a label that the pod selects already, its own value stays. */
-    public static void select(PodSpec pod, Map<String, String> labels) {
+    public static void addNodeSelector(PodSpec pod, Map<String, String> labels) {
         Map<String, String> all = new HashMap<>(labels);
         all.putAll(pod.getNodeSelector());
         pod.setNodeSelector(all);
     }
 
-    public static void add(PodSpec pod, @Nullable NodeAffinity more) {
+    public static void addNodeAffinity(PodSpec pod, @Nullable NodeAffinity more) {
         if (more != null) {
             nodeAffinity(pod)
                     .getPreferredDuringSchedulingIgnoredDuringExecution()
                     .addAll(more.getPreferredDuringSchedulingIgnoredDuringExecution());
             Optional.ofNullable(more.getRequiredDuringSchedulingIgnoredDuringExecution())
-                    .ifPresent(nodes -> require(pod, nodes.getNodeSelectorTerms()));
+                    .ifPresent(nodes -> addRequiredTerms(pod, nodes.getNodeSelectorTerms()));
         }
     }
 
     /** Requires one of the terms. Terms are alternatives, so each is combined with each that the pod has. */
-    public static void require(PodSpec pod, List<NodeSelectorTerm> terms) {
+    public static void addRequiredTerms(PodSpec pod, List<NodeSelectorTerm> terms) {
         NodeSelector existing = nodeAffinity(pod).getRequiredDuringSchedulingIgnoredDuringExecution();
         List<NodeSelectorTerm> combined = existing == null
                 ? terms
@@ -79,7 +79,7 @@ public final class PodPlacement {
         nodeAffinity(pod).setRequiredDuringSchedulingIgnoredDuringExecution(new NodeSelector(combined));
     }
 
-    public static void prefer(PodSpec pod, NodeSelectorTerm term) {
+    public static void addPreferredTerm(PodSpec pod, NodeSelectorTerm term) {
         nodeAffinity(pod)
                 .getPreferredDuringSchedulingIgnoredDuringExecution()
                 .add(new PreferredSchedulingTerm(term, MAX_WEIGHT));

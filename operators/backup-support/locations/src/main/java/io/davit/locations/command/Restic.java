@@ -24,7 +24,7 @@ public final class Restic {
                     + " plus 256Mi per million files and per TiB, plus 256Mi per 100,000 entries in the largest directory";
 
     private static final Pattern VERSION = Pattern.compile("restic (0\\.(1[89]|[2-9][0-9])|[1-9][0-9]*)\\..*");
-    private static final int SECONDS_TO_CONNECT = 20;
+    private static final int CONNECT_TIMEOUT_SECONDS = 20;
 
     /** The data mover's shell. */
     interface Shell {
@@ -52,20 +52,20 @@ public final class Restic {
     private final String parent;
     private final String scratch;
     private final Map<String, Quantity> limits;
-    private final boolean root;
+    private final boolean runsAsRoot;
 
     /**
      * @param parent the directory in which the volume is mounted as {@code data}, with a trailing slash
      * @param scratch a writable directory outside the volume
      * @param limits those of the container
-     * @param root whether the container runs as root
+     * @param runsAsRoot whether the container runs as root
      */
-    Restic(Shell shell, String parent, String scratch, Map<String, Quantity> limits, boolean root) {
+    Restic(Shell shell, String parent, String scratch, Map<String, Quantity> limits, boolean runsAsRoot) {
         this.shell = shell;
         this.parent = parent;
         this.scratch = scratch;
         this.limits = limits;
-        this.root = root;
+        this.runsAsRoot = runsAsRoot;
     }
 
     /** Returns whether the image has restic 0.18 or later. */
@@ -83,7 +83,7 @@ public final class Restic {
                         .collect(Collectors.joining()));
         lastLine(withEnvironment(
                 "echo \"$CA_BUNDLE\" > \"$RESTIC_CACERT\"; timeout -s KILL %d restic cat config --no-lock > /dev/null 2>&1; true"
-                        .formatted(SECONDS_TO_CONNECT)));
+                        .formatted(CONNECT_TIMEOUT_SECONDS)));
         if (!session.wasContacted()) {
             throw new UnusableException(
                     "the data mover cannot reach the operator at %s: in your NetworkPolicies, allow that port of the operator's pod from pods with the label %s"
@@ -123,8 +123,8 @@ public final class Restic {
             throws IOException, UnusableException {
         List<String> arguments = new ArrayList<>(List.of("backup", TreeWalker.ROOT, "--no-scan", "--host=davit"));
         session.snapshot().ifPresent(previous -> arguments.add("--parent=" + previous));
-        arguments.addAll(excluded.options(parent + TreeWalker.ROOT));
-        if (!root) {
+        arguments.addAll(excluded.excludeOptions(parent + TreeWalker.ROOT));
+        if (!runsAsRoot) {
             arguments.add("--exclude=" + parent + TreeWalker.ROOT + "/lost+found");
         }
         if (clone) {
@@ -147,16 +147,16 @@ public final class Restic {
                         "--exclude-xattr=security.selinux"),
                 new ResticMessages(parent + TreeWalker.ROOT, false, progress));
         lastLine("sync -f " + AcknowledgedCommand.quote(parent + TreeWalker.ROOT));
-        return root
+        return runsAsRoot
                 ? result
                 : new Result(
                         result.bytes(),
-                        Stream.concat(result.warnings().stream(), privilegedMetadata(volume).stream())
+                        Stream.concat(result.warnings().stream(), metadataWarnings(volume).stream())
                                 .toList());
     }
 
     /** Without root, restic silently omits the metadata that it may not set. */
-    private List<String> privilegedMetadata(VolumeReader volume) throws IOException {
+    private List<String> metadataWarnings(VolumeReader volume) throws IOException {
         List<String> ids = List.of(lastLine("echo $(id -u) $(id -G)").split(" ", -1));
         FileProblems problems = FileProblems.warnings();
         volume.list(
@@ -167,14 +167,14 @@ public final class Restic {
                     }
                     if (!ids.getFirst().equals(Long.toString(file.uid()))
                             || ids.lastIndexOf(Long.toString(file.gid())) < 1) {
-                        problems.add(FileProblems.OWNER, "./" + file.path());
+                        problems.add(FileProblems.OWNER_CHANGED, "./" + file.path());
                     }
                     if (file.attributeNames().contains("security.capability")) {
-                        problems.add(FileProblems.ATTRIBUTES, "./" + file.path());
+                        problems.add(FileProblems.ATTRIBUTES_LOST, "./" + file.path());
                     }
                 },
                 (_, _) -> {});
-        return problems.sentences();
+        return problems.messages();
     }
 
     private Result run(ResticSession session, List<String> arguments, ResticMessages messages)
@@ -183,8 +183,8 @@ public final class Restic {
                 .formatted(
                         ResticSession.MAX_CONNECTIONS,
                         arguments.stream().map(AcknowledgedCommand::quote).collect(Collectors.joining(" ")),
-                        ResticMessages.EXIT);
-        shell.run(withEnvironment(script), messages.andThen(_ -> session.throwFailure()));
+                        ResticMessages.EXIT_CODE_PREFIX);
+        shell.run(withEnvironment(script), messages.andThen(_ -> session.throwIfFailed()));
         return messages.result();
     }
 

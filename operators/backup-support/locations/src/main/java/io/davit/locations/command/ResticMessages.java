@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class ResticMessages implements Consumer<String> {
 
-    static final String EXIT = "exit code ";
+    static final String EXIT_CODE_PREFIX = "exit code ";
 
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String KILLED = "137";
+    private static final String SIGKILL_EXIT_CODE = "137";
 
     private final String root;
     private final boolean backup;
@@ -32,8 +32,8 @@ final class ResticMessages implements Consumer<String> {
     private String exitCode = "";
     private String lastMessage = "";
     private @Nullable String unexpected;
-    private boolean summarized;
-    private boolean explained;
+    private boolean summarySeen;
+    private boolean errorReported;
     private long bytes;
 
     /**
@@ -48,8 +48,8 @@ final class ResticMessages implements Consumer<String> {
 
     @Override
     public void accept(String line) {
-        if (line.startsWith(EXIT)) {
-            exitCode = line.substring(EXIT.length());
+        if (line.startsWith(EXIT_CODE_PREFIX)) {
+            exitCode = line.substring(EXIT_CODE_PREFIX.length());
             return;
         }
         JsonNode message = parse(line);
@@ -59,7 +59,7 @@ final class ResticMessages implements Consumer<String> {
                         message.path(backup ? "bytes_done" : "bytes_restored").asLong()
                                 + message.path("bytes_skipped").asLong());
             case "summary" -> {
-                summarized = true;
+                summarySeen = true;
                 bytes = Math.max(
                         0,
                         message.path(backup ? "total_bytes_processed" : "total_bytes")
@@ -68,10 +68,10 @@ final class ResticMessages implements Consumer<String> {
             }
             case "error" ->
                 onError(
-                        relative(message.path("item").asText()),
+                        relativePath(message.path("item").asText()),
                         message.at("/error/message").asText());
             default ->
-                lastMessage = FileProblems.shorten(message.path("message").asText(line));
+                lastMessage = FileProblems.truncate(message.path("message").asText(line));
         }
     }
 
@@ -81,13 +81,13 @@ final class ResticMessages implements Consumer<String> {
             return JSON.readTree(line);
         } catch (JsonProcessingException e) {
             if (line.contains("\"message_type\":\"error\"")) {
-                unexpected = FileProblems.shorten(line);
+                unexpected = FileProblems.truncate(line);
             }
             return JSON.missingNode();
         }
     }
 
-    private String relative(String item) {
+    private String relativePath(String item) {
         return Stream.of(root, "/" + TreeWalker.ROOT, TreeWalker.ROOT)
                 .filter(item::startsWith)
                 .findFirst()
@@ -96,7 +96,7 @@ final class ResticMessages implements Consumer<String> {
     }
 
     private void onError(String file, String message) {
-        explained = true;
+        errorReported = true;
         if (backup) {
             onBackupError(file, message);
         } else {
@@ -114,20 +114,20 @@ final class ResticMessages implements Consumer<String> {
                     message.substring(message.lastIndexOf(':') + 1).strip());
         } else if (!message.matches("(?s)(.*: )?tree \\w+ .*the repository could be damaged.*")) {
             // Without the parent's tree, restic reads the directory again, and the operator checks the result.
-            unexpected = FileProblems.shorten(message);
+            unexpected = FileProblems.truncate(message);
         }
     }
 
     private void onRestoreError(String file, String message) {
         String warning = switch (message.split("[ .:]", 2)[0].toLowerCase(Locale.ROOT)) {
-            case "lchown" -> FileProblems.OWNER;
-            case "chmod" -> FileProblems.MODE;
-            case "xattr" -> FileProblems.ATTRIBUTES;
-            default -> message.startsWith("failed to restore timestamp") ? FileProblems.MODE : null;
+            case "lchown" -> FileProblems.OWNER_CHANGED;
+            case "chmod" -> FileProblems.MODE_CHANGED;
+            case "xattr" -> FileProblems.ATTRIBUTES_LOST;
+            default -> message.startsWith("failed to restore timestamp") ? FileProblems.MODE_CHANGED : null;
         };
         if (message.contains("Get \"https://") || message.contains("unexpected HTTP response (5")) {
             // The connection has failed, not the data.
-            unexpected = FileProblems.shorten(message);
+            unexpected = FileProblems.truncate(message);
         } else if (warning == null || message.endsWith("no such file or directory")) {
             errors.add(FileProblems.NOT_RESTORED, file, message);
         } else if (!file.equals(".")) {
@@ -137,15 +137,15 @@ final class ResticMessages implements Consumer<String> {
 
     /** @throws IOException that names the files that were not transferred */
     Restic.Result result() throws IOException, Restic.UnusableException {
-        if (exitCode.equals(KILLED)) {
+        if (exitCode.equals(SIGKILL_EXIT_CODE)) {
             throw new Restic.UnusableException(Restic.OUT_OF_MEMORY);
         }
-        boolean finished = exitCode.equals("0") || (explained && exitCode.equals(backup ? "3" : "1"));
-        if (!summarized || !finished || unexpected != null) {
+        boolean finished = exitCode.equals("0") || (errorReported && exitCode.equals(backup ? "3" : "1"));
+        if (!summarySeen || !finished || unexpected != null) {
             throw new Restic.UnusableException("restic failed with exit code %s: %s"
                     .formatted(exitCode, Objects.requireNonNullElse(unexpected, lastMessage)));
         }
         errors.requireNone();
-        return new Restic.Result(bytes, warnings.sentences());
+        return new Restic.Result(bytes, warnings.messages());
     }
 }

@@ -20,7 +20,7 @@ public final class ResticTransfer {
     }
 
     private final @Nullable ResticServer server;
-    private @Nullable String blocker;
+    private @Nullable String fallbackReason;
 
     public ResticTransfer(DataMover mover) {
         this.server = mover.server();
@@ -34,7 +34,7 @@ public final class ResticTransfer {
      */
     public Optional<Restic.Result> attempt(Restic restic, Supplier<Optional<RepositoryView>> view, Operation operation)
             throws IOException {
-        if (server == null || blocker != null || !restic.isInstalled()) {
+        if (server == null || fallbackReason != null || !restic.isInstalled()) {
             return Optional.empty();
         }
         Optional<RepositoryView> served = view.get();
@@ -45,15 +45,15 @@ public final class ResticTransfer {
             restic.connect(session);
             return Optional.of(operation.run(restic, session));
         } catch (Restic.UnusableException | FormatException e) {
-            blocker = e.getMessage();
+            fallbackReason = e.getMessage();
             return Optional.empty();
         } catch (BackupException e) {
             if (!e.reason().equals(HelperPod.OOM_KILLED)) {
                 throw e;
             }
             // With cgroup v2, the kernel kills the whole container.
-            blocker = Restic.OUT_OF_MEMORY;
-            throw new ConnectionLostException(blocker, e);
+            fallbackReason = Restic.OUT_OF_MEMORY;
+            throw new ConnectionLostException(fallbackReason, e);
         }
     }
 
@@ -67,7 +67,7 @@ public final class ResticTransfer {
 
     /** Returns why restic was given up, and the remedy. */
     public Optional<String> warning() {
-        return Optional.ofNullable(blocker)
+        return Optional.ofNullable(fallbackReason)
                 .map(cause -> "all files were sent through the API server, because " + cause);
     }
 }

@@ -36,7 +36,7 @@ public final class RunningCommand implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int CHUNK_SIZE = 1 << 15;
     private static final int MAX_QUEUED_BYTES = 1 << 20;
-    private static final int SECONDS_TO_START = 60;
+    private static final int START_TIMEOUT_SECONDS = 60;
     private static final int KEEP_ALIVE_SECONDS = 5;
 
     /** The API server reports a failure of its own connection to the kubelet as the command's status. */
@@ -57,7 +57,7 @@ public final class RunningCommand implements AutoCloseable {
         }
 
         /** Returns whether a nonzero exit code counts as success. Called after the last line. */
-        default boolean accepts(int exitCode) {
+        default boolean acceptsExitCode(int exitCode) {
             return false;
         }
     }
@@ -124,10 +124,10 @@ public final class RunningCommand implements AutoCloseable {
                 .newWebSocketBuilder()
                 .subprotocol(PROTOCOL)
                 .uri(URI.create(uri.toString()))
-                .connectTimeout(SECONDS_TO_START, TimeUnit.SECONDS)
-                .buildAsync(running.new Messages());
+                .connectTimeout(START_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .buildAsync(running.new MessageListener());
         try {
-            running.socket.complete(opening.get(SECONDS_TO_START, TimeUnit.SECONDS));
+            running.socket.complete(opening.get(START_TIMEOUT_SECONDS, TimeUnit.SECONDS));
             running.scheduleKeepAlive();
             return running;
         } catch (InterruptedException e) {
@@ -167,7 +167,7 @@ public final class RunningCommand implements AutoCloseable {
             case WebSocketHandshakeException rejection ->
                 "the API server responded with HTTP status "
                         + rejection.getResponse().code();
-            case TimeoutException _ -> "there was no response for %d seconds".formatted(SECONDS_TO_START);
+            case TimeoutException _ -> "there was no response for %d seconds".formatted(START_TIMEOUT_SECONDS);
             default -> cause.toString();
         };
     }
@@ -190,7 +190,7 @@ public final class RunningCommand implements AutoCloseable {
         try (OutputStream input = new Input()) {
             data.transferTo(input);
         }
-        await();
+        awaitSuccess();
     }
 
     /** Sends the data to standard input, and leaves it open. */
@@ -213,7 +213,7 @@ public final class RunningCommand implements AutoCloseable {
     }
 
     /** Waits for the command to exit with 0. Remaining output is discarded. */
-    public void await() throws IOException {
+    public void awaitSuccess() throws IOException {
         output.transferTo(OutputStream.nullOutputStream());
     }
 
@@ -229,7 +229,7 @@ public final class RunningCommand implements AutoCloseable {
         }
     }
 
-    private final class Messages implements WebSocket.Listener {
+    private final class MessageListener implements WebSocket.Listener {
 
         @Override
         public void onOpen(WebSocket open) {
@@ -276,11 +276,12 @@ public final class RunningCommand implements AutoCloseable {
                     ? read.at("/details/causes/0/message").asInt()
                     : 0;
             exitCode = code;
-            if (read.path("status").asText().equals("Success") || (code > 0 && diagnostics.accepts(code))) {
+            if (read.path("status").asText().equals("Success") || (code > 0 && diagnostics.acceptsExitCode(code))) {
                 hasStatus = true;
                 return null;
             }
-            String message = name + " failed: " + outcome(read, command) + (stderr.isEmpty() ? "" : ": " + stderr);
+            String message =
+                    name + " failed: " + describeOutcome(read, command) + (stderr.isEmpty() ? "" : ": " + stderr);
             boolean lost = code == 0
                     && NODE_UNREACHABLE.stream().anyMatch(read.path("message").asText()::contains);
             hasStatus = !lost;
@@ -294,7 +295,7 @@ public final class RunningCommand implements AutoCloseable {
      * Describes the exit code, or why there is none. Messages that contain the command's arguments are omitted, because
      * those may be passwords.
      */
-    static String outcome(JsonNode status, List<String> command) {
+    static String describeOutcome(JsonNode status, List<String> command) {
         JsonNode code = status.at("/details/causes/0/message");
         String message = status.path("message").asText();
         if (status.path("reason").asText().equals("NonZeroExitCode") && !code.isMissingNode()) {

@@ -12,7 +12,7 @@ public enum Tar {
     OTHER;
 
     /** ACLs and capabilities are extended attributes. SELinux labels are specific to a pod, and set when it mounts the volume. */
-    private static final List<String> METADATA =
+    private static final List<String> METADATA_OPTIONS =
             List.of("--numeric-owner", "--xattrs", "--xattrs-include=*", "--xattrs-exclude=security.selinux");
 
     /** @param version the output of {@code tar --version} */
@@ -23,11 +23,11 @@ public enum Tar {
         return version.toLowerCase(Locale.ROOT).contains("busybox") ? BUSYBOX : OTHER;
     }
 
-    List<String> create(String directory) {
-        return create(directory, ExcludedPaths.NONE);
+    List<String> createCommand(String directory) {
+        return createCommand(directory, ExcludedPaths.NONE);
     }
 
-    List<String> create(String directory, ExcludedPaths excluded) {
+    List<String> createCommand(String directory, ExcludedPaths excluded) {
         // Access and change times cannot be restored, and would defeat deduplication.
         return command(
                 directory,
@@ -37,11 +37,11 @@ public enum Tar {
                         "--anchored",
                         "--no-wildcards-match-slash",
                         "--pax-option=exthdr.name=%d/PaxHeaders/%f,delete=atime,delete=ctime"),
-                Stream.concat(excluded.options(".").stream(), Stream.of("-cf", "-", "."))
+                Stream.concat(excluded.excludeOptions(".").stream(), Stream.of("-cf", "-", "."))
                         .toList());
     }
 
-    List<String> extract(String directory) {
+    List<String> extractCommand(String directory) {
         // The default record size of 10 KiB takes twice the CPU time. Only with a multiple of it does tar read all of
         // an archive's padding before it exits.
         return command(
@@ -53,7 +53,7 @@ public enum Tar {
     private List<String> command(String directory, List<String> gnuOptions, List<String> operation) {
         List<String> command = new ArrayList<>(List.of("tar", "-C", directory));
         if (this == GNU) {
-            command.addAll(METADATA);
+            command.addAll(METADATA_OPTIONS);
             command.addAll(gnuOptions);
         }
         command.addAll(operation);

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TarMessages implements RunningCommand.Diagnostics {
 
-    private static final List<String> IRRELEVANT = List.of(
+    private static final List<String> IGNORED_MESSAGES = List.of(
             ": socket ignored",
             "tar: Exiting with failure status due to previous errors",
             "tar: error exit delayed from previous errors");
@@ -28,24 +28,24 @@ final class TarMessages implements RunningCommand.Diagnostics {
     private enum Warning {
         REMOVED(true, FileProblems.REMOVED, ": File removed before we read it", ": No such file or directory"),
         CHANGED(true, "changed while they were read", ": file changed as we read it", ": File shrank by "),
-        OWNER(false, FileProblems.OWNER, ": Cannot change ownership to "),
-        MODE(false, FileProblems.MODE, ": Cannot change mode to ", ": Cannot utime: "),
-        ATTRIBUTES(false, FileProblems.ATTRIBUTES, "' extended attribute for file '");
+        OWNER(false, FileProblems.OWNER_CHANGED, ": Cannot change ownership to "),
+        MODE(false, FileProblems.MODE_CHANGED, ": Cannot change mode to ", ": Cannot utime: "),
+        ATTRIBUTES(false, FileProblems.ATTRIBUTES_LOST, "' extended attribute for file '");
 
-        private final boolean ofBackup;
+        private final boolean appliesToBackup;
         private final String description;
 
         @SuppressWarnings("ImmutableEnumChecker")
         private final List<String> markers;
 
-        Warning(boolean ofBackup, String description, String... markers) {
-            this.ofBackup = ofBackup;
+        Warning(boolean appliesToBackup, String description, String... markers) {
+            this.appliesToBackup = appliesToBackup;
             this.description = description;
             this.markers = List.of(markers);
         }
 
         /** Finds the message within a line. File names precede it and may contain any text. */
-        int position(String line) {
+        int indexIn(String line) {
             return markers.stream().mapToInt(line::lastIndexOf).max().orElse(-1);
         }
     }
@@ -62,13 +62,13 @@ final class TarMessages implements RunningCommand.Diagnostics {
 
     @Override
     public synchronized boolean isWarning(String line) {
-        if (IRRELEVANT.stream().anyMatch(line::endsWith)) {
+        if (IGNORED_MESSAGES.stream().anyMatch(line::endsWith)) {
             return true;
         }
         Optional<Warning> warning = Stream.of(Warning.values())
-                .filter(each -> each.ofBackup == backup && each.position(line) >= 0)
-                .max(Comparator.comparingInt(each -> each.position(line)))
-                .filter(each -> !backup || line.indexOf(": ", each.position(line) + 1) < 0);
+                .filter(each -> each.appliesToBackup == backup && each.indexIn(line) >= 0)
+                .max(Comparator.comparingInt(each -> each.indexIn(line)))
+                .filter(each -> !backup || line.indexOf(": ", each.indexIn(line) + 1) < 0);
         // The mount point also belongs to the file system, but without it there is no archive.
         boolean mountPoint = line.startsWith("tar: .: ");
         if (FILE_SYSTEM_MESSAGES.contains(line) || (!backup && mountPoint && warning.isPresent())) {
@@ -87,14 +87,14 @@ final class TarMessages implements RunningCommand.Diagnostics {
         String file = warning == Warning.ATTRIBUTES
                 ? line.substring(line.indexOf(" for file '") + " for file '".length())
                         .replaceFirst("': [^']*$", "")
-                : line.substring(0, warning.position(line))
+                : line.substring(0, warning.indexIn(line))
                         .replaceFirst("^tar: (can't \\w+ ')?", "")
                         .replaceFirst("('|: Cannot \\w+)$", "");
         problems.computeIfAbsent(warning, _ -> FileProblems.warnings()).add(warning.description, file);
     }
 
     @Override
-    public synchronized boolean accepts(int exitCode) {
+    public synchronized boolean acceptsExitCode(int exitCode) {
         // Higher exit codes indicate signals.
         return exitCode <= 2 && explained && error == null;
     }
@@ -106,7 +106,7 @@ final class TarMessages implements RunningCommand.Diagnostics {
     /** Returns one sentence for each kind of warning. */
     synchronized List<String> warnings() {
         return problems.values().stream()
-                .flatMap(each -> each.sentences().stream())
+                .flatMap(each -> each.messages().stream())
                 .toList();
     }
 }

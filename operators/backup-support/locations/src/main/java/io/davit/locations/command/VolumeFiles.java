@@ -25,7 +25,7 @@ public final class VolumeFiles implements AutoCloseable {
     /**
      * Prefers {@code find}, because the expansion of a shell pattern is limited in size, but not every image has it.
      */
-    private static final String DELETE = """
+    private static final String DELETE_SCRIPT = """
             if command -v find > /dev/null; then
               find . -type d ! -path . ! -path './lost+found*' ! -perm -700 -exec chmod u+rwx {} ';' 2> /dev/null
               find . -mindepth 1 -maxdepth 1 ! -name lost+found -exec rm -rf {} +
@@ -50,7 +50,7 @@ public final class VolumeFiles implements AutoCloseable {
         return pod.nonRootUser().isEmpty();
     }
 
-    public Tar tar() throws IOException {
+    public Tar detectTar() throws IOException {
         return Tar.of(run("tar --version < /dev/null 2>&1; true"));
     }
 
@@ -83,9 +83,11 @@ public final class VolumeFiles implements AutoCloseable {
             throws IOException {
         try {
             return transfer.attempt(
-                    new Restic(new PodShell(), "/", HelperPodSpecs.SCRATCH, pod.limits(), isRoot()), view, operation);
+                    new Restic(new PodShell(), "/", HelperPodSpecs.SCRATCH_PATH, pod.limits(), isRoot()),
+                    view,
+                    operation);
         } catch (IOException e) {
-            requireAccess(
+            throwIfAccessDenied(
                     String.valueOf(e.getMessage()).matches("(?s).*(permission denied|operation not permitted)"), e);
             throw e;
         }
@@ -101,11 +103,11 @@ public final class VolumeFiles implements AutoCloseable {
         }
         TarMessages messages = new TarMessages(true);
         try (AcknowledgedCommand running = AcknowledgedCommand.start(
-                client, pod.container(), tar.create(HelperPodSpecs.FILES, excluded), messages)) {
+                client, pod.container(), tar.createCommand(HelperPodSpecs.MOUNT_PATH, excluded), messages)) {
             consumer.accept(running.output());
         } catch (IOException | RuntimeException e) {
-            requireAccess(messages.isPermissionDenied(), e);
-            requirePod(e);
+            throwIfAccessDenied(messages.isPermissionDenied(), e);
+            throwIfPodLost(e);
             throw e;
         }
         List<String> warnings = new ArrayList<>(messages.warnings());
@@ -119,44 +121,44 @@ public final class VolumeFiles implements AutoCloseable {
     /** Extracts an archive, and returns warnings about metadata that could not be restored. */
     public List<String> extract(Tar tar, InputStream archive) throws IOException {
         TarMessages messages = new TarMessages(false);
-        try (RunningCommand running =
-                RunningCommand.start(client, pod.container(), tar.extract(HelperPodSpecs.FILES), true, messages)) {
+        try (RunningCommand running = RunningCommand.start(
+                client, pod.container(), tar.extractCommand(HelperPodSpecs.MOUNT_PATH), true, messages)) {
             running.sendInput(archive);
         } catch (IOException e) {
-            requireAccess(messages.isPermissionDenied(), e);
-            requirePod(e);
+            throwIfAccessDenied(messages.isPermissionDenied(), e);
+            throwIfPodLost(e);
             throw e;
         }
         if (tar == Tar.GNU) {
             run("sync -f .");
         }
-        return explain(messages.warnings());
+        return withLikelyCause(messages.warnings());
     }
 
     /** Adds the likely cause to warnings about metadata that could not be restored. */
-    public List<String> explain(List<String> warnings) {
+    public List<String> withLikelyCause(List<String> warnings) {
         return warnings.stream()
-                .map(warning -> isRoot() ? warning : warning + " (" + withoutRoot() + ")")
+                .map(warning -> isRoot() ? warning : warning + " (" + nonRootMessage() + ")")
                 .toList();
     }
 
     /** Deletes everything but {@code lost+found}. */
     public void deleteAll() throws IOException {
-        run(DELETE);
+        run(DELETE_SCRIPT);
     }
 
-    private void requireAccess(boolean denied, Exception failure) {
+    private void throwIfAccessDenied(boolean denied, Exception failure) {
         if (!isRoot() && denied) {
             throw new BackupException(
                     "FilesNotAccessible",
                     "%s; %s. Give that user access to the files, allow root with the baseline Pod Security Standard, or use a VolumeSnapshotClass"
-                            .formatted(failure.getMessage(), withoutRoot()),
+                            .formatted(failure.getMessage(), nonRootMessage()),
                     failure);
         }
     }
 
     /** Reports the failure of a command as a disruption if it was caused by the loss of the pod. */
-    private void requirePod(Exception failure) throws ConnectionLostException {
+    private void throwIfPodLost(Exception failure) throws ConnectionLostException {
         // With these exit codes, the command has reported an error of its own.
         boolean reported = String.valueOf(failure.getMessage()).matches("(?s).* failed: exit code [12]: .*");
         if (failure instanceof IOException
@@ -169,19 +171,19 @@ public final class VolumeFiles implements AutoCloseable {
         }
     }
 
-    private String withoutRoot() {
+    private String nonRootMessage() {
         return "namespace %s does not admit root, so the data mover ran as user %d"
                 .formatted(pod.container().namespace(), pod.nonRootUser().orElseThrow());
     }
 
     private String run(String script) throws IOException {
-        List<String> command = List.of("sh", "-c", "cd " + HelperPodSpecs.FILES + " || exit 1\n" + script);
+        List<String> command = List.of("sh", "-c", "cd " + HelperPodSpecs.MOUNT_PATH + " || exit 1\n" + script);
         try (RunningCommand running = RunningCommand.start(client, pod.container(), command, false)) {
             String output = new String(running.output().readNBytes(MAX_OUTPUT_BYTES), StandardCharsets.UTF_8);
-            running.await();
+            running.awaitSuccess();
             return output.strip();
         } catch (IOException e) {
-            requirePod(e);
+            throwIfPodLost(e);
             throw e;
         }
     }
@@ -204,7 +206,7 @@ public final class VolumeFiles implements AutoCloseable {
                 }
                 splitter.endLine();
             } catch (IOException e) {
-                requirePod(e);
+                throwIfPodLost(e);
                 throw e;
             }
         }
@@ -215,7 +217,7 @@ public final class VolumeFiles implements AutoCloseable {
                     client, pod.container(), List.of("sh", "-c", "umask 077; cat > " + file))) {
                 running.sendInput(new ByteArrayInputStream(content.getBytes(StandardCharsets.UTF_8)));
             } catch (IOException e) {
-                requirePod(e);
+                throwIfPodLost(e);
                 throw e;
             }
         }

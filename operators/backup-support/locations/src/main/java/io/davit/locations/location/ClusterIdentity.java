@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 public final class ClusterIdentity {
 
     /** The name of the Lease in the operator's namespace. */
-    public static final String LEASE = "davit-cluster-identity";
+    public static final String LEASE_NAME = "davit-cluster-identity";
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterIdentity.class);
     private static final String SEPARATOR = ".";
@@ -80,7 +80,7 @@ public final class ClusterIdentity {
     }
 
     private Origin identifyOnce(List<Run> runs) {
-        Optional<Lease> lease = api.get(Lease.class, namespace, LEASE);
+        Optional<Lease> lease = api.get(Lease.class, namespace, LEASE_NAME);
         NamespaceList list =
                 api.read("/api/v1/namespaces?fieldSelector=metadata.name%3Dkube-system", NamespaceList.class);
         ObjectMeta system = list.getItems().stream()
@@ -124,7 +124,7 @@ public final class ClusterIdentity {
             if (e.getCode() == 409) {
                 throw e;
             }
-            LOG.debug("Cannot renew Lease {}/{}", namespace, LEASE, e);
+            LOG.debug("Cannot renew Lease {}/{}", namespace, LEASE_NAME, e);
         }
     }
 
@@ -133,7 +133,7 @@ public final class ClusterIdentity {
                 .orElseGet(LeaseBuilder::new)
                 .editOrNewMetadata()
                 .withNamespace(namespace)
-                .withName(LEASE)
+                .withName(LEASE_NAME)
                 .endMetadata()
                 .editOrNewSpec()
                 .withHolderIdentity(id)

@@ -29,13 +29,13 @@ import org.slf4j.LoggerFactory;
 final class EncryptionKeys {
 
     /** The Secret with the key for a namespace's locations that specify none. */
-    static final String SECRET = "davit-backup-key";
+    static final String DEFAULT_SECRET_NAME = "davit-backup-key";
 
     private static final Logger LOG = LoggerFactory.getLogger(EncryptionKeys.class);
-    private static final String UNIX = "unix://";
+    private static final String UNIX_SCHEME = "unix://";
     private static final String KEY = "key";
     private static final String PASSWORD = "password";
-    private static final String SAVE =
+    private static final String SAVE_KEY_MESSAGE =
             "%s contains the backup encryption key: save it elsewhere, because the backups cannot be read without it";
 
     private final ClusterClient api;
@@ -52,7 +52,7 @@ final class EncryptionKeys {
         if (encryption == null) {
             // A new key could not decrypt the contents of a read-only location.
             return LocationResolver.isReadOnly(location)
-                    ? of(secret(namespace, new LocalObjectReference(SECRET)))
+                    ? of(secret(namespace, new LocalObjectReference(DEFAULT_SECRET_NAME)))
                     : defaultKey(namespace, location);
         }
         return encryption.kms() != null
@@ -61,7 +61,7 @@ final class EncryptionKeys {
     }
 
     /** Returns the key that the location rotates away from; empty once its Secret has been deleted. */
-    Optional<KeyEncryptionKey> previous(BackupLocation location) {
+    Optional<KeyEncryptionKey> previousKey(BackupLocation location) {
         return Optional.ofNullable(location.getSpec().encryption())
                 .map(BackupLocation.Encryption::previousSecretRef)
                 .flatMap(reference ->
@@ -70,11 +70,11 @@ final class EncryptionKeys {
     }
 
     private static Path socket(String endpoint) {
-        if (!endpoint.startsWith(UNIX)) {
+        if (!endpoint.startsWith(UNIX_SCHEME)) {
             throw new BackupException(
                     "InvalidEndpoint", "spec.encryption.kms.endpoint must be a socket such as unix:///run/kms.sock");
         }
-        return Path.of(endpoint.substring(UNIX.length()));
+        return Path.of(endpoint.substring(UNIX_SCHEME.length()));
     }
 
     /** Returns the Secret. A missing one is a retryable failure, because it may not have been created yet. */
@@ -111,7 +111,7 @@ final class EncryptionKeys {
      * @param eventTarget the object that gets an Event if a key is generated; null for none
      */
     KeyEncryptionKey defaultKey(String namespace, @Nullable HasMetadata eventTarget) {
-        Optional<Secret> secret = api.get(Secret.class, namespace, SECRET);
+        Optional<Secret> secret = api.get(Secret.class, namespace, DEFAULT_SECRET_NAME);
         return of(secret.orElseGet(() -> generate(namespace, eventTarget)));
     }
 
@@ -119,14 +119,14 @@ final class EncryptionKeys {
         Secret secret = new SecretBuilder()
                 .withNewMetadata()
                 .withNamespace(namespace)
-                .withName(SECRET)
+                .withName(DEFAULT_SECRET_NAME)
                 .endMetadata()
                 .withImmutable(true)
                 .addToData(KEY, Base64.getEncoder().encodeToString(KeyEncryptionKey.random()))
                 .build();
         try {
             Secret created = api.create(secret);
-            String message = SAVE.formatted("Secret " + namespace + "/" + SECRET);
+            String message = SAVE_KEY_MESSAGE.formatted("Secret " + namespace + "/" + DEFAULT_SECRET_NAME);
             LOG.warn(message);
             if (eventTarget != null) {
                 events.from("davit-backup").warning(eventTarget, "KeyMade", message);
@@ -134,7 +134,7 @@ final class EncryptionKeys {
             return created;
         } catch (KubernetesClientException e) {
             if (e.getCode() == 409) {
-                return secret(namespace, new LocalObjectReference(SECRET)); // created concurrently
+                return secret(namespace, new LocalObjectReference(DEFAULT_SECRET_NAME)); // created concurrently
             }
             throw e;
         }
@@ -145,7 +145,7 @@ final class EncryptionKeys {
         try {
             if (!Files.exists(file)) {
                 generate(file);
-                LOG.warn(SAVE.formatted(file));
+                LOG.warn(SAVE_KEY_MESSAGE.formatted(file));
             }
             return KeyEncryptionKey.of(Files.readAllBytes(file));
         } catch (IOException | IllegalArgumentException e) {

@@ -67,7 +67,7 @@ public final class LocationResolver {
             boolean writable = !repository.isReadOnly();
             boolean deletesDenied = writable && !repository.probe();
             if (writable) {
-                keys.previous(location).ifPresent(previous -> repository.rotateKey(previous, keys.of(location)));
+                keys.previousKey(location).ifPresent(previous -> repository.rotateKey(previous, keys.of(location)));
             }
             List<RepositoryException> problems = repository.problems();
             if (!problems.isEmpty()) {
@@ -101,7 +101,7 @@ public final class LocationResolver {
         Path defaultDirectory = defaultLocation.defaultDirectory();
         Path keyFile = defaultLocation.keyFile();
         KeyEncryptionKey key = keyFile == null ? keys.defaultKey(namespace, null) : EncryptionKeys.of(keyFile);
-        return Repository.open(directories.apply(defaultDirectory), key, clock).usedBy(identity::identify);
+        return Repository.open(directories.apply(defaultDirectory), key, clock).forCluster(identity::identify);
     }
 
     /**
@@ -123,18 +123,18 @@ public final class LocationResolver {
             if (e.reason() != RepositoryException.Reason.WrongKey) {
                 throw e;
             }
-            return open(location, blobStore, keys.previous(location).orElseThrow(() -> e));
+            return open(location, blobStore, keys.previousKey(location).orElseThrow(() -> e));
         }
     }
 
     private Repository open(BackupLocation location, BlobStore blobStore, KeyEncryptionKey key) {
         if (!isReadOnly(location)) {
-            return Repository.open(blobStore, key, clock).usedBy(identity::identify);
+            return Repository.open(blobStore, key, clock).forCluster(identity::identify);
         }
         String message = "BackupLocation %s is read-only: use another location, or remove spec.readOnly"
                 .formatted(Resources.name(location));
         return Repository.openExisting(new ReadOnlyBlobStore(blobStore, message), key, clock)
-                .usedBy(identity::identify);
+                .forCluster(identity::identify);
     }
 
     private BlobStore blobStore(BackupLocation location) {

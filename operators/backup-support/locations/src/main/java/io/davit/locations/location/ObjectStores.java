@@ -66,7 +66,7 @@ final class ObjectStores {
                 .map(secret -> new S3Bucket.Credentials(
                         Resources.text(secret, "accessKeyId"),
                         Resources.text(secret, "secretAccessKey"),
-                        optional(secret, "sessionToken")));
+                        optionalValue(secret, "sessionToken")));
         AwsSettings defaults = AwsSettings.ofEnvironment(environment);
         S3Bucket bucket = new S3Bucket(
                 settings.bucket(),
@@ -127,10 +127,10 @@ final class ObjectStores {
     }
 
     private AzureCredentials azureCredentials(Secret secret) {
-        return optional(secret, "accountKey")
+        return optionalValue(secret, "accountKey")
                 .<AzureCredentials>map(AzureCredentials.AccountKey::new)
-                .or(() -> optional(secret, "sasToken").map(AzureCredentials.SasToken::new))
-                .or(() -> optional(secret, "clientSecret")
+                .or(() -> optionalValue(secret, "sasToken").map(AzureCredentials.SasToken::new))
+                .or(() -> optionalValue(secret, "clientSecret")
                         .map(value -> new AzureCredentials.ClientSecret(
                                 AzureCredentials.Principal.of(
                                         Resources.text(secret, "tenantId").strip(),
@@ -155,7 +155,7 @@ final class ObjectStores {
                 Optional.ofNullable(settings.caBundle())));
     }
 
-    private static Optional<String> optional(Secret secret, String key) {
+    private static Optional<String> optionalValue(Secret secret, String key) {
         return secret.getData() != null && secret.getData().containsKey(key)
                 ? Optional.of(Resources.text(secret, key).strip())
                 : Optional.empty();

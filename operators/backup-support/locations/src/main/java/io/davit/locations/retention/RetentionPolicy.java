@@ -21,16 +21,16 @@ import org.jspecify.annotations.Nullable;
  * The retention policy of a Backup. Only verified backups count. The newest of them is always kept, and so is the
  * newest complete one.
  *
- * @param newest how many of the newest backups to keep; null if there is no such rule
+ * @param keepLast how many of the newest backups to keep; null if there is no such rule
  * @param periods how many daily, weekly, monthly and yearly backups to keep; null if there is no such rule
  * @param zone the time zone of the periods
- * @param days for how many days every backup is kept; null if there is no such rule
+ * @param keepDays for how many days every backup is kept; null if there is no such rule
  */
 public record RetentionPolicy(
-        @Nullable Integer newest,
+        @Nullable Integer keepLast,
         Backup.@Nullable Gfs periods,
         ZoneId zone,
-        @Nullable Integer days) {
+        @Nullable Integer keepDays) {
 
     /** How long an unverified backup is kept for troubleshooting. */
     private static final Duration UNVERIFIED_RETENTION = Duration.ofDays(7);
@@ -47,7 +47,7 @@ public record RetentionPolicy(
     }
 
     /** Returns the backups that may be deleted. */
-    public List<Run> expired(List<Run> runs, Instant now) {
+    public List<Run> expiredRuns(List<Run> runs, Instant now) {
         Instant latest = now.plus(CLOCK_SKEW);
         List<Run> verified = runs.stream()
                 .filter(Run::isVerified)
@@ -55,28 +55,28 @@ public record RetentionPolicy(
                         .thenComparing(Run::started)
                         .reversed())
                 .toList();
-        if (verified.isEmpty() || (newest == null && periods == null && days == null)) {
+        if (verified.isEmpty() || (keepLast == null && periods == null && keepDays == null)) {
             return List.of();
         }
-        Set<RunId> retained = retained(verified);
+        Set<RunId> retained = retainedRuns(verified);
         // A partial run never displaces a complete one.
         retained.addAll(
-                retained(verified.stream().filter(run -> !run.isPartial()).toList()));
+                retainedRuns(verified.stream().filter(run -> !run.isPartial()).toList()));
         Run last = verified.getFirst();
         return runs.stream()
-                .filter(run -> run.isVerified() ? !retained.contains(run.id()) : isForgotten(run, last, now))
-                .filter(run -> days == null
-                        || run.started().plus(Duration.ofDays(days)).isBefore(now))
+                .filter(run -> run.isVerified() ? !retained.contains(run.id()) : isUnverifiedAndExpired(run, last, now))
+                .filter(run -> keepDays == null
+                        || run.started().plus(Duration.ofDays(keepDays)).isBefore(now))
                 .toList();
     }
 
-    private Set<RunId> retained(List<Run> verified) {
+    private Set<RunId> retainedRuns(List<Run> verified) {
         Set<RunId> retained = new HashSet<>();
-        verified.stream().limit(newest == null ? 1 : Math.max(1, newest)).forEach(run -> retained.add(run.id()));
+        verified.stream().limit(keepLast == null ? 1 : Math.max(1, keepLast)).forEach(run -> retained.add(run.id()));
         verified.stream().filter(RetentionPolicy::isComplete).findFirst().ifPresent(run -> retained.add(run.id()));
         if (periods != null) {
             retainPerPeriod(verified, periods.daily(), day -> day, retained);
-            retainPerPeriod(verified, periods.weekly(), RetentionPolicy::week, retained);
+            retainPerPeriod(verified, periods.weekly(), RetentionPolicy::startOfWeek, retained);
             retainPerPeriod(verified, periods.monthly(), day -> day.withDayOfMonth(1), retained);
             retainPerPeriod(verified, periods.yearly(), day -> day.withDayOfYear(1), retained);
         }
@@ -84,10 +84,12 @@ public record RetentionPolicy(
     }
 
     private static boolean isComplete(Run run) {
-        return run.verification().filter(result -> result.unrestorable() == 0).isPresent();
+        return run.verification()
+                .filter(result -> result.unrestorableCount() == 0)
+                .isPresent();
     }
 
-    private static LocalDate week(LocalDate day) {
+    private static LocalDate startOfWeek(LocalDate day) {
         return day.with(TemporalAdjusters.previousOrSame(DayOfWeek.MONDAY));
     }
 
@@ -103,7 +105,7 @@ public record RetentionPolicy(
         }
     }
 
-    private static boolean isForgotten(Run run, Run last, Instant now) {
+    private static boolean isUnverifiedAndExpired(Run run, Run last, Instant now) {
         // Damage can be found long after the run, and its files may still be recovered from a replica.
         Instant since = run.verification().map(Verification::time).orElse(run.completed());
         return run.started().isBefore(last.started())

@@ -20,22 +20,22 @@ import org.jspecify.annotations.Nullable;
 public record RunOwnership(String cluster, List<Run> owned, List<Run> foreign) {
 
     /** The placeholder for runs that record no cluster. */
-    private static final String UNKNOWN = "unknown";
+    private static final String UNKNOWN_CLUSTER = "unknown";
 
     /** @param hasObject whether the object that wrote a run is in this cluster: the only proof for a run that records no cluster, and none in a cluster that was restored from a snapshot */
     public static RunOwnership of(
             List<Run> runs, String cluster, @Nullable Takeover takeover, Predicate<Run> hasObject) {
         List<String> takenOver = takeover != null && takeover.by().equals(cluster) ? takeover.from() : List.of();
         Map<Boolean, List<Run>> parts = runs.stream()
-                .collect(Collectors.partitioningBy(run -> takenOver.contains(writer(run))
+                .collect(Collectors.partitioningBy(run -> takenOver.contains(clusterOf(run))
                         || run.cluster()
                                 .map(cluster::equals)
                                 .orElseGet(() -> !ClusterIdentity.isRestored(cluster) && hasObject.test(run))));
         return new RunOwnership(cluster, parts.getOrDefault(true, List.of()), parts.getOrDefault(false, List.of()));
     }
 
-    private static String writer(Run run) {
-        return run.cluster().orElse(UNKNOWN);
+    private static String clusterOf(Run run) {
+        return run.cluster().orElse(UNKNOWN_CLUSTER);
     }
 
     /** Returns the notice for the schedule's owner. */
@@ -43,7 +43,11 @@ public record RunOwnership(String cluster, List<Run> owned, List<Run> foreign) {
         return new Notice(
                 cluster,
                 foreign.size(),
-                foreign.stream().map(RunOwnership::writer).distinct().sorted().toList());
+                foreign.stream()
+                        .map(RunOwnership::clusterOf)
+                        .distinct()
+                        .sorted()
+                        .toList());
     }
 
     /** The number of runs that retention ignores, and the clusters that wrote them. */

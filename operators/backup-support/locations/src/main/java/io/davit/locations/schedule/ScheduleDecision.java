@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param start the scheduled time whose run should start now, if any
  * @param lastScheduleTime the latest scheduled time that has been handled: its run has started or never will
- * @param missed how many scheduled times have passed without a run since the last evaluation
+ * @param missedCount how many scheduled times have passed without a run since the last evaluation
  */
-public record ScheduleDecision(Optional<Instant> start, Instant lastScheduleTime, long missed) {
+public record ScheduleDecision(Optional<Instant> start, Instant lastScheduleTime, long missedCount) {
 
     private static final int MAX_MISSED = 10_000;
 
@@ -53,7 +53,7 @@ public record ScheduleDecision(Optional<Instant> start, Instant lastScheduleTime
         if (rules.suspend()) {
             return new ScheduleDecision(Optional.empty(), latest.orElse(settled), 0);
         }
-        boolean late = latest.isPresent() && isTooLate(rules, latest.get(), now);
+        boolean late = latest.isPresent() && isPastDeadline(rules, latest.get(), now);
         boolean waits = busy && rules.concurrencyPolicy() == ConcurrencyPolicy.Forbid;
         Optional<Instant> start = late || waits ? Optional.empty() : latest;
         Instant lastScheduleTime = late ? latest.get() : start.orElse(settled);
@@ -63,7 +63,7 @@ public record ScheduleDecision(Optional<Instant> start, Instant lastScheduleTime
                 start, lastScheduleTime, Math.max(0, schedule.count(since, lastScheduleTime, MAX_MISSED) - created));
     }
 
-    private static boolean isTooLate(Rules rules, Instant time, Now now) {
+    private static boolean isPastDeadline(Rules rules, Instant time, Now now) {
         return rules.startingDeadlineSeconds() != null
                 && now.reached(time.plusSeconds(rules.startingDeadlineSeconds() + 1));
     }

@@ -51,7 +51,8 @@ class LiveDatabasesTest {
         Files.setLastModifiedTime(
                 volume.resolve(written), FileTime.from(Instant.now().plusSeconds(1)));
 
-        assertThat(databases.changes().toString().contains(written)).isEqualTo(!written.equals("pg/cache"));
+        assertThat(databases.modificationWarnings().toString().contains(written))
+                .isEqualTo(!written.equals("pg/cache"));
         assertThat(databases.findModified()).isEqualTo(Optional.ofNullable(expected));
     }
 }

@@ -39,7 +39,7 @@ final class LocalVolumeTransfer {
     private static void backUp(Repository repository, RunId id, String directory)
             throws IOException, InterruptedException {
         try (RunWriter run = repository.begin(id)) {
-            Process tar = start(Tar.GNU.create(directory));
+            Process tar = start(Tar.GNU.createCommand(directory));
             run.add("volumes/shop/data", tar.getInputStream());
             await(tar);
             run.commit(Json.object());
@@ -48,7 +48,7 @@ final class LocalVolumeTransfer {
 
     private static void restore(Repository repository, RunId id, String directory)
             throws IOException, InterruptedException {
-        Process tar = start(Tar.GNU.extract(directory));
+        Process tar = start(Tar.GNU.extractCommand(directory));
         try (RunReader run = repository.read(id);
                 InputStream archive = run.open(run.entries().findFirst().orElseThrow());
                 OutputStream input = tar.getOutputStream()) {

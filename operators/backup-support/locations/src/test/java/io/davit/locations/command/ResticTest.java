@@ -43,7 +43,7 @@ class ResticTest {
 
     private static final String SERIES = "shop/nightly";
 
-    private static final String EVERY_KIND_OF_FILE = """
+    private static final String CREATE_FILES_SCRIPT = """
             chmod 2750 .; chown 70:71 .
             mkdir -m 1777 empty; mkdir sub
             head -c 5000000 /dev/urandom >sub/large; chown 1000700000:1000700001 sub/large
@@ -56,7 +56,7 @@ class ResticTest {
             mkfifo pipe; mknod null c 1 3
             """;
 
-    private static final String DESCRIBE = """
+    private static final String DESCRIBE_FILES_SCRIPT = """
             { find . -printf '%p %y %m %U:%G %n %l %T@\\n'; find . -type f -exec sha256sum {} +
               find . -type f -size +1M -printf '%p %S\\n' | awk '$2 < 0.5 { print $1, "is sparse" }'
               find . -type c -exec stat -c '%n %t %T' {} +; getfattr -R -h -d -e hex .; } | LC_ALL=C sort | cat -v
@@ -78,7 +78,7 @@ class ResticTest {
 
     @Test
     void resticAndTarRestoreEveryKindOfFile() throws Exception {
-        sh("from", EVERY_KIND_OF_FILE);
+        sh("from", CREATE_FILES_SCRIPT);
         Run run = backUp("first", "from", ExcludedPaths.NONE);
 
         assertThat(restore(run, "restic", true)).isEmpty();
@@ -86,9 +86,11 @@ class ResticTest {
         assertThat(restore(run, "restic", true)).isEmpty();
         assertThat(extract(run, "tar")).isEmpty();
 
-        String original = sh("from", DESCRIBE);
-        assertThat(sh("restic", DESCRIBE)).contains("./sparse is sparse").isEqualTo(original);
-        assertThat(sh("tar", DESCRIBE)).isEqualTo(original);
+        String original = sh("from", DESCRIBE_FILES_SCRIPT);
+        assertThat(sh("restic", DESCRIBE_FILES_SCRIPT))
+                .contains("./sparse is sparse")
+                .isEqualTo(original);
+        assertThat(sh("tar", DESCRIBE_FILES_SCRIPT)).isEqualTo(original);
     }
 
     @Test
@@ -139,13 +141,13 @@ class ResticTest {
                                         third.volumes().getFirst().repository())))
                 .contains("no errors were found")
                 .doesNotContain("additional files");
-        assertThat(sh("plain", DESCRIBE)).isEqualTo(sh("clone", DESCRIBE));
+        assertThat(sh("plain", DESCRIBE_FILES_SCRIPT)).isEqualTo(sh("clone", DESCRIBE_FILES_SCRIPT));
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {"printf flip | dd conv=notrunc bs=1 seek=1000 of=$pack", "truncate -s -2000 $pack", "rm $pack"})
-    void aDamagedPackCostsOnlyItsFilesAndTheNextRunReplacesIt(String damage) throws Exception {
+    void aCorruptPackAffectsOnlyItsFilesAndTheNextRunReplacesIt(String damage) throws Exception {
         sh("from", "head -c 400K /dev/urandom >lost");
         backUp("first", "from", ExcludedPaths.NONE);
         sh("from", "echo intact >kept");
@@ -159,11 +161,11 @@ class ResticTest {
 
         assertThatThrownBy(() -> verify(run)).isInstanceOf(RepositoryException.class);
         restore(backUp("third", "from", ExcludedPaths.NONE), "restic", true);
-        assertThat(sh("restic", DESCRIBE)).isEqualTo(sh("from", DESCRIBE));
+        assertThat(sh("restic", DESCRIBE_FILES_SCRIPT)).isEqualTo(sh("from", DESCRIBE_FILES_SCRIPT));
     }
 
     @Test
-    void aCorruptTreeOfThePreviousRunCostsOneAttempt() throws Exception {
+    void aCorruptParentTreeFailsOnlyOneAttempt() throws Exception {
         sh("from", "head -c 400K /dev/urandom >file");
         backUp("first", "from", ExcludedPaths.NONE);
         sh(
@@ -185,8 +187,8 @@ class ResticTest {
 
         assertThat(List.of(
                         sh("restic", "find . -type f"),
-                        sh("from", "find . " + excluded.prune() + "-type f -print"),
-                        sh("from", line(Tar.GNU.create(".", excluded)) + " | tar t | grep -v /$")))
+                        sh("from", "find . " + excluded.pruneExpression() + "-type f -print"),
+                        sh("from", commandLine(Tar.GNU.createCommand(".", excluded)) + " | tar t | grep -v /$")))
                 .allSatisfy(files ->
                         assertThat(files.lines()).containsExactlyInAnyOrder("./logs/old/b.gz", "./app/cache/c"));
     }
@@ -235,7 +237,7 @@ class ResticTest {
                 InputStream tar = volume.openTar(List.of(), true, (file, _) -> damaged.add(file))) {
             Files.copy(tar, temp.resolve("archive"));
         }
-        assertThat(sh(directory, "LC_ALL=C " + line(Tar.GNU.extract(".")) + " <../../archive"))
+        assertThat(sh(directory, "LC_ALL=C " + commandLine(Tar.GNU.extractCommand(".")) + " <../../archive"))
                 .isEmpty();
         return damaged;
     }
@@ -271,7 +273,7 @@ class ResticTest {
                 root);
     }
 
-    private static String line(List<String> command) {
+    private static String commandLine(List<String> command) {
         return command.stream().map(AcknowledgedCommand::quote).collect(Collectors.joining(" "));
     }
 

@@ -15,7 +15,7 @@ class RunningCommandTest {
     private static String outcome(String reason, String message, String cause) throws JsonProcessingException {
         JsonNode status = new ObjectMapper().readTree("""
                 {"status":"Failure","reason":"%s","message":"%s","details":{"causes":[{"reason":"ExitCode","message":"%s"}]}}""".formatted(reason, message, cause));
-        return RunningCommand.outcome(status, DUMP);
+        return RunningCommand.describeOutcome(status, DUMP);
     }
 
     /** Container runtimes put the whole command into their messages. */

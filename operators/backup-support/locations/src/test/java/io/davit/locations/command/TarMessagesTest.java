@@ -27,8 +27,8 @@ class TarMessagesTest {
                 tar: ./lost+found: Cannot open: Permission denied
                 tar: Exiting with failure status due to previous errors""");
 
-        assertThat(messages.accepts(2)).isTrue();
-        assertThat(messages.accepts(137)).isFalse();
+        assertThat(messages.acceptsExitCode(2)).isTrue();
+        assertThat(messages.acceptsExitCode(137)).isFalse();
         assertThat(messages.warnings())
                 .containsExactly(
                         "files removed or renamed before they were read (4): ./a, ./b, ./c, …",
@@ -47,13 +47,13 @@ class TarMessagesTest {
             })
     void failsABackupOnAnyOtherMessage(String error) {
         assertThat(read(true, error + "\ntar: ./a: File removed before we read it")
-                        .accepts(2))
+                        .acceptsExitCode(2))
                 .isFalse();
     }
 
     @Test
     void failsOnAnExitCodeThatNoMessageExplains() {
-        assertThat(read(true, "").accepts(1)).isFalse();
+        assertThat(read(true, "").acceptsExitCode(1)).isFalse();
     }
 
     @Test
@@ -64,16 +64,16 @@ class TarMessagesTest {
                 tar: .: Cannot utime: Operation not permitted
                 """;
 
-        assertThat(read(false, warnings).accepts(2)).isTrue();
+        assertThat(read(false, warnings).acceptsExitCode(2)).isTrue();
         assertThat(read(false, warnings).warnings())
                 .containsExactly(
                         "files restored with another owner or group (1): ./a",
                         "files restored without an extended attribute, ACL or capability (1): ./ping");
         assertThat(read(false, warnings + "tar: ./b: Cannot write: No space left on device")
-                        .accepts(2))
+                        .acceptsExitCode(2))
                 .isFalse();
         assertThat(read(false, warnings + "tar: ./b: Cannot open: No such file or directory")
-                        .accepts(2))
+                        .acceptsExitCode(2))
                 .isFalse();
     }
 }

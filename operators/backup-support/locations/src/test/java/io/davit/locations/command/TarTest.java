@@ -36,7 +36,8 @@ class TarTest {
         run("chown 1000680000:1000680000 from/sparse");
         Files.setAttribute(temp.resolve("from/sparse"), "user:color", "blue".getBytes(StandardCharsets.UTF_8));
 
-        run(line(Tar.GNU.create("from")) + " > archive; " + line(Tar.GNU.extract("to")) + " < archive");
+        run(commandLine(Tar.GNU.createCommand("from")) + " > archive; " + commandLine(Tar.GNU.extractCommand("to"))
+                + " < archive");
 
         assertThat(run("cd to; " + LIST)).isEqualTo(run("cd from; " + LIST)).contains("1000680000 1000680000");
         assertThat((byte[]) Files.getAttribute(temp.resolve("to/sparse"), "user:color"))
@@ -49,8 +50,8 @@ class TarTest {
     void extractsTheArchivesOfBusyBox() throws Exception {
         run("find from -exec touch -h -d 2026-01-01 {} +");
 
-        run("busybox " + line(Tar.BUSYBOX.create("from")) + " > archive; " + line(Tar.GNU.extract("to"))
-                + " < archive");
+        run("busybox " + commandLine(Tar.BUSYBOX.createCommand("from")) + " > archive; "
+                + commandLine(Tar.GNU.extractCommand("to")) + " < archive");
 
         assertThat(run("cd to; " + LIST)).isEqualTo(run("cd from; " + LIST));
     }
@@ -59,7 +60,8 @@ class TarTest {
     @Test
     void readsArchivesOfAnySizeToTheirEnd() throws Exception {
         String unread = run("mkdir one; for size in $(seq 0 2048 131072); do head -c $size /dev/zero > one/file; "
-                + line(Tar.GNU.create("one")) + " | { " + line(Tar.GNU.extract("to")) + "; wc -c; }; done");
+                + commandLine(Tar.GNU.createCommand("one")) + " | { " + commandLine(Tar.GNU.extractCommand("to"))
+                + "; wc -c; }; done");
 
         assertThat(unread.lines()).hasSize(65).containsOnly("0");
     }
@@ -70,7 +72,7 @@ class TarTest {
         assertThat(Tar.of(run("busybox tar --version; true"))).isEqualTo(Tar.BUSYBOX);
     }
 
-    private static String line(List<String> command) {
+    private static String commandLine(List<String> command) {
         return command.stream().collect(Collectors.joining("' '", "'", "'"));
     }
 

@@ -11,19 +11,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class DefaultLocationTest {
 
-    private static final DefaultLocation HOME = new DefaultLocation(Path.of("/backups"), null);
+    private static final DefaultLocation LOCATION = new DefaultLocation(Path.of("/backups"), null);
 
     @Test
     void givesEachNamespaceADirectory() {
-        assertThat(HOME.defaultDirectory()).isEqualTo(Path.of("/backups/own"));
-        assertThat(HOME.of("a", "own")).isEqualTo(Path.of("/backups/namespaces/a/own"));
-        assertThat(HOME.of("a", "x/y..z")).isEqualTo(Path.of("/backups/namespaces/a/x/y..z"));
+        assertThat(LOCATION.defaultDirectory()).isEqualTo(Path.of("/backups/own"));
+        assertThat(LOCATION.of("a", "own")).isEqualTo(Path.of("/backups/namespaces/a/own"));
+        assertThat(LOCATION.of("a", "x/y..z")).isEqualTo(Path.of("/backups/namespaces/a/x/y..z"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", " ", "/etc", "..", "../b/x", "x/../../b", "x/..", ".", "x\0"})
     void rejectsPathTraversal(String path) {
-        assertThatThrownBy(() -> HOME.of("a", path))
+        assertThatThrownBy(() -> LOCATION.of("a", path))
                 .isInstanceOf(BackupException.class)
                 .hasMessageContaining("spec.directory.path");
     }

@@ -48,8 +48,8 @@ class RetentionPolicyTest {
                 Optional.ofNullable(passed).map(it -> new Verification(time, it, 1, "")));
     }
 
-    private static String left(RetentionPolicy rules, List<Run> runs, Instant now) {
-        List<Run> expired = rules.expired(runs, now);
+    private static String retainedRuns(RetentionPolicy rules, List<Run> runs, Instant now) {
+        List<Run> expired = rules.expiredRuns(runs, now);
         return runs.stream()
                 .filter(run -> !expired.contains(run))
                 .map(run -> run.started().toString().substring(5, 13))
@@ -57,13 +57,14 @@ class RetentionPolicyTest {
     }
 
     @Test
-    void partialRunsExpireEachOtherButNoCompleteRun() {
+    void partialRunsNeverExpireACompleteRun() {
         List<Run> runs = IntStream.rangeClosed(11, 16)
                 .mapToObj(day -> run("2026-12-%dT03:00".formatted(day)))
                 .toList();
-        runs.subList(3, 6).forEach(run -> run.metadata().putObject(Run.MISSING).put("*.example.com", "unavailable"));
+        runs.subList(3, 6)
+                .forEach(run -> run.metadata().putObject(Run.MISSING_KEY).put("*.example.com", "unavailable"));
 
-        assertThat(left(new RetentionPolicy(2, null, ZoneOffset.UTC), runs, NOW))
+        assertThat(retainedRuns(new RetentionPolicy(2, null, ZoneOffset.UTC), runs, NOW))
                 .isEqualTo("12-12T03 12-13T03 12-15T03 12-16T03");
     }
 
@@ -79,7 +80,7 @@ class RetentionPolicyTest {
             """)
     void countsVerifiedRunsOnly(String description, int newest, String runs, String left) {
         RetentionPolicy rules = new RetentionPolicy(newest, null, ZoneOffset.UTC);
-        assertThat(left(
+        assertThat(retainedRuns(
                         rules,
                         Arrays.stream(runs.split(" "))
                                 .map(RetentionPolicyTest::run)
@@ -94,13 +95,13 @@ class RetentionPolicyTest {
         List<Run> runs = List.of(
                 run("2026-12-16T03:00"),
                 run("2026-12-17T03:00"),
-                partly("2026-12-18T03:00"),
-                partly("2026-12-19T03:00"));
-        assertThat(left(new RetentionPolicy(1, null, ZoneOffset.UTC), runs, NOW))
+                partlyRestorableRun("2026-12-18T03:00"),
+                partlyRestorableRun("2026-12-19T03:00"));
+        assertThat(retainedRuns(new RetentionPolicy(1, null, ZoneOffset.UTC), runs, NOW))
                 .isEqualTo("12-17T03 12-19T03");
     }
 
-    private static Run partly(String time) {
+    private static Run partlyRestorableRun(String time) {
         Run run = run(time);
         Verification result = new Verification(run.started(), true, 2, "", 1, List.of());
         return new Run(run.id(), run.started(), run.completed(), 2, 1, 1, run.metadata(), Optional.of(result));
@@ -109,7 +110,7 @@ class RetentionPolicyTest {
     @Test
     void keepsAllWithoutRules() {
         assertThat(new RetentionPolicy(null, null, ZoneOffset.UTC)
-                        .expired(List.of(run("2020-01-01T00:00"), run("2026-01-01T00:00")), NOW))
+                        .expiredRuns(List.of(run("2020-01-01T00:00"), run("2026-01-01T00:00")), NOW))
                 .isEmpty();
     }
 
@@ -118,7 +119,7 @@ class RetentionPolicyTest {
         List<Run> daily = IntStream.range(0, 800)
                 .mapToObj(day -> run(NOW.minus(Duration.ofDays(799L - day)), true))
                 .toList();
-        assertThat(left(new RetentionPolicy(null, new Gfs(3, 2, 3, 2), ZoneOffset.UTC), daily, NOW))
+        assertThat(retainedRuns(new RetentionPolicy(null, new Gfs(3, 2, 3, 2), ZoneOffset.UTC), daily, NOW))
                 .isEqualTo("12-31T12 10-31T12 11-30T12 12-13T12 12-18T12 12-19T12 12-20T12");
     }
 
@@ -127,9 +128,9 @@ class RetentionPolicyTest {
     void countsDaysInTheTimeZone() {
         List<Run> runs = List.of(run("2026-12-18T23:30"), run("2026-12-19T12:00"), run("2026-12-19T22:30"));
         Gfs days = new Gfs(2, 0, 0, 0);
-        assertThat(left(new RetentionPolicy(null, days, ZoneOffset.UTC), runs, NOW))
+        assertThat(retainedRuns(new RetentionPolicy(null, days, ZoneOffset.UTC), runs, NOW))
                 .isEqualTo("12-18T23 12-19T22");
-        assertThat(left(new RetentionPolicy(null, days, ZoneId.of("Europe/Berlin")), runs, NOW))
+        assertThat(retainedRuns(new RetentionPolicy(null, days, ZoneId.of("Europe/Berlin")), runs, NOW))
                 .isEqualTo("12-19T22");
     }
 
@@ -153,15 +154,15 @@ class RetentionPolicyTest {
                         runs.reversed().stream().filter(Run::isVerified).findFirst();
                 long verified = runs.stream().filter(Run::isVerified).count();
 
-                runs.removeAll(rules.expired(runs, now));
+                runs.removeAll(rules.expiredRuns(runs, now));
 
                 assertThat(runs)
                         .as("seed %d", seed)
                         .containsAll(lastGood.stream().toList());
                 assertThat(runs.stream().filter(Run::isVerified).count())
                         .as("seed %d", seed)
-                        .isGreaterThanOrEqualTo(Math.min(verified, rules.newest() == null ? 1 : rules.newest()));
-                assertThat(rules.expired(runs, now)).as("seed %d", seed).isEmpty();
+                        .isGreaterThanOrEqualTo(Math.min(verified, rules.keepLast() == null ? 1 : rules.keepLast()));
+                assertThat(rules.expiredRuns(runs, now)).as("seed %d", seed).isEmpty();
             }
         }
     }
@@ -171,9 +172,10 @@ class RetentionPolicyTest {
         List<Run> runs = List.of(run("2026-12-17T03:00"), run("2026-12-18T03:00"), run("2026-12-19T03:00"));
         RetentionPolicy threeDays = new RetentionPolicy(null, null, ZoneOffset.UTC, 3);
 
-        assertThat(left(threeDays, runs, NOW)).isEqualTo("12-18T03 12-19T03");
-        assertThat(left(threeDays, runs, NOW.plus(Duration.ofDays(100)))).isEqualTo("12-19T03");
-        assertThat(new RetentionPolicy(3, null, ZoneOffset.UTC, 1).expired(runs, NOW))
+        assertThat(retainedRuns(threeDays, runs, NOW)).isEqualTo("12-18T03 12-19T03");
+        assertThat(retainedRuns(threeDays, runs, NOW.plus(Duration.ofDays(100))))
+                .isEqualTo("12-19T03");
+        assertThat(new RetentionPolicy(3, null, ZoneOffset.UTC, 1).expiredRuns(runs, NOW))
                 .isEmpty();
     }
 }

@@ -27,18 +27,20 @@ class RunOwnershipTest {
                 new RunId("shop/nightly", name), Instant.EPOCH, Instant.EPOCH, 1, 1, 1, metadata, Optional.empty());
     }
 
-    private static RunOwnership inA(@Nullable Takeover takeover) {
+    private static RunOwnership ownershipInClusterA(@Nullable Takeover takeover) {
         return RunOwnership.of(RUNS, "a", takeover, run -> !run.id().name().equals("old"));
     }
 
     private static List<String> ownedRuns(@Nullable Takeover takeover) {
-        return inA(takeover).owned().stream().map(run -> run.id().name()).toList();
+        return ownershipInClusterA(takeover).owned().stream()
+                .map(run -> run.id().name())
+                .toList();
     }
 
     @Test
-    void aRunThatRecordsNoClusterNeedsItsObjectAsProof() {
+    void ownsARunWithoutAClusterIdOnlyIfItsObjectExists() {
         assertThat(ownedRuns(null)).containsExactly("of-a", "old-with-object");
-        assertThat(inA(null).notice().condition().orElseThrow().getMessage())
+        assertThat(ownershipInClusterA(null).notice().condition().orElseThrow().getMessage())
                 .contains("(3)", "{by: a, from: [b, c, unknown]}");
     }
 
@@ -54,7 +56,7 @@ class RunOwnershipTest {
     }
 
     @Test
-    void aClusterThatWasRestoredFromASnapshotOwnsNothingOfTheOriginal() {
+    void aClusterRestoredFromASnapshotOwnsNoRunsOfTheOriginal() {
         assertThat(RunOwnership.of(RUNS, "a.0123abcd", new Takeover("a", List.of("b")), _ -> true)
                         .owned())
                 .isEmpty();

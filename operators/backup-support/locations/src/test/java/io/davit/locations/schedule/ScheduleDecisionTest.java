@@ -67,7 +67,7 @@ class ScheduleDecisionTest {
 
         assertThat(scheduleDecision.start().orElse(null)).as(description).isEqualTo(start == null ? null : at(start));
         assertThat(scheduleDecision.lastScheduleTime()).as(description).isEqualTo(at(last));
-        assertThat(scheduleDecision.missed()).as(description).isEqualTo(missed);
+        assertThat(scheduleDecision.missedCount()).as(description).isEqualTo(missed);
     }
 
     @Test
@@ -108,13 +108,13 @@ class ScheduleDecisionTest {
                         .ifPresent(time -> assertThat(started.add(time)).isTrue());
                 if (random.nextInt(4) != 0) {
                     told = scheduleDecision.lastScheduleTime();
-                    missed += scheduleDecision.missed();
+                    missed += scheduleDecision.missedCount();
                 }
             }
             ScheduleDecision last = ScheduleDecision.of(
                     new Rules(false, ConcurrencyPolicy.Forbid, 0L), schedule, told, started, false, Now.at(now));
             last.start().ifPresent(started::add);
-            assertThat(started.size() + missed + last.missed())
+            assertThat(started.size() + missed + last.missedCount())
                     .as("seed %d", seed)
                     .isEqualTo(schedule.count(start, last.lastScheduleTime(), 10_000));
         }

@@ -1,6 +1,6 @@
 package io.davit.repository.blobstore;
 
-import static io.davit.repository.blobstore.ObjectStoreErrors.cause;
+import static io.davit.repository.blobstore.ObjectStoreErrors.findCause;
 
 import com.azure.core.exception.ClientAuthenticationException;
 import com.azure.core.exception.HttpResponseException;
@@ -60,17 +60,17 @@ public final class AzureBlobStore implements BlobStore {
     @Override
     public boolean create(String name, byte[] content) {
         // The same content means that an attempt whose response was lost created the blob.
-        return attempt("write", name, () -> upload(name, content)) || Arrays.equals(read(name), content);
+        return execute("write", name, () -> upload(name, content)) || Arrays.equals(read(name), content);
     }
 
     @Override
     public byte[] read(String name) {
-        return attempt("read", name, () -> download(name, null, new ByteArrayOutputStream()));
+        return execute("read", name, () -> download(name, null, new ByteArrayOutputStream()));
     }
 
     @Override
     public byte[] read(String name, long from, int length) {
-        return attempt("read", name, () -> {
+        return execute("read", name, () -> {
             try {
                 return download(name, new BlobRange(from, (long) length), new ByteArrayOutputStream(length));
             } catch (BlobStorageException e) {
@@ -87,7 +87,7 @@ public final class AzureBlobStore implements BlobStore {
         ListBlobsOptions options = new ListBlobsOptions()
                 .setPrefix(folder + prefix)
                 .setDetails(new BlobListDetails().setRetrieveMetadata(true));
-        return attempt("list", prefix, () -> {
+        return execute("list", prefix, () -> {
             List<BlobInfo> files = new ArrayList<>();
             for (BlobItem blob : client.listBlobs(options, null)) {
                 if (!isDirectory(blob)) {
@@ -103,7 +103,7 @@ public final class AzureBlobStore implements BlobStore {
 
     @Override
     public void delete(String name) {
-        attempt("delete", name, () -> {
+        execute("delete", name, () -> {
             try {
                 blob(name).deleteWithResponse(DeleteSnapshotsOptionType.INCLUDE, null, null, Context.NONE);
                 return true;
@@ -117,7 +117,7 @@ public final class AzureBlobStore implements BlobStore {
     }
 
     @Override
-    public int requests() {
+    public int concurrency() {
         return Requests.CONCURRENCY;
     }
 
@@ -157,7 +157,7 @@ public final class AzureBlobStore implements BlobStore {
         return content.toByteArray();
     }
 
-    private <T> T attempt(String verb, String name, Supplier<T> request) {
+    private <T> T execute(String verb, String name, Supplier<T> request) {
         try {
             return request.get();
         } catch (RuntimeException e) {
@@ -167,19 +167,19 @@ public final class AzureBlobStore implements BlobStore {
 
     /** The SDK's exception is not kept as the cause, because it may quote a URL with a SAS token. */
     private RepositoryException failure(ObjectStoreErrors errors, RuntimeException thrown) {
-        Optional<MsalServiceException> entraId = cause(thrown, MsalServiceException.class);
+        Optional<MsalServiceException> entraId = findCause(thrown, MsalServiceException.class);
         if (entraId.isPresent()) {
             String message = String.valueOf(entraId.get().getMessage());
             return isRejection(entraId.get())
-                    ? errors.noToken(message)
+                    ? errors.tokenDenied(message)
                     : errors.failure(Reason.Unavailable, "cannot get an access token: " + message, "try again later");
         }
-        Optional<FileSystemException> unreadable = cause(thrown, FileSystemException.class);
+        Optional<FileSystemException> unreadable = findCause(thrown, FileSystemException.class);
         if (unreadable.isPresent()) {
-            return errors.noToken("cannot read " + unreadable.get().getFile());
+            return errors.tokenDenied("cannot read " + unreadable.get().getFile());
         }
         if (container.credentials() instanceof AzureCredentials.AzureCli
-                && cause(thrown, ClientAuthenticationException.class).isPresent()) {
+                && findCause(thrown, ClientAuthenticationException.class).isPresent()) {
             return errors.failure(
                     Reason.Denied,
                     "no credentials found (" + ObjectStoreErrors.describe(thrown) + ")",
@@ -190,7 +190,7 @@ public final class AzureBlobStore implements BlobStore {
             return switch (String.valueOf(code)) {
                 case "BlobNotFound" -> errors.missingFile();
                 case "ContainerNotFound" -> ObjectStoreErrors.missingBucket("container " + container.name());
-                default -> errors.response(rejected.getResponse().getStatusCode(), code);
+                default -> errors.fromResponse(rejected.getResponse().getStatusCode(), code);
             };
         }
         return errors.unreachable(ObjectStoreErrors.describe(thrown).replaceAll("sig=[^&\\s]*", "sig=REDACTED"));

@@ -29,7 +29,7 @@ final class AzureClients {
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(2);
 
     /** Shared, because the SDK cannot close a client. One with a CA bundle ends when it is garbage collected. */
-    private static final HttpClient DEFAULT_HTTP = http(java.net.http.HttpClient.newBuilder());
+    private static final HttpClient DEFAULT_HTTP_CLIENT = http(java.net.http.HttpClient.newBuilder());
 
     private AzureClients() {}
 
@@ -38,7 +38,7 @@ final class AzureClients {
                 .caBundle()
                 .map(bundle ->
                         http(java.net.http.HttpClient.newBuilder().sslContext(CaBundles.withSystemRoots(bundle))))
-                .orElse(DEFAULT_HTTP);
+                .orElse(DEFAULT_HTTP_CLIENT);
         BlobContainerClientBuilder builder = new BlobContainerClientBuilder()
                 .endpoint(container.url().toString())
                 .containerName(container.name())
@@ -46,7 +46,7 @@ final class AzureClients {
                 .serviceVersion(BlobServiceVersion.V2023_11_03)
                 .httpClient(http)
                 .retryOptions(new RequestRetryOptions(
-                        RetryPolicyType.EXPONENTIAL, attempts, null, Requests.FIRST_BACKOFF, MAX_BACKOFF, null));
+                        RetryPolicyType.EXPONENTIAL, attempts, null, Requests.INITIAL_BACKOFF, MAX_BACKOFF, null));
         BlobContainerClientBuilder authenticated = switch (container.credentials()) {
             case AccountKey(String key) -> builder.credential(new StorageSharedKeyCredential(container.account(), key));
             case SasToken(String query) -> builder.sasToken(query);

@@ -99,10 +99,12 @@ public sealed interface AzureCredentials {
 
     private static Principal principal(Map<String, String> environment) {
         return Principal.of(
-                required(environment, "AZURE_TENANT_ID"), required(environment, "AZURE_CLIENT_ID"), environment);
+                requiredVariable(environment, "AZURE_TENANT_ID"),
+                requiredVariable(environment, "AZURE_CLIENT_ID"),
+                environment);
     }
 
-    private static String required(Map<String, String> environment, String name) {
+    private static String requiredVariable(Map<String, String> environment, String name) {
         return variable(environment, name)
                 .orElseThrow(() -> new IllegalArgumentException("the environment variable " + name + " is not set"));
     }

@@ -20,9 +20,9 @@ import java.util.function.Predicate;
 public final class BlobContent {
 
     /** The total size of the content that is copied into memory at a time, for stores that cannot stream it. */
-    public static final int MEMORY_LIMIT = Math.max(26 << 20, HeapBudget.items(6, 1, 512 << 20));
+    public static final int MEMORY_LIMIT = Math.max(26 << 20, HeapBudget.capacity(6, 1, 512 << 20));
 
-    private static final Semaphore MEMORY = new Semaphore(MEMORY_LIMIT, true);
+    private static final Semaphore MEMORY_PERMITS = new Semaphore(MEMORY_LIMIT, true);
 
     /** The JDK copies each read of a file through a native buffer of the same size. */
     private static final int BUFFER_SIZE = 64 << 10;
@@ -90,14 +90,14 @@ public final class BlobContent {
     boolean withBytes(Predicate<byte[]> upload) {
         int permits = Math.min(size, MEMORY_LIMIT);
         try {
-            MEMORY.acquire(permits);
+            MEMORY_PERMITS.acquire(permits);
         } catch (InterruptedException e) {
             throw Parallel.interrupted(e);
         }
         try {
             return upload.test(read(0, size));
         } finally {
-            MEMORY.release(permits);
+            MEMORY_PERMITS.release(permits);
         }
     }
 

@@ -58,7 +58,7 @@ public interface BlobStore extends AutoCloseable {
     }
 
     /** Returns the number of concurrent requests that gives the best throughput. */
-    default int requests() {
+    default int concurrency() {
         return 1;
     }
 

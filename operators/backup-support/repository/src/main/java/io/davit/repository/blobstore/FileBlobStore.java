@@ -37,10 +37,10 @@ import org.jspecify.annotations.Nullable;
 public final class FileBlobStore implements BlobStore {
 
     /** The directory for files that are still being written. */
-    private static final String UNFINISHED = ".unfinished";
+    private static final String TEMP_DIRECTORY = ".unfinished";
 
     /** Directories that are not part of the repository. */
-    private static final Set<String> IGNORED_DIRECTORIES = Set.of(UNFINISHED, "lost+found");
+    private static final Set<String> IGNORED_DIRECTORIES = Set.of(TEMP_DIRECTORY, "lost+found");
 
     private static final int SLICE_SIZE = 256 << 10;
 
@@ -64,13 +64,13 @@ public final class FileBlobStore implements BlobStore {
     @Override
     public boolean create(String name, BlobContent content) {
         Path target = root.resolve(name);
-        Path unfinished = root.resolve(UNFINISHED).resolve(UUID.randomUUID().toString());
+        Path unfinished = root.resolve(TEMP_DIRECTORY).resolve(UUID.randomUUID().toString());
         try {
             createDirectories(target.getParent());
             createDirectories(unfinished.getParent());
             try {
                 write(unfinished, content);
-                removeLeftovers(unfinished);
+                deleteStaleTempFiles(unfinished);
                 return publish(unfinished, target);
             } finally {
                 Files.deleteIfExists(unfinished);
@@ -176,7 +176,7 @@ public final class FileBlobStore implements BlobStore {
 
     /** Allows the next file to be prepared while one is being written to disk. */
     @Override
-    public int requests() {
+    public int concurrency() {
         return 2;
     }
 
@@ -189,7 +189,7 @@ public final class FileBlobStore implements BlobStore {
      * Deletes, once, the old temporary files of killed processes. Age is measured by the file system's clock, which may
      * differ from the local one.
      */
-    private void removeLeftovers(Path ownFile) throws IOException {
+    private void deleteStaleTempFiles(Path ownFile) throws IOException {
         if (cleaned.getAndSet(true)) {
             return;
         }

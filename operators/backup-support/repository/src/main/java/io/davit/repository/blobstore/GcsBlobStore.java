@@ -1,6 +1,6 @@
 package io.davit.repository.blobstore;
 
-import static io.davit.repository.blobstore.ObjectStoreErrors.cause;
+import static io.davit.repository.blobstore.ObjectStoreErrors.findCause;
 
 import com.google.api.client.googleapis.json.GoogleJsonResponseException;
 import com.google.api.client.http.AbstractInputStreamContent;
@@ -58,12 +58,12 @@ public final class GcsBlobStore implements BlobStore {
 
     @Override
     public boolean create(String name, BlobContent content) {
-        return attempt("write", name, () -> upload(name, content)) || content.isStoredAs(this, name);
+        return execute("write", name, () -> upload(name, content)) || content.isStoredAs(this, name);
     }
 
     @Override
     public byte[] read(String name) {
-        return attempt("read", name, () -> {
+        return execute("read", name, () -> {
             try (InputStream content = objects.get(bucket.name(), folder + name).executeMediaAsInputStream()) {
                 return content.readAllBytes();
             }
@@ -72,7 +72,7 @@ public final class GcsBlobStore implements BlobStore {
 
     @Override
     public byte[] read(String name, long from, int length) {
-        return attempt("read", name, () -> {
+        return execute("read", name, () -> {
             try (InputStream content = getRange(name, from, length)) {
                 return content.readNBytes(length);
             }
@@ -82,7 +82,7 @@ public final class GcsBlobStore implements BlobStore {
     @Override
     public InputStream open(String name, long from, int length) {
         return new RangeInputStream(
-                this, name, from, length, attempt("read", name, () -> getRange(name, from, length)));
+                this, name, from, length, execute("read", name, () -> getRange(name, from, length)));
     }
 
     private InputStream getRange(String name, long from, int length) throws IOException {
@@ -101,7 +101,7 @@ public final class GcsBlobStore implements BlobStore {
 
     @Override
     public List<BlobInfo> list(String prefix) {
-        return attempt("list", prefix, () -> {
+        return execute("list", prefix, () -> {
             Storage.Objects.List list =
                     objects.list(bucket.name()).setPrefix(folder + prefix).setFields("items(name,size),nextPageToken");
             List<BlobInfo> files = new ArrayList<>();
@@ -123,7 +123,7 @@ public final class GcsBlobStore implements BlobStore {
 
     @Override
     public void delete(String name) {
-        attempt("delete", name, () -> {
+        execute("delete", name, () -> {
             try {
                 objects.delete(bucket.name(), folder + name).execute();
                 return true;
@@ -137,7 +137,7 @@ public final class GcsBlobStore implements BlobStore {
     }
 
     @Override
-    public int requests() {
+    public int concurrency() {
         return Requests.CONCURRENCY;
     }
 
@@ -185,7 +185,7 @@ public final class GcsBlobStore implements BlobStore {
         };
     }
 
-    private <T> T attempt(String verb, String name, Request<T> request) {
+    private <T> T execute(String verb, String name, Request<T> request) {
         ObjectStoreErrors errors = new ObjectStoreErrors(toString(), verb, name);
         try {
             return request.send();
@@ -193,7 +193,7 @@ public final class GcsBlobStore implements BlobStore {
             throw tokenFailure(errors, e);
         } catch (HttpResponseException e) {
             if (e.getStatusCode() != 404) {
-                throw errors.response(e.getStatusCode(), reason(e));
+                throw errors.fromResponse(e.getStatusCode(), reason(e));
             }
             throw verb.equals("read") && !isBucketMissing(e)
                     ? errors.missingFile()
@@ -205,10 +205,10 @@ public final class GcsBlobStore implements BlobStore {
     }
 
     private RepositoryException tokenFailure(ObjectStoreErrors errors, TokenException thrown) {
-        boolean rejected = cause(thrown, Retryable.class)
+        boolean rejected = findCause(thrown, Retryable.class)
                 .filter(each -> !each.isRetryable())
                 .isPresent();
-        Optional<HttpResponseException> response = cause(thrown, HttpResponseException.class);
+        Optional<HttpResponseException> response = findCause(thrown, HttpResponseException.class);
         if (response.isPresent()) {
             // Only OAuth's fields are shown, because the user may have chosen the server.
             JsonNode body = body(response.get());
@@ -218,17 +218,17 @@ public final class GcsBlobStore implements BlobStore {
                     .strip();
             return status == 429 || status >= 500
                     ? errors.failure(Reason.Unavailable, detail, "try again later")
-                    : errors.noToken(detail);
+                    : errors.tokenDenied(detail);
         }
         if (bucket.credentials() instanceof GcsCredentials.MetadataServer
-                && cause(thrown, UnknownHostException.class).isPresent()) {
+                && findCause(thrown, UnknownHostException.class).isPresent()) {
             return errors.failure(
                     Reason.Denied,
                     "no credentials found",
                     "set spec.gcs.secretRef in the BackupLocation, or configure Application Default Credentials");
         }
-        return rejected || cause(thrown, FileSystemException.class).isPresent()
-                ? errors.noToken(String.valueOf(thrown.getMessage()))
+        return rejected || findCause(thrown, FileSystemException.class).isPresent()
+                ? errors.tokenDenied(String.valueOf(thrown.getMessage()))
                 : errors.unreachable("cannot get an access token: " + ObjectStoreErrors.describe(thrown));
     }
 

@@ -54,7 +54,7 @@ final class GcsClients {
                         transportBuilder(bucket)
                                 .setConnectionFactory(GcsClients::openHttps)
                                 .build());
-            case CredentialFile(Path path) -> file(path, transport);
+            case CredentialFile(Path path) -> readCredentials(path, transport);
             case MetadataServer _ ->
                 ComputeEngineCredentials.newBuilder()
                         .setHttpTransportFactory(() -> transport)
@@ -87,7 +87,7 @@ final class GcsClients {
 
     private static BackOff backoff() {
         return new ExponentialBackOff.Builder()
-                .setInitialIntervalMillis((int) Requests.FIRST_BACKOFF.toMillis())
+                .setInitialIntervalMillis((int) Requests.INITIAL_BACKOFF.toMillis())
                 .setMultiplier(2)
                 .build();
     }
@@ -145,7 +145,7 @@ final class GcsClients {
         return key.path(field).asString();
     }
 
-    private static GoogleCredentials file(Path path, HttpTransport transport) {
+    private static GoogleCredentials readCredentials(Path path, HttpTransport transport) {
         try (InputStream content = Files.newInputStream(path)) {
             return GoogleCredentials.fromStream(content, () -> transport).createScoped(StorageScopes.CLOUD_PLATFORM);
         } catch (IOException | RuntimeException e) {

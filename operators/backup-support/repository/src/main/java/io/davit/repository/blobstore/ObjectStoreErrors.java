@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 record ObjectStoreErrors(String store, String verb, String name) {
 
-    private static final int MAX_DETAIL = 400;
+    private static final int MAX_DETAIL_LENGTH = 400;
     private static final int MAX_CAUSES = 20;
 
     RepositoryException missingFile() {
@@ -37,7 +37,7 @@ record ObjectStoreErrors(String store, String verb, String name) {
      *
      * @param code the provider's error code, such as {@code AccessDenied}
      */
-    RepositoryException response(int status, @Nullable String code) {
+    RepositoryException fromResponse(int status, @Nullable String code) {
         String errorCode = Objects.requireNonNullElse(code, "");
         String response = ("the server responded with " + status + " " + errorCode).strip();
         String lower = errorCode.toLowerCase(Locale.ROOT);
@@ -73,7 +73,7 @@ record ObjectStoreErrors(String store, String verb, String name) {
     }
 
     /** Translates an identity provider's refusal to issue a token. */
-    RepositoryException noToken(String detail) {
+    RepositoryException tokenDenied(String detail) {
         return failure(Reason.Denied, "cannot get an access token: " + detail, "check the credentials");
     }
 
@@ -83,16 +83,21 @@ record ObjectStoreErrors(String store, String verb, String name) {
         return new RepositoryException(
                 reason,
                 "cannot %s %s/%s: %s; %s"
-                        .formatted(verb, store, name, line.substring(0, Math.min(line.length(), MAX_DETAIL)), remedy));
+                        .formatted(
+                                verb,
+                                store,
+                                name,
+                                line.substring(0, Math.min(line.length(), MAX_DETAIL_LENGTH)),
+                                remedy));
     }
 
     /** Describes a network error. The JDK's HTTP client gives some of them no message. */
     static String describe(Throwable thrown) {
-        if (cause(thrown, UnknownHostException.class).isPresent()
-                || cause(thrown, UnresolvedAddressException.class).isPresent()) {
+        if (findCause(thrown, UnknownHostException.class).isPresent()
+                || findCause(thrown, UnresolvedAddressException.class).isPresent()) {
             return "the host name cannot be resolved";
         }
-        Optional<ConnectException> rejected = cause(thrown, ConnectException.class);
+        Optional<ConnectException> rejected = findCause(thrown, ConnectException.class);
         if (rejected.isPresent()) {
             return Objects.requireNonNullElse(rejected.get().getMessage(), "Connection refused");
         }
@@ -104,7 +109,7 @@ record ObjectStoreErrors(String store, String verb, String name) {
     }
 
     /** Returns the first exception of this type in a chain of causes. */
-    static <T> Optional<T> cause(Throwable thrown, Class<T> type) {
+    static <T> Optional<T> findCause(Throwable thrown, Class<T> type) {
         return causes(thrown).filter(type::isInstance).map(type::cast).findFirst();
     }
 

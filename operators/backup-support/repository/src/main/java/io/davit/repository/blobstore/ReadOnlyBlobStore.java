@@ -43,8 +43,8 @@ public record ReadOnlyBlobStore(BlobStore place, String message) implements Blob
     }
 
     @Override
-    public int requests() {
-        return place.requests();
+    public int concurrency() {
+        return place.concurrency();
     }
 
     @Override

@@ -7,7 +7,7 @@ final class Requests {
 
     static final int CONCURRENCY = 16;
     static final int MAX_ATTEMPTS = 6;
-    static final Duration FIRST_BACKOFF = Duration.ofMillis(100);
+    static final Duration INITIAL_BACKOFF = Duration.ofMillis(100);
     static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     static final Duration READ_TIMEOUT = Duration.ofMinutes(1);
 

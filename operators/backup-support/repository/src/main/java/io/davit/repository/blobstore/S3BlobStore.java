@@ -54,16 +54,16 @@ public final class S3BlobStore implements BlobStore {
 
     private final S3Bucket bucket;
     private final S3Upload upload;
-    private final int attempts;
+    private final int maxAttempts;
     private final S3Client client;
     private volatile @Nullable String folder;
-    private volatile Conditions conditions = Conditions.UNKNOWN;
+    private volatile ConditionalWrites conditionalWrites = ConditionalWrites.UNKNOWN;
 
     /** How the server handles conditional writes ({@code If-None-Match}). */
-    private enum Conditions {
+    private enum ConditionalWrites {
         UNKNOWN,
-        HEEDED,
-        IGNORED
+        SUPPORTED,
+        UNSUPPORTED
     }
 
     public S3BlobStore(S3Bucket bucket) {
@@ -81,11 +81,11 @@ public final class S3BlobStore implements BlobStore {
         this(bucket, S3Upload.DEFAULT, attempts);
     }
 
-    private S3BlobStore(S3Bucket bucket, S3Upload upload, int attempts) {
+    private S3BlobStore(S3Bucket bucket, S3Upload upload, int maxAttempts) {
         this.bucket = bucket;
         this.upload = upload;
-        this.attempts = attempts;
-        this.client = client(bucket, attempts);
+        this.maxAttempts = maxAttempts;
+        this.client = client(bucket, maxAttempts);
     }
 
     @Override
@@ -95,15 +95,15 @@ public final class S3BlobStore implements BlobStore {
 
     @Override
     public boolean create(String name, BlobContent content) {
-        return attempt("write", name, () -> {
-            if (conditions != Conditions.HEEDED && exists(name)) {
+        return execute("write", name, () -> {
+            if (conditionalWrites != ConditionalWrites.SUPPORTED && exists(name)) {
                 return content.isStoredAs(this, name);
             }
             if (!put(name, content)) {
                 return content.isStoredAs(this, name);
             }
-            if (conditions == Conditions.UNKNOWN) {
-                conditions = put(name, content) ? Conditions.IGNORED : Conditions.HEEDED;
+            if (conditionalWrites == ConditionalWrites.UNKNOWN) {
+                conditionalWrites = put(name, content) ? ConditionalWrites.UNSUPPORTED : ConditionalWrites.SUPPORTED;
             }
             return true;
         });
@@ -111,7 +111,7 @@ public final class S3BlobStore implements BlobStore {
 
     @Override
     public byte[] read(String name) {
-        return attempt(
+        return execute(
                 "read",
                 name,
                 () -> client.getObjectAsBytes(get -> get.bucket(bucket.name()).key(key(name)))
@@ -134,7 +134,7 @@ public final class S3BlobStore implements BlobStore {
     }
 
     private <T> T getRange(String name, long from, int length, Function<GetObjectRequest, T> send, T empty) {
-        return attempt("read", name, () -> {
+        return execute("read", name, () -> {
             try {
                 return send.apply(GetObjectRequest.builder()
                         .bucket(bucket.name())
@@ -152,8 +152,8 @@ public final class S3BlobStore implements BlobStore {
 
     @Override
     public List<BlobInfo> list(String prefix) {
-        int prefixLength = attempt("list", prefix, this::folder).length();
-        return attempt(
+        int prefixLength = execute("list", prefix, this::folder).length();
+        return execute(
                 "list",
                 prefix,
                 () ->
@@ -168,14 +168,14 @@ public final class S3BlobStore implements BlobStore {
 
     @Override
     public void delete(String name) {
-        attempt(
+        execute(
                 "delete",
                 name,
                 () -> client.deleteObject(delete -> delete.bucket(bucket.name()).key(key(name))));
     }
 
     @Override
-    public int requests() {
+    public int concurrency() {
         return Requests.CONCURRENCY;
     }
 
@@ -224,7 +224,7 @@ public final class S3BlobStore implements BlobStore {
      * @return false if the object exists
      */
     private boolean put(String name, BlobContent content) {
-        return put(name, content, attempts);
+        return put(name, content, maxAttempts);
     }
 
     private boolean put(String name, BlobContent content, int left) {
@@ -238,15 +238,15 @@ public final class S3BlobStore implements BlobStore {
                         put.storageClass(upload.storageClass())
                                 .serverSideEncryption(upload.serverSideEncryption())
                                 .ssekmsKeyId(upload.kmsKeyId());
-                        if (conditions != Conditions.IGNORED) {
+                        if (conditionalWrites != ConditionalWrites.UNSUPPORTED) {
                             put.ifNoneMatch("*");
                         }
                     },
                     RequestBody.fromContentProvider(content::open, content.size(), "application/octet-stream"));
             return true;
         } catch (S3Exception e) {
-            if (e.statusCode() == NOT_IMPLEMENTED && conditions != Conditions.IGNORED) {
-                conditions = Conditions.IGNORED;
+            if (e.statusCode() == NOT_IMPLEMENTED && conditionalWrites != ConditionalWrites.UNSUPPORTED) {
+                conditionalWrites = ConditionalWrites.UNSUPPORTED;
                 return put(name, content, left);
             }
             if (e.statusCode() == PRECONDITION_FAILED) {
@@ -264,7 +264,7 @@ public final class S3BlobStore implements BlobStore {
         return list(name).stream().anyMatch(file -> file.name().equals(name));
     }
 
-    private <T> T attempt(String verb, String name, Supplier<T> request) {
+    private <T> T execute(String verb, String name, Supplier<T> request) {
         try {
             return request.get();
         } catch (SdkException e) {
@@ -297,7 +297,7 @@ public final class S3BlobStore implements BlobStore {
                         Reason.Denied,
                         "the server responded with 301 " + code,
                         "the bucket is not in the region " + bucket.region());
-            default -> errors.response(response.statusCode(), code);
+            default -> errors.fromResponse(response.statusCode(), code);
         };
     }
 

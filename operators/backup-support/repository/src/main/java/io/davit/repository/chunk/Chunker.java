@@ -32,19 +32,19 @@ public final class Chunker {
      * The gear table: a random number per byte value. It is secret to the repository, because chunk sizes would
      * otherwise reveal known content.
      */
-    private final long[] numbers = new long[256];
+    private final long[] gearTable = new long[256];
 
     public Chunker(DerivedKeys derivedKeys) {
-        ByteBuffer.wrap(derivedKeys.derive("where contents are cut", numbers.length * Long.BYTES))
+        ByteBuffer.wrap(derivedKeys.derive("where contents are cut", gearTable.length * Long.BYTES))
                 .asLongBuffer()
-                .get(numbers);
+                .get(gearTable);
     }
 
     public interface ChunkConsumer {
         /**
          * @param only whether this chunk is the entire content
          */
-        void next(byte[] chunk, boolean only);
+        void accept(byte[] chunk, boolean only);
     }
 
     /** Splits the content into chunks. There is at least one, which may be empty. */
@@ -52,7 +52,7 @@ public final class Chunker {
         // Allocate no more than the content needs: most entries are single objects.
         byte[] buffer = content.readNBytes(MIN_SIZE + 1);
         if (buffer.length <= MIN_SIZE) {
-            chunks.next(buffer, true);
+            chunks.accept(buffer, true);
             return;
         }
         int filled = buffer.length;
@@ -66,12 +66,12 @@ public final class Chunker {
             }
             filled += content.readNBytes(buffer, filled, desired - filled);
             int to = Math.min(filled, from + READ_SIZE);
-            int end = boundary(buffer, from, to).orElse(to == filled || to == MAX_SIZE ? to : 0);
+            int end = findBoundary(buffer, from, to).orElse(to == filled || to == MAX_SIZE ? to : 0);
             if (end == 0) {
                 from = to;
                 continue;
             }
-            chunks.next(Arrays.copyOf(buffer, end), first && end == filled);
+            chunks.accept(Arrays.copyOf(buffer, end), first && end == filled);
             first = false;
             filled -= end;
             System.arraycopy(buffer, end, buffer, 0, filled);
@@ -80,14 +80,14 @@ public final class Chunker {
     }
 
     /** Searches one step of a chunk for its end. Changing the result would defeat deduplication against older runs. */
-    private OptionalInt boundary(byte[] chunk, int from, int to) {
+    private OptionalInt findBoundary(byte[] chunk, int from, int to) {
         long hash = 0;
         for (int at = Math.max(MIN_SIZE, from - Long.SIZE); at < from; at++) {
-            hash = (hash << 1) + numbers[chunk[at] & 0xff];
+            hash = (hash << 1) + gearTable[chunk[at] & 0xff];
         }
         long mask = from < AVERAGE_SIZE ? STRICT_MASK : LOOSE_MASK;
         for (int at = from; at < to; at++) {
-            hash = (hash << 1) + numbers[chunk[at] & 0xff];
+            hash = (hash << 1) + gearTable[chunk[at] & 0xff];
             if ((hash & mask) == 0) {
                 return OptionalInt.of(at + 1);
             }

@@ -23,7 +23,7 @@ public record ContentHash(long first, long second, long third, long fourth) {
     }
 
     public static ContentHash of(byte[] content, int from, int length) {
-        MessageDigest digest = digest();
+        MessageDigest digest = newDigest();
         update(digest, content, from, length);
         return of(digest);
     }
@@ -39,7 +39,7 @@ public record ContentHash(long first, long second, long third, long fourth) {
         return read(ByteBuffer.wrap(digest.digest()));
     }
 
-    public static MessageDigest digest() {
+    public static MessageDigest newDigest() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {

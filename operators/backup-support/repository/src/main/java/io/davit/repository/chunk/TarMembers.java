@@ -14,12 +14,12 @@ import java.util.stream.IntStream;
 public final class TarMembers {
 
     private static final int BLOCK_SIZE = 512;
-    private static final int TYPE_AT = 156;
-    private static final int MAGIC_AT = 257;
+    private static final int TYPE_OFFSET = 156;
+    private static final int MAGIC_OFFSET = 257;
     private static final byte[] MAGIC = "ustar".getBytes(StandardCharsets.US_ASCII);
 
     /** The types of headers that belong to the next one: pax attributes, and GNU's long names and link targets. */
-    private static final String EXTENSIONS = "xLK";
+    private static final String EXTENDED_HEADER_TYPES = "xLK";
 
     private TarMembers() {}
 
@@ -28,15 +28,15 @@ public final class TarMembers {
      *
      * @param offset the chunk's offset in its stream
      */
-    public static int[] starts(byte[] chunk, long offset) {
+    public static int[] startOffsets(byte[] chunk, long offset) {
         IntStream.Builder starts = IntStream.builder();
         boolean extended = false;
         for (int at = Math.floorMod(-offset, BLOCK_SIZE); at + BLOCK_SIZE <= chunk.length; at += BLOCK_SIZE) {
-            if (Arrays.equals(chunk, at + MAGIC_AT, at + MAGIC_AT + MAGIC.length, MAGIC, 0, MAGIC.length)) {
+            if (Arrays.equals(chunk, at + MAGIC_OFFSET, at + MAGIC_OFFSET + MAGIC.length, MAGIC, 0, MAGIC.length)) {
                 if (at > 0 && !extended) {
                     starts.add(at);
                 }
-                extended = EXTENSIONS.indexOf(chunk[at + TYPE_AT]) >= 0;
+                extended = EXTENDED_HEADER_TYPES.indexOf(chunk[at + TYPE_OFFSET]) >= 0;
             }
         }
         return starts.build().toArray();

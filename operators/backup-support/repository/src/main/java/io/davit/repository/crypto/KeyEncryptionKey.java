@@ -94,7 +94,7 @@ public final class KeyEncryptionKey {
 
             private KeyEncryptionKey deriveKey(JsonNode salt) {
                 return derivedKeys.computeIfAbsent(
-                        salt.asString(), _ -> of(Stretched.of(password, salt.binaryValue())));
+                        salt.asString(), _ -> of(PasswordKdf.of(password, salt.binaryValue())));
             }
         });
     }
@@ -163,7 +163,7 @@ public final class KeyEncryptionKey {
     }
 
     /** Argon2id with the second recommended parameter set of RFC 9106: 64 MiB and three passes. */
-    private static final class Stretched {
+    private static final class PasswordKdf {
 
         private static final int MEMORY_KIB = 1 << 16;
         private static final int PASSES = 3;

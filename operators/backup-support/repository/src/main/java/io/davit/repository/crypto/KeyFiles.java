@@ -21,14 +21,14 @@ import tools.jackson.databind.node.ObjectNode;
 public final class KeyFiles {
 
     static final String FOLDER = Prefixes.KEYS;
-    private static final String FIRST = FOLDER + "1";
-    private static final String SECOND = FOLDER + "2";
+    private static final String FIRST_FILE = FOLDER + "1";
+    private static final String SECOND_FILE = FOLDER + "2";
     private static final int COPIES = 2;
 
     private final BlobStore blobStore;
 
     @SuppressWarnings("ArrayRecordComponent")
-    private record Opened(byte[] file, byte[] repositoryKey) {}
+    private record UnwrappedKey(byte[] file, byte[] repositoryKey) {}
 
     public KeyFiles(BlobStore blobStore) {
         this.blobStore = blobStore;
@@ -41,15 +41,15 @@ public final class KeyFiles {
     /**
      * Generates and stores the repository key. If another process initialized the repository first, its key prevails.
      */
-    public void first(KeyEncryptionKey key) {
+    public void initialize(KeyEncryptionKey key) {
         if (!blobStore.list(Prefixes.PACKS).isEmpty() && !exist()) {
             throw new RepositoryException(
                     Reason.Missing,
                     blobStore + " is missing " + FOLDER
                             + ", which is required to read it; recover that directory from a replica, or use an empty location");
         }
-        blobStore.create(FIRST, key.wrap(KeyEncryptionKey.random()));
-        blobStore.create(SECOND, blobStore.read(FIRST));
+        blobStore.create(FIRST_FILE, key.wrap(KeyEncryptionKey.random()));
+        blobStore.create(SECOND_FILE, blobStore.read(FIRST_FILE));
     }
 
     /** Unwraps and returns the repository key. */
@@ -57,7 +57,7 @@ public final class KeyFiles {
         return read(key).repositoryKey;
     }
 
-    private Opened read(KeyEncryptionKey key) {
+    private UnwrappedKey read(KeyEncryptionKey key) {
         Optional<GeneralSecurityException> problem = Optional.empty();
         Optional<RepositoryException> damage = Optional.empty();
         for (BlobInfo file : blobStore.list(FOLDER)) {
@@ -65,12 +65,12 @@ public final class KeyFiles {
             try {
                 ObjectNode wrapped = Json.parseObject(content);
                 if (key.matchesKeyFile(wrapped)) {
-                    return new Opened(content, key.unwrap(wrapped));
+                    return new UnwrappedKey(content, key.unwrap(wrapped));
                 }
             } catch (GeneralSecurityException e) {
                 problem = Optional.of(e);
             } catch (ApiException | JacksonException e) {
-                damage = Optional.of(damaged(file.name(), e));
+                damage = Optional.of(corruptKeyFile(file.name(), e));
             }
         }
         if (problem.isPresent() && key.isRemote()) {
@@ -88,7 +88,7 @@ public final class KeyFiles {
                 cause));
     }
 
-    private RepositoryException damaged(String name, RuntimeException cause) {
+    private RepositoryException corruptKeyFile(String name, RuntimeException cause) {
         return new RepositoryException(
                 Reason.Damaged,
                 blobStore + "/" + name
@@ -119,7 +119,7 @@ public final class KeyFiles {
 
     /** Adds the next key unless it is there, reads it back, and only then deletes the files of the previous one. */
     public void rotate(KeyEncryptionKey previous, KeyEncryptionKey next, DerivedKeys derivedKeys) {
-        if (blobStore.list(FOLDER).stream().noneMatch(file -> opens(next, content(file)))) {
+        if (blobStore.list(FOLDER).stream().noneMatch(file -> canUnwrap(next, content(file)))) {
             add(next, derivedKeys);
         }
         byte[] retained = read(next).file;
@@ -128,10 +128,12 @@ public final class KeyFiles {
                 .filter(file -> !Arrays.equals(content(file), retained))
                 .toList();
         store(retained, COPIES - (files.size() - others.size()));
-        others.stream().filter(file -> opens(previous, content(file))).forEach(file -> blobStore.delete(file.name()));
+        others.stream()
+                .filter(file -> canUnwrap(previous, content(file)))
+                .forEach(file -> blobStore.delete(file.name()));
     }
 
-    private static boolean opens(KeyEncryptionKey key, byte[] file) {
+    private static boolean canUnwrap(KeyEncryptionKey key, byte[] file) {
         try {
             ObjectNode wrapped = Json.parseObject(file);
             return key.matchesKeyFile(wrapped) && key.unwrap(wrapped).length > 0;

@@ -30,7 +30,7 @@ public final class Spool implements AutoCloseable {
     private static final int COMPRESSION_LEVEL = 1;
 
     /** Dirty pages count toward a container's memory limit, and cannot be reclaimed before they are written. */
-    private static final int MAX_DIRTY = 16 << 20;
+    private static final int MAX_DIRTY_BYTES = 16 << 20;
 
     private final Path directory;
     private final SecretKey key = new SecretKeySpec(KeyEncryptionKey.random(), "AES");
@@ -38,7 +38,7 @@ public final class Spool implements AutoCloseable {
     private @Nullable FileChannel file;
     private int bytesInMemory;
     private long size;
-    private long synced;
+    private long syncedBytes;
     private boolean closed;
 
     /** Spools to {@code java.io.tmpdir}. */
@@ -82,9 +82,9 @@ public final class Spool implements AutoCloseable {
             for (ByteBuffer bytes = ByteBuffer.wrap(sealed); bytes.hasRemaining(); ) {
                 size += channel.write(bytes, size);
             }
-            if (size - synced > MAX_DIRTY) {
+            if (size - syncedBytes > MAX_DIRTY_BYTES) {
                 channel.force(false);
-                synced = size;
+                syncedBytes = size;
             }
             return position;
         } catch (IOException e) {

@@ -64,7 +64,7 @@ public final class PackCollector {
     private final EncryptedDocuments documents;
     private final RunCatalog catalog;
     private final Instant now;
-    private final Duration grace;
+    private final Duration gracePeriod;
 
     private final List<BlobInfo> packs;
     private final List<BlobInfo> verifications;
@@ -80,10 +80,10 @@ public final class PackCollector {
     private final Queue<StoredVolume> volumes = new ConcurrentLinkedQueue<>();
 
     /** The unreferenced files that unfinished backups have written. */
-    private final Set<String> unfinished;
+    private final Set<String> resumableFiles;
 
     /**
-     * @param grace how long condemned packs are kept, and how long writers may be inactive
+     * @param gracePeriod how long condemned packs are kept, and how long writers may be inactive
      */
     public PackCollector(
             BlobStore blobStore,
@@ -91,12 +91,12 @@ public final class PackCollector {
             RunCatalog catalog,
             VolumeRepositories repositories,
             Instant now,
-            Duration grace) {
+            Duration gracePeriod) {
         this.blobStore = blobStore;
         this.documents = documents;
         this.catalog = catalog;
         this.now = now;
-        this.grace = grace;
+        this.gracePeriod = gracePeriod;
         List<BlobInfo> ownPacks = blobStore.list(PackId.FOLDER).stream()
                 .filter(file -> PackId.isPack(file.name()))
                 .toList();
@@ -108,28 +108,29 @@ public final class PackCollector {
         this.finishedSlots =
                 manifests.stream().map(file -> RunSlot.of(file.name())).collect(Collectors.toSet());
         abandonStaleWriters();
-        removeMarks();
+        removeWriterMarkers();
         this.referenced = referencedPacks(manifests);
         Map<Long, String> atWork = writers.keySet().stream()
-                .collect(Collectors.toMap(RunSlot::writer, RunSlot::series, (first, _) -> first));
+                .collect(Collectors.toMap(RunSlot::writerId, RunSlot::seriesPrefix, (first, _) -> first));
         VolumeGarbage.Unreferenced unreferenced =
-                garbage.find(volumes, atWork, now.minus(grace.multipliedBy(RESUMABLE_PERIODS)));
+                garbage.find(volumes, atWork, now.minus(gracePeriod.multipliedBy(RESUMABLE_PERIODS)));
         this.packs =
                 Stream.concat(ownPacks.stream(), unreferenced.files().stream()).toList();
-        this.unfinished = new HashSet<>(unreferenced.resumable());
+        this.resumableFiles = new HashSet<>(unreferenced.resumable());
         ownPacks.stream()
                 .map(BlobInfo::name)
-                .filter(pack -> atWork.containsKey(PackId.of(pack).writer()))
-                .forEach(unfinished::add);
+                .filter(pack -> atWork.containsKey(PackId.of(pack).writerId()))
+                .forEach(resumableFiles::add);
     }
 
     public CollectionResult run() {
         verifications.stream()
-                .filter(file -> !finishedSlots.contains(RunSlot.of(file.name())) && !catalog.isOfLostRun(file.name()))
+                .filter(file ->
+                        !finishedSlots.contains(RunSlot.of(file.name())) && !catalog.indicatesLostRun(file.name()))
                 .forEach(orphan -> blobStore.delete(orphan.name()));
         Set<String> deleted = deleteMarked();
-        blobStore.list(BlockReader.DAMAGED).stream()
-                .filter(file -> names().noneMatch(BlockReader.damagedPack(file.name())::equals))
+        blobStore.list(BlockReader.CORRUPT_MARKER_FOLDER).stream()
+                .filter(file -> packNames().noneMatch(BlockReader.packOfMarker(file.name())::equals))
                 .forEach(file -> blobStore.delete(file.name()));
         Set<String> marked = markUnreferenced(deleted);
         long freed = packs.stream()
@@ -140,7 +141,7 @@ public final class PackCollector {
     }
 
     private Map<String, UnreferencedPacks> previousResults() {
-        Map<String, UnreferencedPacks> read = UnreferencedPacks.all(blobStore, documents);
+        Map<String, UnreferencedPacks> read = UnreferencedPacks.readAll(blobStore, documents);
         // The clock was wrong then or is wrong now, so these records are discarded and rewritten.
         read.entrySet().removeIf(each -> {
             boolean ofTheFuture = each.getValue().time().isAfter(now);
@@ -153,7 +154,7 @@ public final class PackCollector {
     }
 
     private Map<RunSlot, String> writers() {
-        return blobStore.list(RunSlot.MARKS).stream()
+        return blobStore.list(RunSlot.MARKERS).stream()
                 .map(BlobInfo::name)
                 .collect(Collectors.toMap(
                         RunSlot::of, sign -> sign, (one, other) -> one.compareTo(other) > 0 ? one : other));
@@ -164,12 +165,12 @@ public final class PackCollector {
             boolean stale = pastGracePeriod()
                     .anyMatch(each -> sign.equals(each.getValue().writers().get(writer.name())));
             if (stale && !finishedSlots.contains(writer)) {
-                blobStore.create(writer.manifest(), RunSlot.ABANDONED);
+                blobStore.create(writer.manifestFile(), RunSlot.ABANDONED);
             }
         });
     }
 
-    private void removeMarks() {
+    private void removeWriterMarkers() {
         writers.keySet().stream()
                 .filter(finishedSlots::contains)
                 .forEach(writer -> WriterMarker.remove(blobStore, writer));
@@ -178,7 +179,10 @@ public final class PackCollector {
 
     private Set<String> referencedPacks(List<BlobInfo> manifests) {
         Set<String> all = ConcurrentHashMap.newKeySet();
-        Parallel.map(blobStore.requests(), RunCatalog.complete(manifests), slot -> all.addAll(neededBy(slot)));
+        Parallel.map(
+                blobStore.concurrency(),
+                RunCatalog.committedSlots(manifests),
+                slot -> all.addAll(packsReferencedBy(slot)));
         return all;
     }
 
@@ -186,7 +190,7 @@ public final class PackCollector {
      * Returns the packs that a run references, and notes its volumes. A corrupt manifest is not skipped, because it may be repaired and would
      * then need its packs.
      */
-    private Set<String> neededBy(RunSlot slot) {
+    private Set<String> packsReferencedBy(RunSlot slot) {
         try {
             Manifest manifest = catalog.manifest(slot);
             volumes.addAll(manifest.run().volumes());
@@ -210,7 +214,8 @@ public final class PackCollector {
                 .filter(each -> isKnownToAllWriters(each.getKey()))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         eligible.values()
-                .forEach(marked -> names().filter(marked.packs()::contains)
+                .forEach(marked -> packNames()
+                        .filter(marked.packs()::contains)
                         .filter(Predicate.not(referenced::contains))
                         .forEach(deleted::add));
         deleted.stream()
@@ -223,7 +228,7 @@ public final class PackCollector {
     }
 
     private void delete(Set<String> files) {
-        Parallel.map(blobStore.requests(), List.copyOf(files), file -> {
+        Parallel.map(blobStore.concurrency(), List.copyOf(files), file -> {
             blobStore.delete(file);
             return file;
         });
@@ -231,7 +236,7 @@ public final class PackCollector {
 
     private boolean isKnownToAllWriters(String marked) {
         Stream<Set<String>> laterLists = previousResults.values().stream()
-                .filter(each -> each.after().contains(marked))
+                .filter(each -> each.predecessors().contains(marked))
                 .map(each -> each.writers().keySet());
         Set<String> undecided = writers.keySet().stream().map(RunSlot::name).collect(Collectors.toSet());
         return undecided.isEmpty() || laterLists.anyMatch(list -> list.stream().noneMatch(undecided::contains));
@@ -239,8 +244,9 @@ public final class PackCollector {
 
     private Set<String> markUnreferenced(Set<String> deleted) {
 
-        Set<String> marked = names().filter(pack -> !referenced.contains(pack) && !deleted.contains(pack))
-                .filter(pack -> !unfinished.contains(pack))
+        Set<String> marked = packNames()
+                .filter(pack -> !referenced.contains(pack) && !deleted.contains(pack))
+                .filter(pack -> !resumableFiles.contains(pack))
                 .filter(pack -> previousResults.values().stream()
                         .noneMatch(each -> each.packs().contains(pack)))
                 .collect(Collectors.toSet());
@@ -258,12 +264,12 @@ public final class PackCollector {
         return marked;
     }
 
-    private Stream<String> names() {
+    private Stream<String> packNames() {
         return packs.stream().map(BlobInfo::name);
     }
 
     private Stream<Map.Entry<String, UnreferencedPacks>> pastGracePeriod() {
         return previousResults.entrySet().stream()
-                .filter(each -> !now.isBefore(each.getValue().time().plus(grace)));
+                .filter(each -> !now.isBefore(each.getValue().time().plus(gracePeriod)));
     }
 }

@@ -16,11 +16,12 @@ import tools.jackson.databind.node.ObjectNode;
  * The packs that a garbage collection found unreferenced.
  *
  * @param time when the collection ran, by its own clock
- * @param after the earlier collections whose results existed before this one listed the writers
+ * @param predecessors the earlier collections whose results existed before this one listed the writers
  * @param writers the writers that were in progress, each with its latest heartbeat
  * @param packs the unreferenced packs, which writers that start later do not reuse
  */
-public record UnreferencedPacks(Instant time, Set<String> after, Map<String, String> writers, Set<String> packs) {
+public record UnreferencedPacks(
+        Instant time, Set<String> predecessors, Map<String, String> writers, Set<String> packs) {
 
     public static final String FOLDER = "condemned/";
 
@@ -32,7 +33,7 @@ public record UnreferencedPacks(Instant time, Set<String> after, Map<String, Str
 
     ObjectNode toJson() {
         ObjectNode json = Json.object().put("time", time.toString());
-        after.forEach(json.putArray("after")::add);
+        predecessors.forEach(json.putArray("after")::add);
         ObjectNode signs = json.putObject("writers");
         writers.forEach(signs::put);
         packs.forEach(json.putArray("packs")::add);
@@ -40,7 +41,7 @@ public record UnreferencedPacks(Instant time, Set<String> after, Map<String, Str
     }
 
     /** Reads the results of all collections, by file name. */
-    public static Map<String, UnreferencedPacks> all(BlobStore blobStore, EncryptedDocuments documents) {
+    public static Map<String, UnreferencedPacks> readAll(BlobStore blobStore, EncryptedDocuments documents) {
         Map<String, UnreferencedPacks> all = new HashMap<>();
         for (BlobInfo file : blobStore.list(FOLDER)) {
             try {

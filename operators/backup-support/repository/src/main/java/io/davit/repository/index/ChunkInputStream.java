@@ -18,13 +18,13 @@ import java.util.concurrent.CompletionException;
 final class ChunkInputStream extends InputStream {
 
     /** Limits the blocks in memory. Each takes three times its size while it is decrypted and decompressed. */
-    private static final int MAX_BYTES = HeapBudget.items(12, 3, 16 << 20);
+    private static final int MAX_BYTES = HeapBudget.capacity(12, 3, 16 << 20);
 
     private static final int MAX_CHUNKS = 4096;
 
     private final ListReader list;
     private final BlockReader blocks;
-    private final Deque<ChunkLocation> ahead = new ArrayDeque<>();
+    private final Deque<ChunkLocation> upcomingChunks = new ArrayDeque<>();
     private final Map<ChunkLocation.Block, Request> requests = new HashMap<>();
     private int requestedBytes;
     private ByteArrayInputStream chunk = new ByteArrayInputStream(new byte[0]);
@@ -60,30 +60,30 @@ final class ChunkInputStream extends InputStream {
     private boolean isAtEnd() {
         while (chunk.available() == 0) {
             readAhead();
-            if (ahead.isEmpty()) {
+            if (upcomingChunks.isEmpty()) {
                 return true;
             }
-            chunk = awaitChunk(ahead.remove());
+            chunk = awaitChunk(upcomingChunks.remove());
         }
         return false;
     }
 
     private void readAhead() {
-        while (requests.size() <= blocks.requests()
+        while (requests.size() <= blocks.concurrency()
                 && requestedBytes < MAX_BYTES
-                && ahead.size() < MAX_CHUNKS
+                && upcomingChunks.size() < MAX_CHUNKS
                 && !list.isAtEnd()) {
-            list.hash();
-            ChunkLocation next = list.location();
+            list.readHash();
+            ChunkLocation next = list.readLocation();
             requests.computeIfAbsent(next.block(), _ -> start(next)).chunks++;
-            ahead.add(next);
+            upcomingChunks.add(next);
         }
     }
 
     private Request start(ChunkLocation next) {
         // A list does not record the size of a shared block.
         Request request =
-                new Request(blocks.startBlock(next), Math.max(next.size(), BlockReader.MAX_CACHED_BLOCK_SIZE));
+                new Request(blocks.readBlockAsync(next), Math.max(next.size(), BlockReader.MAX_CACHED_BLOCK_SIZE));
         requestedBytes += request.bytes;
         return request;
     }

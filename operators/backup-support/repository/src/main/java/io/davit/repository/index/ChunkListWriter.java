@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class ChunkListWriter {
 
     private static final int MIN_ENTRIES = 4;
-    private static final int AVERAGE_EXTRA = 12;
+    private static final int AVERAGE_EXTRA_ENTRIES = 12;
     private static final int MAX_ENTRIES = 128;
 
     /** The size of the pages that are stored together. */
@@ -26,23 +26,23 @@ public final class ChunkListWriter {
     private final PackWriter packWriter;
     private final ListWriter page = new ListWriter();
     private final ByteArrayOutputStream batch = new ByteArrayOutputStream();
-    private final List<Integer> cuts = new ArrayList<>();
+    private final List<Integer> pageOffsets = new ArrayList<>();
     private int pageLength;
     private long length;
     private @Nullable StoredChunk last;
-    private @Nullable ChunkListWriter pages;
+    private @Nullable ChunkListWriter parentWriter;
 
     public ChunkListWriter(PackWriter packWriter) {
         this.packWriter = packWriter;
     }
 
     public void add(StoredChunk chunk) {
-        page.hash(chunk.hash()).location(chunk.location());
+        page.writeHash(chunk.hash()).writeLocation(chunk.location());
         last = chunk;
         length++;
         pageLength++;
         if (pageLength >= MAX_ENTRIES
-                || (pageLength >= MIN_ENTRIES && chunk.hash().fourth() % AVERAGE_EXTRA == 0)) {
+                || (pageLength >= MIN_ENTRIES && chunk.hash().fourth() % AVERAGE_EXTRA_ENTRIES == 0)) {
             endPage();
         }
         if (batch.size() >= BATCH_SIZE) {
@@ -57,7 +57,7 @@ public final class ChunkListWriter {
         while (level.length > 1) {
             level.endPage();
             level.storeBatch();
-            level = Objects.requireNonNull(level.pages);
+            level = Objects.requireNonNull(level.parentWriter);
             depth++;
         }
         return new IndexEntry(
@@ -71,7 +71,7 @@ public final class ChunkListWriter {
     private void endPage() {
         if (pageLength > 0) {
             if (batch.size() > 0) {
-                cuts.add(batch.size());
+                pageOffsets.add(batch.size());
             }
             batch.writeBytes(page.drain());
             pageLength = 0;
@@ -82,12 +82,12 @@ public final class ChunkListWriter {
         if (batch.size() == 0) {
             return;
         }
-        if (pages == null) {
-            pages = new ChunkListWriter(packWriter);
+        if (parentWriter == null) {
+            parentWriter = new ChunkListWriter(packWriter);
         }
-        int[] positions = cuts.stream().mapToInt(Integer::intValue).toArray();
-        packWriter.store(packWriter.prepare(batch.toByteArray(), positions)).forEach(pages::add);
+        int[] positions = pageOffsets.stream().mapToInt(Integer::intValue).toArray();
+        packWriter.store(packWriter.prepare(batch.toByteArray(), positions)).forEach(parentWriter::add);
         batch.reset();
-        cuts.clear();
+        pageOffsets.clear();
     }
 }

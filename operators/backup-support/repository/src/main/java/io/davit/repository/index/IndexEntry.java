@@ -11,14 +11,18 @@ import io.davit.repository.pack.PendingChunk;
 public record IndexEntry(String path, long size, ContentHash hash, int depth, PendingChunk content) {
 
     void write(ListWriter list) {
-        list.path(path).hash(hash).number(depth).number(size).location(content.location());
+        list.writePath(path)
+                .writeHash(hash)
+                .writeNumber(depth)
+                .writeNumber(size)
+                .writeLocation(content.location());
     }
 
     static IndexEntry read(ListReader list) {
-        String path = list.path();
-        ContentHash hash = list.hash();
-        int depth = (int) list.number();
-        return new IndexEntry(path, list.number(), hash, depth, new PendingChunk(list.location()));
+        String path = list.readPath();
+        ContentHash hash = list.readHash();
+        int depth = (int) list.readNumber();
+        return new IndexEntry(path, list.readNumber(), hash, depth, new PendingChunk(list.readLocation()));
     }
 
     public Entry entry() {

@@ -37,7 +37,7 @@ public final class IndexEntrySorter {
     /** Returns the entries in path order. For a duplicate path, the last one added wins. */
     public Iterator<IndexEntry> sorted() {
         finishPart();
-        return new Merged(parts);
+        return new MergingIterator(parts);
     }
 
     private void finishPart() {
@@ -49,13 +49,13 @@ public final class IndexEntrySorter {
         parts.add(list.drain());
     }
 
-    private static final class Merged implements Iterator<IndexEntry> {
+    private static final class MergingIterator implements Iterator<IndexEntry> {
 
         private final PriorityQueue<Part> parts = new PriorityQueue<>(
                 Comparator.comparing((Part part) -> part.next.path()).thenComparingInt(part -> part.number));
         private @Nullable IndexEntry next;
 
-        Merged(List<byte[]> lists) {
+        MergingIterator(List<byte[]> lists) {
             for (int i = 0; i < lists.size(); i++) {
                 ListReader list = new ListReader(lists.get(i));
                 if (!list.isAtEnd()) {

@@ -16,21 +16,21 @@ import java.util.function.BiConsumer;
 public final class IndexReader {
 
     private final BlockReader blocks;
-    private final IndexWriter.Root list;
+    private final IndexWriter.Root root;
 
-    public IndexReader(BlockReader blocks, IndexWriter.Root list) {
+    public IndexReader(BlockReader blocks, IndexWriter.Root root) {
         this.blocks = blocks;
-        this.list = list;
+        this.root = root;
     }
 
     /** Returns all entries, sorted by path. */
-    public Iterator<IndexEntry> items() {
-        return new Items((_, _) -> {});
+    public Iterator<IndexEntry> entries() {
+        return new EntryIterator((_, _) -> {});
     }
 
     public Optional<IndexEntry> find(String path) {
-        ChunkLocation page = list.page();
-        for (int height = list.height(); height > 0; height--) {
+        ChunkLocation page = root.page();
+        for (int height = root.height(); height > 0; height--) {
             page = findChildPage(new ListReader(blocks.read(page)), path);
         }
         ListReader items = new ListReader(blocks.read(page));
@@ -45,10 +45,10 @@ public final class IndexReader {
 
     /** Returns the only page that can contain the path: the last one that does not start after it. */
     private static ChunkLocation findChildPage(ListReader pages, String path) {
-        pages.path();
-        ChunkLocation page = pages.location();
-        while (!pages.isAtEnd() && pages.path().compareTo(path) <= 0) {
-            page = pages.location();
+        pages.readPath();
+        ChunkLocation page = pages.readLocation();
+        while (!pages.isAtEnd() && pages.readPath().compareTo(path) <= 0) {
+            page = pages.readLocation();
         }
         return page;
     }
@@ -68,7 +68,7 @@ public final class IndexReader {
 
     /** Visits every chunk of the run, including those that hold its lists. */
     public void visit(BiConsumer<ContentHash, ChunkLocation> chunks) {
-        Items items = new Items(chunks);
+        EntryIterator items = new EntryIterator(chunks);
         while (items.hasNext()) {
             IndexEntry indexEntry = items.next();
             ChunkLocation content = indexEntry.content().location();
@@ -90,34 +90,34 @@ public final class IndexReader {
         for (int level = 0; level < depth; level++) {
             ListReader parts = new ListReader(findChildPage(top, level));
             while (!parts.isAtEnd()) {
-                ContentHash hash = parts.hash();
-                chunks.accept(hash, parts.location());
+                ContentHash hash = parts.readHash();
+                chunks.accept(hash, parts.readLocation());
             }
         }
     }
 
     /** Traverses the tree of pages. */
-    private final class Items implements Iterator<IndexEntry> {
+    private final class EntryIterator implements Iterator<IndexEntry> {
 
         private final BiConsumer<ContentHash, ChunkLocation> pages;
-        private final Deque<ListReader> open = new ArrayDeque<>();
+        private final Deque<ListReader> openPages = new ArrayDeque<>();
 
-        Items(BiConsumer<ContentHash, ChunkLocation> pages) {
+        EntryIterator(BiConsumer<ContentHash, ChunkLocation> pages) {
             this.pages = pages;
-            open(list.page());
+            open(root.page());
         }
 
         @Override
         public boolean hasNext() {
-            while (!open.isEmpty()) {
-                ListReader page = open.element();
+            while (!openPages.isEmpty()) {
+                ListReader page = openPages.element();
                 if (page.isAtEnd()) {
-                    open.remove();
-                } else if (open.size() > list.height()) {
+                    openPages.remove();
+                } else if (openPages.size() > root.height()) {
                     return true;
                 } else {
-                    page.path();
-                    open(page.location());
+                    page.readPath();
+                    open(page.readLocation());
                 }
             }
             return false;
@@ -128,13 +128,13 @@ public final class IndexReader {
             if (!hasNext()) {
                 throw new NoSuchElementException();
             }
-            return IndexEntry.read(open.element());
+            return IndexEntry.read(openPages.element());
         }
 
         private void open(ChunkLocation page) {
             byte[] bytes = blocks.read(page);
             pages.accept(ContentHash.of(bytes, bytes.length), page);
-            open.push(new ListReader(bytes));
+            openPages.push(new ListReader(bytes));
         }
     }
 }

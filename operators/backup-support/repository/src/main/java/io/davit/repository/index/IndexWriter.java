@@ -20,7 +20,7 @@ import java.util.function.Function;
 public final class IndexWriter {
 
     private static final int MIN_ENTRIES = 2;
-    private static final int AVERAGE = 5;
+    private static final int AVERAGE_ENTRIES = 5;
     private static final int MAX_ENTRIES = 128;
 
     private final PackWriter packWriter;
@@ -36,7 +36,7 @@ public final class IndexWriter {
     private record Page(String path, PendingChunk chunk) {
 
         void write(ListWriter list) {
-            list.path(path).location(chunk.location());
+            list.writePath(path).writeLocation(chunk.location());
         }
     }
 
@@ -46,15 +46,15 @@ public final class IndexWriter {
 
     public Root write(Iterator<IndexEntry> items) {
         int height = 0;
-        List<Page> pages = pages(items, IndexEntry::path, IndexEntry::write, height);
+        List<Page> pages = writePages(items, IndexEntry::path, IndexEntry::write, height);
         while (pages.size() > 1) {
             height++;
-            pages = pages(pages.iterator(), Page::path, Page::write, height);
+            pages = writePages(pages.iterator(), Page::path, Page::write, height);
         }
         return new Root(pages.getFirst().chunk().location(), height);
     }
 
-    private <T> List<Page> pages(
+    private <T> List<Page> writePages(
             Iterator<T> values, Function<T, String> path, BiConsumer<T, ListWriter> write, int height) {
         List<Page> pages = new ArrayList<>();
         ListWriter list = new ListWriter();
@@ -68,24 +68,24 @@ public final class IndexWriter {
             write.accept(value, list);
             length++;
             if (endsPage(path.apply(value), height, length)) {
-                pages.add(page(first, list));
+                pages.add(writePage(first, list));
                 length = 0;
             }
         }
         if (length > 0 || pages.isEmpty()) {
-            pages.add(page(first, list));
+            pages.add(writePage(first, list));
         }
         packWriter.flush();
         return pages;
     }
 
-    private Page page(String first, ListWriter list) {
+    private Page writePage(String first, ListWriter list) {
         byte[] chunk = list.drain();
         return new Page(first, packWriter.store(ContentHash.of(chunk, chunk.length), chunk));
     }
 
     private static boolean endsPage(String path, int height, int length) {
         int spread = (path.hashCode() + height) * 0x9e3779b9;
-        return length >= MAX_ENTRIES || (length >= MIN_ENTRIES && (spread >>> 16) % AVERAGE == 0);
+        return length >= MAX_ENTRIES || (length >= MIN_ENTRIES && (spread >>> 16) % AVERAGE_ENTRIES == 0);
     }
 }

@@ -41,22 +41,22 @@ public final class ListReader {
         });
     }
 
-    String path() {
+    String readPath() {
         return read(() -> {
             path = path.substring(0, in.readUInt32()) + in.readString();
             return path;
         });
     }
 
-    ContentHash hash() {
+    ContentHash readHash() {
         return read(() -> ContentHash.read(in));
     }
 
-    long number() {
+    long readNumber() {
         return read(in::readUInt64);
     }
 
-    public ChunkLocation location() {
+    public ChunkLocation readLocation() {
         return read(() -> {
             ChunkLocation next = next();
             location = next;

@@ -27,7 +27,7 @@ public final class ListWriter {
         void write() throws IOException;
     }
 
-    ListWriter path(String next) {
+    ListWriter writePath(String next) {
         int shared = 0;
         int max = Math.min(path.length(), next.length());
         while (shared < max && path.charAt(shared) == next.charAt(shared)) {
@@ -42,15 +42,15 @@ public final class ListWriter {
         });
     }
 
-    public ListWriter hash(ContentHash hash) {
+    public ListWriter writeHash(ContentHash hash) {
         return write(() -> hash.write(out));
     }
 
-    ListWriter number(long number) {
+    ListWriter writeNumber(long number) {
         return write(() -> out.writeUInt64NoTag(number));
     }
 
-    public ListWriter location(ChunkLocation next) {
+    public ListWriter writeLocation(ChunkLocation next) {
         ChunkLocation before = location;
         location = next;
         return write(() -> {
@@ -58,7 +58,7 @@ public final class ListWriter {
                 out.writeUInt32NoTag(SAME_BLOCK);
                 out.writeSInt32NoTag(next.position() - before.position() - before.size());
             } else {
-                block(before, next);
+                writeBlock(before, next);
                 out.writeUInt32NoTag(next.length());
                 out.writeUInt32NoTag(next.position());
             }
@@ -66,13 +66,13 @@ public final class ListWriter {
         });
     }
 
-    private void block(@Nullable ChunkLocation before, ChunkLocation next) throws IOException {
+    private void writeBlock(@Nullable ChunkLocation before, ChunkLocation next) throws IOException {
         if (before != null && before.pack().equals(next.pack())) {
             out.writeUInt32NoTag(SAME_PACK);
             out.writeSInt32NoTag(next.offset() - before.offset() - before.length());
         } else {
             out.writeUInt32NoTag(NEW_PACK);
-            out.writeFixed64NoTag(next.pack().writer());
+            out.writeFixed64NoTag(next.pack().writerId());
             out.writeUInt32NoTag(next.pack().number());
             out.writeUInt32NoTag(next.offset());
         }

@@ -12,7 +12,7 @@ import java.security.MessageDigest;
 public final class VerifyingInputStream extends FilterInputStream {
 
     private final IndexEntry indexEntry;
-    private final MessageDigest digest = ContentHash.digest();
+    private final MessageDigest digest = ContentHash.newDigest();
     private boolean verified;
 
     public VerifyingInputStream(InputStream content, IndexEntry indexEntry) {

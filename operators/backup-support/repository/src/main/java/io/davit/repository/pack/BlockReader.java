@@ -23,12 +23,12 @@ import org.jspecify.annotations.Nullable;
 public final class BlockReader {
 
     /** The folder that lists corrupt packs, so that new runs do not reuse them. */
-    public static final String DAMAGED = "damaged/";
+    public static final String CORRUPT_MARKER_FOLDER = "damaged/";
 
     /** Larger blocks are not cached: they belong to large entries and are read once. */
     public static final int MAX_CACHED_BLOCK_SIZE = 1 << 20;
 
-    private static final long MAX_KEPT = HeapBudget.items(24, 1, 32 << 20);
+    private static final long MAX_CACHED_BYTES = HeapBudget.capacity(24, 1, 32 << 20);
 
     private final BlobStore blobStore;
     private final DerivedKeys derivedKeys;
@@ -48,30 +48,30 @@ public final class BlockReader {
         this.derivedKeys = derivedKeys;
     }
 
-    public static String damagedPack(String file) {
-        return PackId.FOLDER + file.substring(DAMAGED.length());
+    public static String packOfMarker(String file) {
+        return PackId.FOLDER + file.substring(CORRUPT_MARKER_FOLDER.length());
     }
 
     public byte[] read(ChunkLocation chunk) {
-        byte[] content = block(chunk);
+        byte[] content = readBlock(chunk);
         return chunk.size() == content.length
                 ? content
                 : Arrays.copyOfRange(content, chunk.position(), chunk.position() + chunk.size());
     }
 
     /** Returns how many blocks to read concurrently. */
-    public int requests() {
-        return blobStore.requests();
+    public int concurrency() {
+        return blobStore.concurrency();
     }
 
     /** Starts reading the entire block that holds a chunk. The caller must not modify the result. */
-    public CompletableFuture<byte[]> startBlock(ChunkLocation chunk) {
-        return requests() == 1
-                ? CompletableFuture.completedFuture(block(chunk))
-                : CompletableFuture.supplyAsync(() -> block(chunk), Thread::startVirtualThread);
+    public CompletableFuture<byte[]> readBlockAsync(ChunkLocation chunk) {
+        return concurrency() == 1
+                ? CompletableFuture.completedFuture(readBlock(chunk))
+                : CompletableFuture.supplyAsync(() -> readBlock(chunk), Thread::startVirtualThread);
     }
 
-    private byte[] block(ChunkLocation chunk) {
+    private byte[] readBlock(ChunkLocation chunk) {
         byte[] content = getCached(chunk.block());
         if (content == null) {
             content = load(chunk);
@@ -86,23 +86,24 @@ public final class BlockReader {
         String file = chunk.pack().file();
         byte[] stored = blobStore.read(file, chunk.offset(), chunk.length());
         if (stored.length < chunk.length()) {
-            throw damaged(file, "it is truncated before byte " + (chunk.offset() + chunk.length()), null);
+            throw markCorrupt(file, "it is truncated before byte " + (chunk.offset() + chunk.length()), null);
         }
         try {
             byte[] packed = FrameCipher.open(keyOf(chunk.pack()), chunk.offset(), stored);
             return Zstd.decompress(packed, (int) Zstd.getFrameContentSize(packed));
         } catch (GeneralSecurityException | ZstdException e) {
-            throw damaged(
+            throw markCorrupt(
                     file,
                     "the " + chunk.length() + " bytes at offset " + chunk.offset() + " fail the integrity check",
                     e);
         }
     }
 
-    private RepositoryException damaged(String file, String problem, @Nullable Exception cause) {
+    private RepositoryException markCorrupt(String file, String problem, @Nullable Exception cause) {
         try {
             blobStore.create(
-                    DAMAGED + file.substring(PackId.FOLDER.length()), problem.getBytes(StandardCharsets.UTF_8));
+                    CORRUPT_MARKER_FOLDER + file.substring(PackId.FOLDER.length()),
+                    problem.getBytes(StandardCharsets.UTF_8));
         } catch (RepositoryException onlyForReading) {
             // The next reader with write access will detect the corruption too.
         }
@@ -125,7 +126,7 @@ public final class BlockReader {
         byte[] before = cache.put(block, content);
         cachedBytes += content.length - (before == null ? 0 : before.length);
         Iterator<byte[]> eldest = cache.values().iterator();
-        while (cachedBytes > MAX_KEPT && eldest.hasNext()) {
+        while (cachedBytes > MAX_CACHED_BYTES && eldest.hasNext()) {
             cachedBytes -= eldest.next().length;
             eldest.remove();
         }

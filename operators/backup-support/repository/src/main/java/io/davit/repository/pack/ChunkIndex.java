@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ChunkIndex {
 
-    public static final int CAPACITY = HeapBudget.items(6, 64, 4_000_000);
+    public static final int CAPACITY = HeapBudget.capacity(6, 64, 4_000_000);
 
     private static final int HASH_WORDS = 3;
     private static final int LOCATION_WORDS = 5;
 
     private final List<PackId> packs = new ArrayList<>();
-    private final Map<PackId, Integer> numbers = new HashMap<>();
+    private final Map<PackId, Integer> packNumbers = new HashMap<>();
 
     /** The first 192 bits of each hash, which are enough to rule out collisions. */
     private long[] hashes = new long[1024 * HASH_WORDS];
@@ -32,7 +32,7 @@ public final class ChunkIndex {
 
     @Nullable
     ChunkLocation find(ContentHash hash) {
-        int at = slot(hash.first(), hash.second(), hash.third()) * LOCATION_WORDS;
+        int at = findSlot(hash.first(), hash.second(), hash.third()) * LOCATION_WORDS;
         return locations[at] == 0
                 ? null
                 : new ChunkLocation(
@@ -50,14 +50,14 @@ public final class ChunkIndex {
         if (size * 5L >= locations.length / LOCATION_WORDS * 4L) {
             grow();
         }
-        int slot = slot(hash.first(), hash.second(), hash.third());
+        int slot = findSlot(hash.first(), hash.second(), hash.third());
         if (locations[slot * LOCATION_WORDS] != 0) {
             return;
         }
         size++;
         set(slot, hash.first(), hash.second(), hash.third());
         int at = slot * LOCATION_WORDS;
-        locations[at] = numbers.computeIfAbsent(location.pack(), pack -> {
+        locations[at] = packNumbers.computeIfAbsent(location.pack(), pack -> {
             packs.add(pack);
             return packs.size();
         });
@@ -78,7 +78,7 @@ public final class ChunkIndex {
     }
 
     /** Returns the slot that holds the hash, or in which it would be inserted. */
-    private int slot(long first, long second, long third) {
+    private int findSlot(long first, long second, long third) {
         int slots = locations.length / LOCATION_WORDS;
         int slot = (int) Math.unsignedMultiplyHigh(first, slots);
         while (locations[slot * LOCATION_WORDS] != 0
@@ -100,7 +100,7 @@ public final class ChunkIndex {
         for (int old = 0; old < slots; old++) {
             if (oldLocations[old * LOCATION_WORDS] != 0) {
                 int from = old * HASH_WORDS;
-                int slot = slot(oldHashes[from], oldHashes[from + 1], oldHashes[from + 2]);
+                int slot = findSlot(oldHashes[from], oldHashes[from + 1], oldHashes[from + 2]);
                 set(slot, oldHashes[from], oldHashes[from + 1], oldHashes[from + 2]);
                 System.arraycopy(oldLocations, old * LOCATION_WORDS, locations, slot * LOCATION_WORDS, LOCATION_WORDS);
             }

@@ -7,10 +7,10 @@ import java.util.regex.Pattern;
 /**
  * Identifies a pack, a file that holds many chunks.
  *
- * @param writer the random ID of the writer that created it
+ * @param writerId the random ID of the writer that created it
  * @param number its sequence number among that writer's packs
  */
-public record PackId(long writer, int number) {
+public record PackId(long writerId, int number) {
 
     public static final String FOLDER = Prefixes.PACKS;
 
@@ -29,6 +29,6 @@ public record PackId(long writer, int number) {
     }
 
     public String file() {
-        return FOLDER + HexFormat.of().toHexDigits(writer) + "-" + number;
+        return FOLDER + HexFormat.of().toHexDigits(writerId) + "-" + number;
     }
 }

@@ -28,12 +28,12 @@ public final class PackWriter implements AutoCloseable {
 
     private final BlobStore blobStore;
     private final DerivedKeys derivedKeys;
-    private final long writer;
+    private final long writerId;
     private final ChunkIndex chunkIndex;
     private final UploadQueue uploads;
 
     /** The number of bytes that the run uses in each pack. */
-    private final Map<PackId, Long> used = new HashMap<>();
+    private final Map<PackId, Long> usedBytes = new HashMap<>();
 
     private final Map<PackId, PackUsage> usage;
 
@@ -45,7 +45,7 @@ public final class PackWriter implements AutoCloseable {
     private PackId id;
     private SecretKey key;
     private long uncompressedSize;
-    private long stored;
+    private long storedBytes;
 
     /**
      * @param others the packs that hold the known chunks
@@ -53,16 +53,16 @@ public final class PackWriter implements AutoCloseable {
     public PackWriter(
             BlobStore blobStore,
             DerivedKeys derivedKeys,
-            long writer,
+            long writerId,
             ChunkIndex chunkIndex,
             Map<PackId, PackUsage> others) {
         this.blobStore = blobStore;
         this.derivedKeys = derivedKeys;
-        this.writer = writer;
+        this.writerId = writerId;
         this.chunkIndex = chunkIndex;
         this.usage = new HashMap<>(others);
-        this.uploads = new UploadQueue(blobStore.requests());
-        this.id = new PackId(writer, 0);
+        this.uploads = new UploadQueue(blobStore.concurrency());
+        this.id = new PackId(writerId, 0);
         this.key = derivedKeys.keyOf(id.file());
     }
 
@@ -70,7 +70,7 @@ public final class PackWriter implements AutoCloseable {
     public synchronized PendingChunk store(ContentHash hash, byte[] chunk) {
         ChunkLocation existing = chunkIndex.find(hash);
         if (existing != null) {
-            countUse(existing);
+            recordUsage(existing);
             return new PendingChunk(existing);
         }
         PendingChunk pendingChunk = new PendingChunk();
@@ -101,10 +101,10 @@ public final class PackWriter implements AutoCloseable {
         // An equal chunk may have been stored since this one was prepared.
         ChunkLocation existing = chunkIndex.find(chunk.hash());
         if (existing != null) {
-            countUse(existing);
+            recordUsage(existing);
             return List.of(new StoredChunk(chunk.hash(), existing));
         }
-        chunk.reused().forEach(this::countUse);
+        chunk.reused().forEach(this::recordUsage);
         chunk.blocks().forEach(this::write);
         return chunk.parts();
     }
@@ -121,8 +121,8 @@ public final class PackWriter implements AutoCloseable {
     }
 
     /** Returns the number of bytes added to the repository. */
-    public synchronized long stored() {
-        return stored + packSize;
+    public synchronized long storedBytes() {
+        return storedBytes + packSize;
     }
 
     /** Writes all remaining data and waits for the uploads. */
@@ -135,19 +135,20 @@ public final class PackWriter implements AutoCloseable {
     /** Returns the packs that the finished run references. */
     public synchronized Map<PackId, PackUsage> packs() {
         Map<PackId, PackUsage> packs = new HashMap<>();
-        used.forEach((pack, bytes) -> {
+        usedBytes.forEach((pack, bytes) -> {
             PackUsage all = Objects.requireNonNull(usage.get(pack));
             packs.put(
-                    pack, new PackUsage(all.stored(), all.uncompressedSize(), Math.min(bytes, all.uncompressedSize())));
+                    pack,
+                    new PackUsage(all.storedBytes(), all.uncompressedSize(), Math.min(bytes, all.uncompressedSize())));
         });
         return packs;
     }
 
     /** Deletes all packs written. No other run can use them until a manifest references them. */
-    public synchronized void undo() {
+    public synchronized void deleteWrittenPacks() {
         uploads.close();
         for (int number = 0; number <= id.number(); number++) {
-            blobStore.delete(new PackId(writer, number).file());
+            blobStore.delete(new PackId(writerId, number).file());
         }
     }
 
@@ -160,8 +161,8 @@ public final class PackWriter implements AutoCloseable {
         return chunkIndex.find(hash);
     }
 
-    private void countUse(ChunkLocation chunk) {
-        used.merge(chunk.pack(), (long) chunk.size(), Long::sum);
+    private void recordUsage(ChunkLocation chunk) {
+        usedBytes.merge(chunk.pack(), (long) chunk.size(), Long::sum);
     }
 
     private void write(byte[] content, List<CompressedBlock.Member> chunks) {
@@ -181,10 +182,10 @@ public final class PackWriter implements AutoCloseable {
         packSize += length;
         for (CompressedBlock.Member chunk : compressed.members()) {
             ChunkLocation location = new ChunkLocation(id, offset, length, chunk.position(), chunk.size());
-            chunk.pending().at(location);
+            chunk.pending().setLocation(location);
             chunkIndex.add(chunk.hash(), location);
             uncompressedSize += chunk.size();
-            countUse(location);
+            recordUsage(location);
         }
         if (packSize >= PACK_SIZE) {
             endPack();
@@ -198,10 +199,10 @@ public final class PackWriter implements AutoCloseable {
         byte[] content = Arrays.copyOf(pack, packSize);
         String file = id.file();
         usage.put(id, new PackUsage(content.length, uncompressedSize, uncompressedSize));
-        stored += content.length;
+        storedBytes += content.length;
         packSize = 0;
         uncompressedSize = 0;
-        id = new PackId(writer, id.number() + 1);
+        id = new PackId(writerId, id.number() + 1);
         key = derivedKeys.keyOf(id.file());
         uploads.start(() -> {
             if (!blobStore.create(file, content)) {

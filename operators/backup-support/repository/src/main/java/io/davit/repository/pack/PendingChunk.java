@@ -14,7 +14,7 @@ public final class PendingChunk {
         this.location = location;
     }
 
-    void at(ChunkLocation chunkLocation) {
+    void setLocation(ChunkLocation chunkLocation) {
         location = chunkLocation;
     }
 

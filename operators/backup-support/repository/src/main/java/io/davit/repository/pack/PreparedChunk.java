@@ -84,7 +84,7 @@ public final class PreparedChunk {
         for (Part part : parts) {
             ChunkLocation existing = part.existing();
             if (existing != null && reusable.contains(existing.block())) {
-                part.pending().at(existing);
+                part.pending().setLocation(existing);
                 reused.add(existing);
                 continue;
             }

@@ -27,7 +27,7 @@ final class IndexLoader {
         Map<String, List<ContentHash>> listed = new HashMap<>();
         files.forEach((file, size) -> {
             if (file.startsWith(ResticRepository.INDEXES)) {
-                unlessDamaged(() -> IndexFile.read(
+                tryRead(() -> IndexFile.read(
                                 repository.key(),
                                 repository.ranges(file).read(0, size.intValue()),
                                 pack -> files.containsKey(ResticRepository.pack(pack)) && !index.hasPack(pack),
@@ -40,16 +40,16 @@ final class IndexLoader {
                         && !index.hasPack(ResticRepository.id(file.getKey())))
                 .toList();
         Parallel.map(
-                Math.min(CONCURRENT_HEADERS, repository.requests()),
+                Math.min(CONCURRENT_HEADERS, repository.concurrency()),
                 unlisted,
-                pack -> unlessDamaged(() -> index.add(
+                pack -> tryRead(() -> index.add(
                         ResticRepository.id(pack.getKey()),
                         PackFile.readHeader(repository.key(), pack.getValue(), repository.ranges(pack.getKey()))
                                 .iterator())));
         return listed;
     }
 
-    private static <T> Optional<T> unlessDamaged(Supplier<T> read) {
+    private static <T> Optional<T> tryRead(Supplier<T> read) {
         try {
             return Optional.of(read.get());
         } catch (FormatException e) {

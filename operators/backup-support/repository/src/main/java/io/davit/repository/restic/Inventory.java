@@ -12,10 +12,10 @@ import tools.jackson.databind.node.ObjectNode;
  * The packs, index files and snapshot file that one backup of a volume needs. The index files list exactly these packs,
  * so the repository stays valid for restic whichever runs are deleted.
  *
- * @param files their sizes by name
- * @param added those that have not been read back yet
+ * @param fileSizes their sizes by name
+ * @param addedFiles those that have not been read back yet
  */
-record Inventory(Map<String, Long> files, Set<String> added) {
+record Inventory(Map<String, Long> fileSizes, Set<String> addedFiles) {
 
     static final Inventory EMPTY = new Inventory(Map.of(), Set.of());
 
@@ -29,7 +29,7 @@ record Inventory(Map<String, Long> files, Set<String> added) {
 
     ObjectNode toJson() {
         ObjectNode json = Json.object();
-        files.forEach((name, size) -> json.withObjectProperty(added.contains(name) ? "added" : "reused")
+        fileSizes.forEach((name, size) -> json.withObjectProperty(addedFiles.contains(name) ? "added" : "reused")
                 .put(name, size));
         return json;
     }

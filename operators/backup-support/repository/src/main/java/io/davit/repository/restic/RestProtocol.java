@@ -27,13 +27,13 @@ final class RestProtocol {
 
     private static final Pattern PATH = Pattern.compile("/(config|(data|index|keys|locks|snapshots)/([0-9a-f]{64})?)");
     private static final Pattern RANGE = Pattern.compile("bytes=([0-9]{1,9})-([0-9]{1,9})?");
-    private static final int MAX_SNAPSHOT = 1 << 20;
+    private static final int MAX_SNAPSHOT_BYTES = 1 << 20;
     private static final int BUFFER_SIZE = 64 << 10;
 
-    private static final int MAX_PACK = BlobContent.MEMORY_LIMIT;
+    private static final int MAX_PACK_BYTES = BlobContent.MEMORY_LIMIT;
 
     /** Fits into one TLS record. The JDK's server follows each full record with a tiny one, in a packet of its own. */
-    private static final int RECORD = 16_256;
+    private static final int TLS_RECORD_SIZE = 16_256;
 
     private final RepositoryView view;
 
@@ -97,15 +97,15 @@ final class RestProtocol {
             return;
         }
         try (InputStream content = file.ranges().open(from, end - from)) {
-            byte[] buffer = new byte[RECORD];
+            byte[] buffer = new byte[TLS_RECORD_SIZE];
             // Before the headers, so that a failure of the location can still determine the status.
-            int count = content.readNBytes(buffer, 0, RECORD);
+            int count = content.readNBytes(buffer, 0, TLS_RECORD_SIZE);
             if (partial) {
                 exchange.getResponseHeaders()
                         .set("Content-Range", "bytes %d-%d/%d".formatted(from, end - 1, file.size()));
             }
             exchange.sendResponseHeaders(partial ? 206 : 200, end - from);
-            for (; count > 0; count = content.readNBytes(buffer, 0, RECORD)) {
+            for (; count > 0; count = content.readNBytes(buffer, 0, TLS_RECORD_SIZE)) {
                 exchange.getResponseBody().write(buffer, 0, count);
             }
         } catch (FormatException lost) {
@@ -118,7 +118,7 @@ final class RestProtocol {
         if (name.startsWith(ResticRepository.PACKS)) {
             writePack(body, ResticRepository.id(name), writer);
         } else if (name.startsWith(ResticRepository.SNAPSHOTS)) {
-            writer.addSnapshot(body.readNBytes(MAX_SNAPSHOT));
+            writer.addSnapshot(body.readNBytes(MAX_SNAPSHOT_BYTES));
         } else {
             body.transferTo(OutputStream.nullOutputStream());
         }
@@ -128,13 +128,13 @@ final class RestProtocol {
     /** Receives the pack into a file, because nothing may be stored before its hash is checked. */
     private static void writePack(InputStream body, ContentHash id, VolumeWriter writer) throws IOException {
         try (RandomAccessFile spool = MappedFile.temporaryFile()) {
-            MessageDigest digest = ContentHash.digest();
+            MessageDigest digest = ContentHash.newDigest();
             byte[] buffer = new byte[BUFFER_SIZE];
             int size = 0;
             for (int count; (count = body.readNBytes(buffer, 0, BUFFER_SIZE)) > 0; size += count) {
-                if (size + count > MAX_PACK) {
+                if (size + count > MAX_PACK_BYTES) {
                     throw new FormatException(
-                            "a pack exceeds %d MiB: raise the operator's memory limit".formatted(MAX_PACK >> 20));
+                            "a pack exceeds %d MiB: raise the operator's memory limit".formatted(MAX_PACK_BYTES >> 20));
                 }
                 ContentHash.update(digest, buffer, 0, count);
                 spool.write(buffer, 0, count);

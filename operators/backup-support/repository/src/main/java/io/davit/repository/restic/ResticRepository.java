@@ -41,19 +41,19 @@ final class ResticRepository {
     static final String SNAPSHOTS = "snapshots/";
 
     /** Followed by the ID of the run's writer. restic ignores the folder {@code davit}. */
-    static final String INVENTORY = "davit/inventory-";
+    static final String INVENTORY_PREFIX = "davit/inventory-";
 
     /** Followed by the same ID. */
     static final String READ_BACK_PREFIX = "davit/verified-";
 
     /** Followed by the epoch second at which an unfinished backup began. */
-    static final String STARTED = "davit/started-";
+    static final String STARTED_PREFIX = "davit/started-";
 
     /** Followed by the last epoch day whose share has been scrubbed. */
-    static final String SCRUBBED = "davit/scrubbed-";
+    static final String SCRUBBED_PREFIX = "davit/scrubbed-";
 
     /** Followed by the ID of a corrupt file. */
-    static final String DAMAGED = "davit/damaged-";
+    static final String DAMAGED_PREFIX = "davit/damaged-";
 
     private static final Pattern CONTENT = Pattern.compile("(data/[0-9a-f]{2}|index|snapshots)/[0-9a-f]{64}");
     private static final int ID_LENGTH = 64;
@@ -77,7 +77,7 @@ final class ResticRepository {
     }
 
     /** Returns whether the file is a pack, an index file or a snapshot file, which are named by their hash. */
-    static boolean isContent(String file) {
+    static boolean isContentAddressed(String file) {
         return CONTENT.matcher(file).matches();
     }
 
@@ -86,7 +86,7 @@ final class ResticRepository {
     }
 
     /** Returns the numbers in the names of the markers with this prefix. */
-    static LongStream markers(Collection<String> files, String prefix) {
+    static LongStream markerNumbers(Collection<String> files, String prefix) {
         return files.stream()
                 .filter(file -> file.startsWith(prefix))
                 .map(file -> file.substring(prefix.length()))
@@ -115,8 +115,8 @@ final class ResticRepository {
         return folder + "/" + file;
     }
 
-    int requests() {
-        return store.requests();
+    int concurrency() {
+        return store.concurrency();
     }
 
     /** Returns the files with which restic opens the repository. They are derived, so concurrent writers agree on them. */
@@ -170,8 +170,8 @@ final class ResticRepository {
         store.deleteIfAllowed(path(marker));
     }
 
-    void forgetStarts() {
-        list(STARTED).keySet().forEach(this::unmark);
+    void deleteStartMarkers() {
+        list(STARTED_PREFIX).keySet().forEach(this::unmark);
     }
 
     /** Gives access to a file. If it is missing, a read throws a {@link FormatException}, as for other damage. */
@@ -180,7 +180,7 @@ final class ResticRepository {
             try {
                 return store.read(path(file), from, length);
             } catch (RepositoryException e) {
-                throw missingAsDamage(e);
+                throw missingAsCorrupt(e);
             }
         };
     }
@@ -190,7 +190,7 @@ final class ResticRepository {
         try {
             return new BufferedInputStream(requireLength(store.open(path(file), from, length), length), BUFFER_SIZE);
         } catch (RepositoryException e) {
-            throw missingAsDamage(e);
+            throw missingAsCorrupt(e);
         }
     }
 
@@ -211,7 +211,7 @@ final class ResticRepository {
                     remaining -= count;
                     return count;
                 } catch (RepositoryException e) {
-                    throw missingAsDamage(e);
+                    throw missingAsCorrupt(e);
                 }
             }
 
@@ -222,11 +222,11 @@ final class ResticRepository {
         };
     }
 
-    private static RuntimeException missingAsDamage(RepositoryException e) {
+    private static RuntimeException missingAsCorrupt(RepositoryException e) {
         return e.reason() == Reason.Missing ? new FormatException("it is missing") : e;
     }
 
-    BlobReader blobs(BlobIndex index, Consumer<ContentHash> onDamage) {
+    BlobReader blobReader(BlobIndex index, Consumer<ContentHash> onDamage) {
         return new BlobReader(key, index, id -> ranges(pack(id)), onDamage);
     }
 
@@ -248,7 +248,7 @@ final class ResticRepository {
         }
     }
 
-    RepositoryException damage(String file, String problem) {
+    RepositoryException corruptFile(String file, String problem) {
         return new RepositoryException(
                 Reason.Damaged,
                 "%s/%s %s; recover it from a replica and run davit backup verify, or take a new backup"

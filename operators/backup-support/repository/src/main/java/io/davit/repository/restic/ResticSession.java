@@ -36,7 +36,7 @@ public final class ResticSession implements AutoCloseable {
     private final InstantSource clock;
     private final Consumer<ResticSession> onClose;
     private final String token = RepositoryView.randomSecret();
-    private final Semaphore requests = new Semaphore(MAX_CONNECTIONS, true);
+    private final Semaphore requestPermits = new Semaphore(MAX_CONNECTIONS, true);
     private final Set<Thread> handlers = ConcurrentHashMap.newKeySet();
     private final AtomicReference<Instant> unavailableSince = new AtomicReference<>(Instant.MAX);
     private volatile @Nullable RuntimeException failure;
@@ -85,7 +85,7 @@ public final class ResticSession implements AutoCloseable {
     }
 
     /** Throws the failure that ended the session, if any. The data mover only sees a status code. */
-    public void throwFailure() {
+    public void throwIfFailed() {
         RuntimeException cause = failure;
         if (cause != null) {
             throw cause;
@@ -100,11 +100,11 @@ public final class ResticSession implements AutoCloseable {
         contacted = true;
         handlers.add(Thread.currentThread());
         try {
-            requests.acquire();
+            requestPermits.acquire();
             try {
                 serve(exchange);
             } finally {
-                requests.release();
+                requestPermits.release();
             }
         } catch (InterruptedException e) {
             throw new IOException("the session was closed", e);
@@ -144,8 +144,8 @@ public final class ResticSession implements AutoCloseable {
         closed = true;
         handlers.forEach(Thread::interrupt);
         onClose.accept(this);
-        requests.acquireUninterruptibly(MAX_CONNECTIONS);
-        requests.release(MAX_CONNECTIONS);
+        requestPermits.acquireUninterruptibly(MAX_CONNECTIONS);
+        requestPermits.release(MAX_CONNECTIONS);
         view.close();
     }
 }

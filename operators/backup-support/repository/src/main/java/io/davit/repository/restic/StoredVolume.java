@@ -32,7 +32,7 @@ public record StoredVolume(String name, String repository, String snapshot, Stri
 
     /** Returns the marker that the added files have been read back. An earlier release verifies a run without reading them. */
     String readBackMarker() {
-        return inventory.replace(ResticRepository.INVENTORY, ResticRepository.READ_BACK_PREFIX);
+        return inventory.replace(ResticRepository.INVENTORY_PREFIX, ResticRepository.READ_BACK_PREFIX);
     }
 
     public void record(ObjectNode metadata) {

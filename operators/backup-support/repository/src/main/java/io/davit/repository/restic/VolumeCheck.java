@@ -26,9 +26,9 @@ import java.util.concurrent.Semaphore;
 final class VolumeCheck {
 
     /** Limits the memory of all checks in the process. */
-    private static final int CONCURRENCY = HeapBudget.items(5, 24 << 20, 8);
+    private static final int CONCURRENCY = HeapBudget.capacity(5, 24 << 20, 8);
 
-    private static final Semaphore READERS = new Semaphore(CONCURRENCY, true);
+    private static final Semaphore READ_PERMITS = new Semaphore(CONCURRENCY, true);
 
     private final ResticRepository repository;
     private final Map<String, Long> fileSizes;
@@ -39,23 +39,23 @@ final class VolumeCheck {
     }
 
     /** Returns the first file of a backup that is lost, truncated or marked as corrupt. */
-    Optional<RepositoryException> problem(StoredVolume volume) {
+    Optional<RepositoryException> findProblem(StoredVolume volume) {
         String required = ", and a backup of volume " + volume.name() + " needs it";
         Optional<Inventory> inventory = repository.readInventory(volume.inventory());
         if (inventory.isEmpty()) {
-            return Optional.of(repository.damage(volume.inventory(), "is missing or damaged" + required));
+            return Optional.of(repository.corruptFile(volume.inventory(), "is missing or damaged" + required));
         }
-        return inventory.get().files().entrySet().stream()
+        return inventory.get().fileSizes().entrySet().stream()
                 .filter(file -> !file.getValue().equals(fileSizes.get(file.getKey()))
                         || fileSizes.containsKey(marker(file.getKey())))
                 .map(Map.Entry::getKey)
                 .findFirst()
-                .map(file -> repository.damage(
+                .map(file -> repository.corruptFile(
                         file, (fileSizes.containsKey(file) ? "is damaged" : "is missing") + required));
     }
 
     static String marker(String file) {
-        return ResticRepository.DAMAGED + ResticRepository.id(file);
+        return ResticRepository.DAMAGED_PREFIX + ResticRepository.id(file);
     }
 
     /** Reads those of the files that exist, and returns an error for each corrupt one. */
@@ -69,7 +69,7 @@ final class VolumeCheck {
     }
 
     static int concurrency(ResticRepository repository) {
-        return Math.min(CONCURRENCY, repository.requests());
+        return Math.min(CONCURRENCY, repository.concurrency());
     }
 
     private Optional<RepositoryException> read(String file) {
@@ -82,14 +82,14 @@ final class VolumeCheck {
         } catch (FormatException e) {
             repository.mark(marker(file));
             fileSizes.put(marker(file), 0L);
-            return Optional.of(repository.damage(file, "is damaged: " + e.getMessage()));
+            return Optional.of(repository.corruptFile(file, "is damaged: " + e.getMessage()));
         }
     }
 
     /** @throws FormatException if the file is missing or corrupt */
     static void requireIntact(ResticRepository repository, String file, int size) {
         try {
-            READERS.acquire();
+            READ_PERMITS.acquire();
         } catch (InterruptedException e) {
             throw Parallel.interrupted(e);
         }
@@ -98,7 +98,7 @@ final class VolumeCheck {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } finally {
-            READERS.release();
+            READ_PERMITS.release();
         }
     }
 
@@ -106,7 +106,7 @@ final class VolumeCheck {
         if (size == 0) {
             throw new FormatException("it is empty");
         }
-        MessageDigest digest = ContentHash.digest();
+        MessageDigest digest = ContentHash.newDigest();
         Iterable<Blob> blobs = file.startsWith(ResticRepository.PACKS)
                 ? PackFile.readHeader(repository.key(), size, repository.ranges(file))
                 : List.of();

@@ -58,7 +58,7 @@ public final class VolumeGarbage {
                     .collect(Collectors.toMap(file -> file.name().substring(folder.length() + 1), file -> file));
             boolean unfinished =
                     writers.values().stream().anyMatch(series -> folder.startsWith(VolumeRepositories.FOLDER + series))
-                            || ResticRepository.markers(files.keySet(), ResticRepository.STARTED)
+                            || ResticRepository.markerNumbers(files.keySet(), ResticRepository.STARTED_PREFIX)
                                     .anyMatch(second -> second > resumableSince.getEpochSecond());
             retainUnreferenced(repository, files.keySet(), committed.getOrDefault(folder, List.of()));
             unreferenced.files().addAll(files.values());
@@ -73,17 +73,17 @@ public final class VolumeGarbage {
     private static void retainUnreferenced(ResticRepository repository, Set<String> files, List<StoredVolume> volumes) {
         // A marker outlives its corrupt file.
         files.stream()
-                .filter(ResticRepository::isContent)
+                .filter(ResticRepository::isContentAddressed)
                 .map(VolumeCheck::marker)
                 .filter(files::contains)
                 .toList()
                 .forEach(files::remove);
-        files.removeIf(file -> !ResticRepository.isContent(file)
+        files.removeIf(file -> !ResticRepository.isContentAddressed(file)
                 && Stream.of(
-                                ResticRepository.INVENTORY,
+                                ResticRepository.INVENTORY_PREFIX,
                                 ResticRepository.READ_BACK_PREFIX,
-                                ResticRepository.STARTED,
-                                ResticRepository.DAMAGED)
+                                ResticRepository.STARTED_PREFIX,
+                                ResticRepository.DAMAGED_PREFIX)
                         .noneMatch(file::startsWith));
         for (StoredVolume volume : volumes) {
             files.remove(volume.inventory());
@@ -92,21 +92,22 @@ public final class VolumeGarbage {
             repository
                     .readInventory(volume.inventory())
                     .ifPresentOrElse(
-                            inventory -> files.removeAll(inventory.files().keySet()), files::clear);
+                            inventory -> files.removeAll(inventory.fileSizes().keySet()), files::clear);
         }
     }
 
     /** Removes the files of deleted runs, so that space is freed even if a backup is always in progress. */
     private static void removeExpired(ResticRepository repository, Set<String> files, Set<Long> writers) {
         List<String> expired = files.stream()
-                .filter(file -> file.startsWith(ResticRepository.INVENTORY)
-                        && writers.stream().map(VolumeWriter::inventory).noneMatch(file::equals))
+                .filter(file -> file.startsWith(ResticRepository.INVENTORY_PREFIX)
+                        && writers.stream().map(VolumeWriter::inventoryFile).noneMatch(file::equals))
                 .toList();
         for (String file : expired) {
             files.remove(file);
             repository
                     .readInventory(file)
-                    .ifPresent(inventory -> files.removeAll(inventory.files().keySet()));
+                    .ifPresent(
+                            inventory -> files.removeAll(inventory.fileSizes().keySet()));
         }
     }
 }

@@ -44,9 +44,9 @@ public final class VolumeReader implements AutoCloseable {
         VolumeCheck check = new VolumeCheck(repository);
         repository
                 .readInventory(volume.inventory())
-                .ifPresent(
-                        inventory -> check.read(readReused ? inventory.files().keySet() : inventory.added()));
-        check.problem(volume).ifPresent(problem -> {
+                .ifPresent(inventory ->
+                        check.read(readReused ? inventory.fileSizes().keySet() : inventory.addedFiles()));
+        check.findProblem(volume).ifPresent(problem -> {
             throw problem;
         });
         repository.mark(volume.readBackMarker());
@@ -84,17 +84,19 @@ public final class VolumeReader implements AutoCloseable {
                 blobs,
                 tree,
                 file -> paths.isEmpty()
-                        || paths.stream().anyMatch(path -> contains(path, file.path()) || contains(file.path(), path)),
+                        || paths.stream()
+                                .anyMatch(path ->
+                                        isSameOrAncestor(path, file.path()) || isSameOrAncestor(file.path(), path)),
                 onDamage);
     }
 
     /** Returns whether a path is the other one, or one of its parents. */
-    public static boolean contains(String parent, String path) {
+    public static boolean isSameOrAncestor(String parent, String path) {
         return parent.isEmpty() || path.equals(parent) || path.startsWith(parent + "/");
     }
 
     private BlobReader blobs() {
-        return repository.blobs(index(), _ -> {});
+        return repository.blobReader(index(), _ -> {});
     }
 
     private BlobIndex index() {
@@ -106,7 +108,7 @@ public final class VolumeReader implements AutoCloseable {
                         repository,
                         repository
                                 .readInventory(volume.inventory())
-                                .map(Inventory::files)
+                                .map(Inventory::fileSizes)
                                 .orElseGet(this::allPacks),
                         loaded);
             } catch (RuntimeException e) {
@@ -120,7 +122,7 @@ public final class VolumeReader implements AutoCloseable {
 
     private Map<String, Long> allPacks() {
         Map<String, Long> packs = repository.list(ResticRepository.PACKS);
-        packs.keySet().removeIf(file -> !ResticRepository.isContent(file));
+        packs.keySet().removeIf(file -> !ResticRepository.isContentAddressed(file));
         return packs;
     }
 

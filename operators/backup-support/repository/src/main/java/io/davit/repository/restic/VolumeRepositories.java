@@ -59,7 +59,7 @@ public final class VolumeRepositories {
 
     /** Records that no interrupted backup of the volume remains to be resumed. */
     public void markCommitted(StoredVolume volume) {
-        open(volume.repository()).forgetStarts();
+        open(volume.repository()).deleteStartMarkers();
     }
 
     /** Returns the first file of each volume that is lost, truncated or known to be corrupt. Reads no packs. */
@@ -67,7 +67,7 @@ public final class VolumeRepositories {
         Map<StoredVolume, RepositoryException> problems = new HashMap<>();
         byRepository(volumes).forEach((folder, matching) -> {
             VolumeCheck check = new VolumeCheck(open(folder));
-            matching.forEach(volume -> check.problem(volume).ifPresent(problem -> problems.put(volume, problem)));
+            matching.forEach(volume -> check.findProblem(volume).ifPresent(problem -> problems.put(volume, problem)));
         });
         return problems;
     }

@@ -18,8 +18,8 @@ final class VolumeScrubber {
     static List<RepositoryException> scrub(
             ResticRepository repository, List<StoredVolume> volumes, int days, Instant since, Instant now) {
         long today = epochDay(now);
-        Set<String> markers = repository.list(ResticRepository.SCRUBBED).keySet();
-        long done = ResticRepository.markers(markers, ResticRepository.SCRUBBED)
+        Set<String> markers = repository.list(ResticRepository.SCRUBBED_PREFIX).keySet();
+        long done = ResticRepository.markerNumbers(markers, ResticRepository.SCRUBBED_PREFIX)
                 .filter(day -> day <= today)
                 .max()
                 .orElse(epochDay(since));
@@ -28,16 +28,16 @@ final class VolumeScrubber {
         }
         Map<Integer, Set<String>> shares = volumes.stream()
                 .flatMap(volume -> repository.readInventory(volume.inventory()).stream())
-                .flatMap(inventory -> inventory.files().keySet().stream())
+                .flatMap(inventory -> inventory.fileSizes().keySet().stream())
                 .collect(Collectors.groupingBy(
                         file -> Math.floorMod(ResticRepository.id(file).first(), days), Collectors.toSet()));
         VolumeCheck check = new VolumeCheck(repository);
         List<RepositoryException> problems = new ArrayList<>();
         for (long day = Math.max(done, today - days) + 1; day <= today; day++) {
             problems.addAll(check.read(shares.getOrDefault(Math.floorMod(day, days), Set.of())));
-            repository.mark(ResticRepository.SCRUBBED + day);
+            repository.mark(ResticRepository.SCRUBBED_PREFIX + day);
             markers.forEach(repository::unmark);
-            markers = Set.of(ResticRepository.SCRUBBED + day);
+            markers = Set.of(ResticRepository.SCRUBBED_PREFIX + day);
         }
         return problems;
     }

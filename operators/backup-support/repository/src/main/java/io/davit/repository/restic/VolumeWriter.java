@@ -37,12 +37,12 @@ import org.jspecify.annotations.Nullable;
 public final class VolumeWriter implements AutoCloseable {
 
     /** Limits the memory of all writers in the process. */
-    private static final Semaphore FINISHING = new Semaphore(HeapBudget.items(4, 30 << 20, 8), true);
+    private static final Semaphore FINISH_PERMITS = new Semaphore(HeapBudget.capacity(4, 30 << 20, 8), true);
 
     /** Held while the header of an upload is in memory, because it can be as large as 16 MiB. */
     private static final Object HEADER_LOCK = new Object();
 
-    private static final int MINUTES_TO_WAIT = 5;
+    private static final int PERMIT_TIMEOUT_MINUTES = 5;
 
     /** Follows what is added to the location. */
     public interface Listener {
@@ -56,9 +56,9 @@ public final class VolumeWriter implements AutoCloseable {
      * The run that the backup belongs to.
      *
      * @param volume {@code NAMESPACE/PVC}
-     * @param writer the ID of the run's writer
+     * @param writerId the ID of the run's writer
      */
-    public record Target(String volume, String run, long writer, Instant time, Listener listener) {}
+    public record Target(String volume, String run, long writerId, Instant time, Listener listener) {}
 
     /** The previous backup of the volume. */
     public record Parent(StoredVolume volume, Instant started) {}
@@ -69,7 +69,7 @@ public final class VolumeWriter implements AutoCloseable {
     private final ReadBack readBack;
 
     /** The sizes of the files that the backup may use. */
-    private final Map<String, Long> usable = new ConcurrentHashMap<>();
+    private final Map<String, Long> usableFiles = new ConcurrentHashMap<>();
 
     private final Set<String> verified;
     private final Set<ContentHash> uploaded = ConcurrentHashMap.newKeySet();
@@ -87,54 +87,54 @@ public final class VolumeWriter implements AutoCloseable {
         this.readBack = new ReadBack(repository);
         Map<String, Long> existing = repository.list("");
         repository.initialize(existing.keySet());
-        repository.mark(ResticRepository.STARTED + target.time().getEpochSecond());
+        repository.mark(ResticRepository.STARTED_PREFIX + target.time().getEpochSecond());
 
         Inventory previous = parent.flatMap(
                         each -> repository.readInventory(each.volume().inventory()))
                 .orElse(Inventory.EMPTY);
         long previousStart = parent.map(each -> each.started().getEpochSecond()).orElse(0L);
-        boolean resuming = previous.files().isEmpty()
-                || ResticRepository.markers(existing.keySet(), ResticRepository.STARTED)
+        boolean resuming = previous.fileSizes().isEmpty()
+                || ResticRepository.markerNumbers(existing.keySet(), ResticRepository.STARTED_PREFIX)
                         .anyMatch(second -> second > previousStart);
         existing.forEach((file, size) -> {
-            boolean desired = previous.files().containsKey(file)
-                    ? size.equals(previous.files().get(file))
+            boolean desired = previous.fileSizes().containsKey(file)
+                    ? size.equals(previous.fileSizes().get(file))
                     : resuming && file.startsWith(ResticRepository.PACKS);
             if (desired
-                    && ResticRepository.isContent(file)
+                    && ResticRepository.isContentAddressed(file)
                     && !existing.containsKey(VolumeCheck.marker(file))
                     && !isMarkedForDeletion.test(repository.path(file))) {
-                usable.put(file, size);
+                usableFiles.put(file, size);
             }
         });
         boolean parentVerified = parent.filter(
                         each -> existing.containsKey(each.volume().readBackMarker()))
                 .isPresent();
-        this.verified = usable.keySet().stream()
-                .filter(file -> previous.files().containsKey(file)
-                        && (parentVerified || !previous.added().contains(file)))
+        this.verified = usableFiles.keySet().stream()
+                .filter(file -> previous.fileSizes().containsKey(file)
+                        && (parentVerified || !previous.addedFiles().contains(file)))
                 .collect(Collectors.toSet());
         // Without a parent, restic reads all files, and uploads only the chunks that the index lacks.
-        this.parentTree = parent.filter(_ -> !previous.files().isEmpty()
-                        && usable.keySet().containsAll(previous.files().keySet()))
+        this.parentTree = parent.filter(_ -> !previous.fileSizes().isEmpty()
+                        && usableFiles.keySet().containsAll(previous.fileSizes().keySet()))
                 .map(each -> ContentHash.parse(each.volume().tree()));
         this.index = new BlobIndex();
         try {
-            this.indexFiles = IndexLoader.load(repository, usable, index);
+            this.indexFiles = IndexLoader.load(repository, usableFiles, index);
         } catch (RuntimeException e) {
             index.close();
             throw e;
         }
     }
 
-    static String inventory(long writer) {
-        return ResticRepository.INVENTORY + HexFormat.of().toHexDigits(writer);
+    static String inventoryFile(long writer) {
+        return ResticRepository.INVENTORY_PREFIX + HexFormat.of().toHexDigits(writer);
     }
 
     /** Returns an append-only repository with the previous backup and the packs of interrupted attempts. */
     public RepositoryView view() {
         tree = null;
-        return new RepositoryView(repository, index, usable, parentTree, this);
+        return new RepositoryView(repository, index, usableFiles, parentTree, this);
     }
 
     /** Stores a pack whose hash has been checked. */
@@ -176,10 +176,11 @@ public final class VolumeWriter implements AutoCloseable {
         Set<ContentHash> packs;
         boolean acquired = acquirePermit();
         try {
-            packs = new PackCompactor(repository.key(), index, repository.blobs(index, this::onDamage), this::addPack)
+            packs = new PackCompactor(
+                            repository.key(), index, repository.blobReader(index, this::onDamage), this::addPack)
                     .packsOf(root);
         } finally {
-            FINISHING.release(acquired ? 1 : 0);
+            FINISH_PERMITS.release(acquired ? 1 : 0);
         }
         Set<String> files = writeIndex(packs);
         packs.forEach(pack -> files.add(ResticRepository.pack(pack)));
@@ -187,13 +188,18 @@ public final class VolumeWriter implements AutoCloseable {
                 SnapshotFile.write(repository.key(), root, target.time(), target.volume(), List.of(target.run()));
         String snapshotId = ContentHash.of(snapshot).toString();
         files.add(store(ResticRepository.SNAPSHOTS + snapshotId, BlobContent.of(snapshot)));
-        usable.keySet().retainAll(files);
+        usableFiles.keySet().retainAll(files);
         files.removeAll(verified);
         files.removeAll(readBack.finish());
 
         StoredVolume volume = new StoredVolume(
-                target.volume(), repository.folder(), snapshotId, root.toString(), inventory(target.writer()), bytes);
-        repository.writeInventory(volume.inventory(), new Inventory(usable, files));
+                target.volume(),
+                repository.folder(),
+                snapshotId,
+                root.toString(),
+                inventoryFile(target.writerId()),
+                bytes);
+        repository.writeInventory(volume.inventory(), new Inventory(usableFiles, files));
         target.listener().onFinished(volume);
         return volume;
     }
@@ -201,14 +207,14 @@ public final class VolumeWriter implements AutoCloseable {
     /** The wait is limited, so that the huge volumes of one namespace cannot block the others. */
     private static boolean acquirePermit() {
         try {
-            return FINISHING.tryAcquire(MINUTES_TO_WAIT, TimeUnit.MINUTES);
+            return FINISH_PERMITS.tryAcquire(PERMIT_TIMEOUT_MINUTES, TimeUnit.MINUTES);
         } catch (InterruptedException e) {
             throw Parallel.interrupted(e);
         }
     }
 
     private void onDamage(ContentHash pack) {
-        repository.mark(ResticRepository.DAMAGED + pack);
+        repository.mark(ResticRepository.DAMAGED_PREFIX + pack);
         if (!uploaded.contains(pack)) {
             throw new RepositoryException(
                     Reason.Abandoned,
@@ -228,7 +234,7 @@ public final class VolumeWriter implements AutoCloseable {
                     .flatMap(id -> Stream.ofNullable(unlisted.get(id)))
                     .mapToLong(pack -> pack.end() - pack.first())
                     .sum();
-            if (packs.containsAll(listed) && (unchanged || blobs >= IndexFile.TARGET_BLOBS)) {
+            if (packs.containsAll(listed) && (unchanged || blobs >= IndexFile.TARGET_BLOB_COUNT)) {
                 files.add(file);
                 listed.forEach(unlisted::remove);
             }
@@ -244,7 +250,7 @@ public final class VolumeWriter implements AutoCloseable {
 
     private String store(String file, BlobContent content) {
         repository.create(file, content);
-        if (usable.put(file, (long) content.size()) == null) {
+        if (usableFiles.put(file, (long) content.size()) == null) {
             target.listener().onStored(content.size());
         }
         return file;
@@ -253,7 +259,7 @@ public final class VolumeWriter implements AutoCloseable {
     /** Closes the writer, and leaves the uploaded packs to garbage collection. */
     public void abandon() {
         close();
-        repository.forgetStarts();
+        repository.deleteStartMarkers();
     }
 
     /** Keeps the uploaded packs, from which another attempt can resume. */
@@ -261,7 +267,7 @@ public final class VolumeWriter implements AutoCloseable {
     public void close() {
         readBack.close();
         index.close();
-        usable.clear();
+        usableFiles.clear();
         verified.clear();
     }
 }

@@ -39,7 +39,7 @@ public final class DefaultRunReader implements RunReader {
     public Stream<Entry> entries() {
         return StreamSupport.stream(
                         Spliterators.spliterator(
-                                indexReader.items(), run.entries(), Spliterator.ORDERED | Spliterator.NONNULL),
+                                indexReader.entries(), run.entryCount(), Spliterator.ORDERED | Spliterator.NONNULL),
                         false)
                 .map(IndexEntry::entry);
     }

@@ -32,13 +32,13 @@ public final class DefaultRunWriter implements RunWriter {
     private final RunId id;
     private final Optional<Origin> origin;
     private final RunSlot slot;
-    private final WriterMarker mark;
+    private final WriterMarker marker;
     private final Chunker chunker;
     private final PackWriter packWriter;
     private final RunVolumes volumes;
     private final IndexEntrySorter items;
     private final Instant started;
-    private final AtomicLong added = new AtomicLong();
+    private final AtomicLong addedBytes = new AtomicLong();
 
     /** Splitting archives by file may take a third of the next run's index. Later files are stored in whole chunks. */
     private final AtomicLong remainingSplits = new AtomicLong(ChunkIndex.CAPACITY / 3);
@@ -52,7 +52,7 @@ public final class DefaultRunWriter implements RunWriter {
             RunId id,
             Optional<Origin> origin,
             RunSlot slot,
-            WriterMarker mark,
+            WriterMarker marker,
             Chunker chunker,
             PackWriter packWriter,
             RunVolumes volumes) {
@@ -62,7 +62,7 @@ public final class DefaultRunWriter implements RunWriter {
         this.id = id;
         this.origin = origin;
         this.slot = slot;
-        this.mark = mark;
+        this.marker = marker;
         this.chunker = chunker;
         this.packWriter = packWriter;
         this.volumes = volumes;
@@ -84,7 +84,7 @@ public final class DefaultRunWriter implements RunWriter {
                 throw new UncheckedIOException(e);
             }
         } else {
-            mark.renew();
+            marker.renew();
             ContentHash hash = ContentHash.of(content, content.length);
             add(new IndexEntry(path, content.length, hash, 0, packWriter.store(hash, content)));
         }
@@ -94,14 +94,14 @@ public final class DefaultRunWriter implements RunWriter {
     public void add(String path, InputStream content) throws IOException {
         StreamWriter stream = new StreamWriter(packWriter, remainingSplits);
         chunker.split(content, (chunk, only) -> {
-            mark.renew();
-            stream.next(chunk, only);
+            marker.renew();
+            stream.accept(chunk, only);
         });
         add(stream.finish(path));
     }
 
     private void add(IndexEntry indexEntry) {
-        added.addAndGet(indexEntry.size());
+        addedBytes.addAndGet(indexEntry.size());
         synchronized (items) {
             items.add(indexEntry);
         }
@@ -114,22 +114,23 @@ public final class DefaultRunWriter implements RunWriter {
 
     @Override
     public long bytes() {
-        return added.get() + volumes.bytes();
+        return addedBytes.get() + volumes.bytes();
     }
 
     @Override
     public long storedBytes() {
-        return packWriter.stored() + volumes.storedBytes();
+        return packWriter.storedBytes() + volumes.storedBytes();
     }
 
     @Override
     public Run commit(ObjectNode metadata) {
-        Counted sorted = new Counted(items.sorted());
+        CountingIterator sorted = new CountingIterator(items.sorted());
         IndexWriter.Root list = new IndexWriter(packWriter).write(sorted);
         packWriter.finish();
         ObjectNode recorded = metadata.deepCopy();
         volumes.record(recorded);
-        origin.ifPresent(each -> recorded.put(Run.CLUSTER, each.cluster()).put(Run.CLUSTER_REVISION, each.revision()));
+        origin.ifPresent(
+                each -> recorded.put(Run.CLUSTER_KEY, each.cluster()).put(Run.CLUSTER_REVISION_KEY, each.revision()));
         Run run = new Run(
                 id,
                 started,
@@ -141,7 +142,7 @@ public final class DefaultRunWriter implements RunWriter {
                 Optional.empty());
         // The manifest may be created even if the response is lost.
         finished = true;
-        if (!documents.create(slot.manifest(), new Manifest(run, list, packWriter.packs()).toJson())) {
+        if (!documents.create(slot.manifestFile(), new Manifest(run, list, packWriter.packs()).toJson())) {
             finished = false;
             throw new RepositoryException(
                     Reason.Abandoned,
@@ -163,7 +164,7 @@ public final class DefaultRunWriter implements RunWriter {
         } else {
             finished = true;
             cleanUpQuietly(() -> {
-                packWriter.undo();
+                packWriter.deleteWrittenPacks();
                 WriterMarker.remove(blobStore, slot);
             });
         }
@@ -178,13 +179,13 @@ public final class DefaultRunWriter implements RunWriter {
         }
     }
 
-    private static final class Counted implements Iterator<IndexEntry> {
+    private static final class CountingIterator implements Iterator<IndexEntry> {
 
         private final Iterator<IndexEntry> items;
         private long entries;
         private long bytes;
 
-        Counted(Iterator<IndexEntry> items) {
+        CountingIterator(Iterator<IndexEntry> items) {
             this.items = items;
         }
 

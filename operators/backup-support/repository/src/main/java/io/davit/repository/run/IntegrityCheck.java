@@ -32,9 +32,9 @@ public final class IntegrityCheck {
         List<RepositoryException> problems = new ArrayList<>(catalog.list("").problems());
         // The order matters, because runs may be committed concurrently.
         List<RunSlot> slots = catalog.slots("");
-        Map<String, Long> packs = sizes(blobStore);
+        Map<String, Long> packs = packSizes(blobStore);
         Map<StoredVolume, RepositoryException> damaged = damagedVolumes("");
-        Parallel.map(blobStore.requests(), slots, slot -> problems(slot, packs, damaged))
+        Parallel.map(blobStore.concurrency(), slots, slot -> problems(slot, packs, damaged))
                 .forEach(problems::addAll);
         return problems;
     }
@@ -42,9 +42,9 @@ public final class IntegrityCheck {
     /** Returns the first lost or truncated pack of each run whose slot name has this prefix. */
     public Map<RunSlot, RepositoryException> lostPacks(String prefix) {
         List<RunSlot> slots = catalog.slots(prefix);
-        Map<String, Long> packs = slots.isEmpty() ? Map.of() : sizes(blobStore);
+        Map<String, Long> packs = slots.isEmpty() ? Map.of() : packSizes(blobStore);
         Map<StoredVolume, RepositoryException> damaged = damagedVolumes(prefix);
-        return Parallel.map(blobStore.requests(), slots, slot -> Map.entry(slot, problems(slot, packs, damaged)))
+        return Parallel.map(blobStore.concurrency(), slots, slot -> Map.entry(slot, problems(slot, packs, damaged)))
                 .stream()
                 .filter(each -> !each.getValue().isEmpty())
                 .collect(Collectors.toMap(
@@ -74,7 +74,7 @@ public final class IntegrityCheck {
         return problems;
     }
 
-    public static Map<String, Long> sizes(BlobStore blobStore) {
+    public static Map<String, Long> packSizes(BlobStore blobStore) {
         return blobStore.list(PackId.FOLDER).stream().collect(Collectors.toMap(BlobInfo::name, BlobInfo::size));
     }
 
@@ -82,11 +82,13 @@ public final class IntegrityCheck {
             RunId run, PackId id, PackUsage pack, Map<String, Long> packs, List<RepositoryException> problems) {
         String file = id.file();
         Long size = packs.get(file);
-        if (size == null || size != pack.stored()) {
+        if (size == null || size != pack.storedBytes()) {
             problems.add(new RepositoryException(
                     size == null ? Reason.Missing : Reason.Damaged,
                     blobStore + "/" + file
-                            + (size == null ? " is missing" : " has " + size + " bytes instead of " + pack.stored())
+                            + (size == null
+                                    ? " is missing"
+                                    : " has " + size + " bytes instead of " + pack.storedBytes())
                             + ", and run " + run + " needs it; recover it from a replica, or take a new backup"));
         }
     }

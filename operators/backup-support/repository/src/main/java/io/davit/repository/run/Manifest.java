@@ -21,10 +21,10 @@ import tools.jackson.databind.node.ObjectNode;
  * The commit record of a run. A run exists if and only if its manifest does.
  *
  * @param run the run without its verification, which is recorded later
- * @param list the root of the entry index
+ * @param indexRoot the root of the entry index
  * @param packs all packs that the run references
  */
-public record Manifest(Run run, IndexWriter.Root list, Map<PackId, PackUsage> packs) {
+public record Manifest(Run run, IndexWriter.Root indexRoot, Map<PackId, PackUsage> packs) {
 
     ObjectNode toJson() {
         ObjectNode json = Json.object()
@@ -32,24 +32,24 @@ public record Manifest(Run run, IndexWriter.Root list, Map<PackId, PackUsage> pa
                 .put("name", run.id().name())
                 .put("started", run.started().toString())
                 .put("completed", run.completed().toString())
-                .put("entries", run.entries())
+                .put("entries", run.entryCount())
                 .put("bytes", run.bytes())
                 .put("storedBytes", run.storedBytes())
-                .put("list", new ListWriter().location(list.page()).drain())
-                .put("height", list.height());
+                .put("list", new ListWriter().writeLocation(indexRoot.page()).drain())
+                .put("height", indexRoot.height());
         json.set("facts", run.metadata());
         Map<String, Map<Integer, PackUsage>> byWriter = new TreeMap<>();
         packs.forEach(
-                (id, pack) -> byWriter.computeIfAbsent(HexFormat.of().toHexDigits(id.writer()), _ -> new TreeMap<>())
+                (id, pack) -> byWriter.computeIfAbsent(HexFormat.of().toHexDigits(id.writerId()), _ -> new TreeMap<>())
                         .put(id.number(), pack));
         ObjectNode written = json.putObject("packs");
         byWriter.forEach((writer, numbers) -> {
             ArrayNode list = written.putArray(writer);
             numbers.forEach((number, pack) -> list.addArray()
                     .add(number)
-                    .add(pack.stored())
+                    .add(pack.storedBytes())
                     .add(pack.uncompressedSize())
-                    .add(pack.used()));
+                    .add(pack.usedBytes()));
         });
         return json;
     }
@@ -80,7 +80,7 @@ public record Manifest(Run run, IndexWriter.Root list, Map<PackId, PackUsage> pa
         return new Manifest(
                 run,
                 new IndexWriter.Root(
-                        new ListReader(page).location(), json.path("height").asInt()),
+                        new ListReader(page).readLocation(), json.path("height").asInt()),
                 packs);
     }
 }

@@ -9,7 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * A committed backup run.
  *
- * @param entries the number of entries
+ * @param entryCount the number of entries
  * @param bytes the total size of their content
  * @param storedBytes the number of bytes that the run added to the repository
  * @param metadata additional metadata from the writer
@@ -19,33 +19,33 @@ public record Run(
         RunId id,
         Instant started,
         Instant completed,
-        long entries,
+        long entryCount,
         long bytes,
         long storedBytes,
         ObjectNode metadata,
         Optional<Verification> verification) {
 
     /** The metadata key that lists what the writer could not read. */
-    public static final String MISSING = "missing";
+    public static final String MISSING_KEY = "missing";
 
     /** The metadata key that identifies the cluster. */
-    static final String CLUSTER = "clusterUid";
+    static final String CLUSTER_KEY = "clusterUid";
 
-    static final String CLUSTER_REVISION = "clusterRevision";
+    static final String CLUSTER_REVISION_KEY = "clusterRevision";
 
     /** Returns whether the run lacks part of its intended content. */
     public boolean isPartial() {
-        return !metadata.path(MISSING).isEmpty();
+        return !metadata.path(MISSING_KEY).isEmpty();
     }
 
     /** Returns the cluster that wrote the run; empty if the writer did not record it. */
     public Optional<String> cluster() {
-        return metadata.path(CLUSTER).stringValueOpt();
+        return metadata.path(CLUSTER_KEY).stringValueOpt();
     }
 
     /** Returns the cluster's resource version when the run started, or 0 if it was not recorded. */
     public long clusterRevision() {
-        return metadata.path(CLUSTER_REVISION).asLong(0);
+        return metadata.path(CLUSTER_REVISION_KEY).asLong(0);
     }
 
     /** Returns the volumes whose files are in restic repositories. */

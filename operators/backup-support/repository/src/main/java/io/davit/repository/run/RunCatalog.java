@@ -27,7 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class RunCatalog {
 
     /** Orders verifications by time. On a tie, the failed one wins. */
-    private static final Comparator<Verification> LATEST =
+    private static final Comparator<Verification> BY_TIME =
             Comparator.comparing(Verification::time).thenComparing(Verification::passed, Comparator.reverseOrder());
 
     private static final Comparator<Run> NEWEST_FIRST = Comparator.comparing(Run::started)
@@ -43,14 +43,14 @@ public final class RunCatalog {
     private final Map<String, Verification> verifications = new ConcurrentHashMap<>();
 
     /**
-     * @param doubtful runs whose verification record is corrupt, reported as unverified
+     * @param runsWithCorruptVerification runs whose verification record is corrupt, reported as unverified
      * @param problems the errors of corrupt runs, which are not listed
      */
-    public record Listing(List<Run> runs, List<Run> doubtful, List<RepositoryException> problems) {
+    public record Listing(List<Run> runs, List<Run> runsWithCorruptVerification, List<RepositoryException> problems) {
 
         /** Returns both the intact and the doubtful runs, newest first. */
         public List<Run> readable() {
-            return Stream.concat(runs.stream(), doubtful.stream())
+            return Stream.concat(runs.stream(), runsWithCorruptVerification.stream())
                     .sorted(NEWEST_FIRST)
                     .toList();
         }
@@ -65,11 +65,11 @@ public final class RunCatalog {
      * @param prefix the prefix of the slot names
      */
     public List<RunSlot> slots(String prefix) {
-        return complete(blobStore.list(RunSlot.MANIFESTS + prefix));
+        return committedSlots(blobStore.list(RunSlot.MANIFESTS + prefix));
     }
 
     /** Returns the slots that hold a committed run. */
-    public static List<RunSlot> complete(List<BlobInfo> manifests) {
+    public static List<RunSlot> committedSlots(List<BlobInfo> manifests) {
         return manifests.stream()
                 .filter(file -> file.size() != RunSlot.ABANDONED.length)
                 .map(file -> RunSlot.of(file.name()))
@@ -77,18 +77,18 @@ public final class RunCatalog {
     }
 
     public Manifest manifest(RunSlot slot) {
-        return Manifest.of(documents.read(slot.manifest()));
+        return Manifest.of(documents.read(slot.manifestFile()));
     }
 
     /** Lists the runs, newest first. */
     public Listing list(String prefix) {
-        Map<RunSlot, List<String>> verified = verify(prefix);
+        Map<RunSlot, List<String>> verified = listVerificationFiles(prefix);
         List<RunSlot> slots = slots(prefix);
         evictAllExcept(slots, verified, prefix);
         List<Run> doubtful = Collections.synchronizedList(new ArrayList<>());
         List<RepositoryException> problems = Collections.synchronizedList(new ArrayList<>());
         List<Run> runs = Parallel.map(
-                        blobStore.requests(),
+                        blobStore.concurrency(),
                         slots,
                         slot -> run(slot, verified.getOrDefault(slot, List.of()), doubtful, problems))
                 .stream()
@@ -104,10 +104,11 @@ public final class RunCatalog {
         Optional<Run> readable = Optional.empty();
         try {
             Run run = run(slot);
-            readable = Optional.of(with(Optional.empty(), run));
+            readable = Optional.of(withVerification(Optional.empty(), run));
             return verified.isEmpty()
                     ? readable
-                    : latest(slot, verified).map(verification -> with(Optional.of(verification), run));
+                    : latestVerification(slot, verified)
+                            .map(verification -> withVerification(Optional.of(verification), run));
         } catch (RepositoryException e) {
             switch (e.reason()) {
                 case Missing -> {}
@@ -122,26 +123,26 @@ public final class RunCatalog {
     }
 
     private Run run(RunSlot slot) {
-        return cached(runs, slot.manifest(), _ -> manifest(slot).run());
+        return getOrLoad(runs, slot.manifestFile(), _ -> manifest(slot).run());
     }
 
     /** Returns the first corrupt or lost file that hides a run that may have started after this time. */
-    public Optional<RepositoryException> damageAfter(String prefix, Instant time) {
-        Map<RunSlot, List<String>> verified = verify(prefix);
+    public Optional<RepositoryException> findCorruptionAfter(String prefix, Instant time) {
+        Map<RunSlot, List<String>> verified = listVerificationFiles(prefix);
         Set<RunSlot> slots = new HashSet<>(slots(prefix));
         slots.addAll(verified.keySet());
         return slots.stream()
-                .flatMap(slot -> damageAfter(slot, verified.getOrDefault(slot, List.of()), time).stream())
+                .flatMap(slot -> findCorruptionAfter(slot, verified.getOrDefault(slot, List.of()), time).stream())
                 .findFirst();
     }
 
-    private Optional<RepositoryException> damageAfter(RunSlot slot, List<String> verified, Instant time) {
+    private Optional<RepositoryException> findCorruptionAfter(RunSlot slot, List<String> verified, Instant time) {
         boolean readable = false;
         try {
             boolean newer = run(slot).started().isAfter(time);
             readable = true;
             if (newer) {
-                latest(slot, verified);
+                latestVerification(slot, verified);
             }
             return Optional.empty();
         } catch (RepositoryException e) {
@@ -151,22 +152,22 @@ public final class RunCatalog {
             // A lost manifest is detectable only by the verification records that it leaves behind.
             boolean isRelevant = readable
                     ? e.reason() == Reason.Damaged
-                    : started(verified).map(time::isBefore).orElse(e.reason() == Reason.Damaged);
+                    : latestPossibleStart(verified).map(time::isBefore).orElse(e.reason() == Reason.Damaged);
             return isRelevant ? Optional.of(e) : Optional.empty();
         }
     }
 
     /** Returns whether an orphaned verification record is the only evidence that the newest run of a series is lost. */
-    public boolean isOfLostRun(String verification) {
-        return started(List.of(verification))
-                .flatMap(lost -> list(RunSlot.of(verification).series()).readable().stream()
+    public boolean indicatesLostRun(String verification) {
+        return latestPossibleStart(List.of(verification))
+                .flatMap(lost -> list(RunSlot.of(verification).seriesPrefix()).readable().stream()
                         .findFirst()
                         .filter(newest -> newest.started().isBefore(lost)))
                 .isPresent();
     }
 
     /** Returns the latest time at which a run can have started, according to its verification records. */
-    private Optional<Instant> started(List<String> verified) {
+    private Optional<Instant> latestPossibleStart(List<String> verified) {
         for (String file : verified) {
             try {
                 ObjectNode json = documents.read(file);
@@ -181,50 +182,52 @@ public final class RunCatalog {
         return Optional.empty();
     }
 
-    private Map<RunSlot, List<String>> verify(String prefix) {
+    private Map<RunSlot, List<String>> listVerificationFiles(String prefix) {
         return blobStore.list(RunSlot.VERIFICATIONS + prefix).stream()
                 .map(BlobInfo::name)
                 .collect(Collectors.groupingBy(RunSlot::of));
     }
 
-    private Optional<Verification> latest(RunSlot slot, List<String> files) {
+    private Optional<Verification> latestVerification(RunSlot slot, List<String> files) {
         try {
-            return latest(files);
+            return latestVerification(files);
         } catch (RepositoryException perhapsReplaced) {
-            return latest(verifications(slot));
+            return latestVerification(verifications(slot));
         }
     }
 
-    private Optional<Verification> latest(List<String> files) {
+    private Optional<Verification> latestVerification(List<String> files) {
         return files.stream()
-                .map(file -> cached(verifications, file, this::verification))
-                .max(LATEST);
+                .map(file -> getOrLoad(verifications, file, this::verification))
+                .max(BY_TIME);
     }
 
     private List<String> verifications(RunSlot slot) {
-        return blobStore.list(slot.verifications()).stream().map(BlobInfo::name).toList();
+        return blobStore.list(slot.verificationPrefix()).stream()
+                .map(BlobInfo::name)
+                .toList();
     }
 
     /**
      * Records a verification result, and deletes the previous ones, even those with a later timestamp from a wrong
      * clock.
      */
-    public void add(RunSlot slot, Verification verification) {
+    public void recordVerification(RunSlot slot, Verification verification) {
         List<String> before = verifications(slot);
         ObjectNode json = Json.object()
                 .put(STARTED, run(slot).started().toString())
                 .put("time", verification.time().toString())
                 .put("passed", verification.passed())
-                .put("compared", verification.compared())
+                .put("compared", verification.comparedCount())
                 .put("message", verification.message())
-                .put("unrestorable", verification.unrestorable());
+                .put("unrestorable", verification.unrestorableCount());
         ObjectNode causes = json.putObject("unrestorableObjects");
         verification.unrestorableObjects().forEach(each -> causes.put(each.object(), each.cause()));
         // Store two copies: if its only result were lost, the run would appear unverified and a restore would use an
         // older one.
         for (int copy = 0; copy < 2; copy++) {
             documents.create(
-                    slot.verifications()
+                    slot.verificationPrefix()
                             + Long.toHexString(ThreadLocalRandom.current().nextLong()),
                     json);
         }
@@ -245,7 +248,7 @@ public final class RunCatalog {
                         .toList());
     }
 
-    private static <T> T cached(Map<String, T> cache, String file, Function<String, T> read) {
+    private static <T> T getOrLoad(Map<String, T> cache, String file, Function<String, T> read) {
         T existing = cache.get(file);
         if (existing != null) {
             return existing;
@@ -257,7 +260,7 @@ public final class RunCatalog {
 
     private void evictAllExcept(List<RunSlot> slots, Map<RunSlot, List<String>> verified, String prefix) {
         Set<String> existing = new HashSet<>();
-        slots.forEach(slot -> existing.add(slot.manifest()));
+        slots.forEach(slot -> existing.add(slot.manifestFile()));
         verified.values().forEach(existing::addAll);
         runs.keySet().removeIf(file -> file.startsWith(RunSlot.MANIFESTS + prefix) && !existing.contains(file));
         verifications
@@ -265,12 +268,12 @@ public final class RunCatalog {
                 .removeIf(file -> file.startsWith(RunSlot.VERIFICATIONS + prefix) && !existing.contains(file));
     }
 
-    private static Run with(Optional<Verification> verification, Run run) {
+    private static Run withVerification(Optional<Verification> verification, Run run) {
         return new Run(
                 run.id(),
                 run.started(),
                 run.completed(),
-                run.entries(),
+                run.entryCount(),
                 run.bytes(),
                 run.storedBytes(),
                 run.metadata().deepCopy(),

@@ -11,24 +11,24 @@ import java.util.HexFormat;
 public record RunSlot(String name) {
 
     public static final String MANIFESTS = "runs/";
-    public static final String MARKS = "writers/";
+    public static final String MARKERS = "writers/";
     public static final String VERIFICATIONS = "verifications/";
 
     /** The manifest content of an abandoned run. It is shorter than any real manifest. */
     public static final byte[] ABANDONED = "given up\n".getBytes(StandardCharsets.US_ASCII);
 
-    private static final char MORE = '.';
+    private static final char SUFFIX_SEPARATOR = '.';
 
     /**
      * @param file any file of the slot
      */
     public static RunSlot of(String file) {
         String name = file.substring(file.indexOf('/') + 1);
-        int more = name.indexOf(MORE);
+        int more = name.indexOf(SUFFIX_SEPARATOR);
         return new RunSlot(more < 0 ? name : name.substring(0, more));
     }
 
-    public String manifest() {
+    public String manifestFile() {
         return MANIFESTS + name;
     }
 
@@ -36,25 +36,25 @@ public record RunSlot(String name) {
      * Returns the name of the writer's marker, which exists from before the writer reads the repository until its run
      * is committed or abandoned.
      */
-    public String mark() {
-        return MARKS + name;
+    public String markerFile() {
+        return MARKERS + name;
     }
 
     String heartbeatFile(long number) {
-        return mark() + MORE + HexFormat.of().toHexDigits(number);
+        return markerFile() + SUFFIX_SEPARATOR + HexFormat.of().toHexDigits(number);
     }
 
-    public String verifications() {
-        return VERIFICATIONS + name + MORE;
+    public String verificationPrefix() {
+        return VERIFICATIONS + name + SUFFIX_SEPARATOR;
     }
 
     /** Returns the name prefix that all slots of its series share. */
-    public String series() {
+    public String seriesPrefix() {
         return name.substring(0, name.indexOf('-', name.indexOf('-') + 1) + 1);
     }
 
     /** Returns the writer's ID, which prefixes the names of its packs. */
-    public long writer() {
+    public long writerId() {
         return HexFormat.fromHexDigitsToLong(name, name.lastIndexOf('-') + 1, name.length());
     }
 }

@@ -16,17 +16,17 @@ public final class RunSlotNames {
     }
 
     /** Returns the slot prefix of all series with the same owner, which is the namespace before the slash. */
-    public String ofOwner(String series) {
+    public String ownerPrefix(String series) {
         int slash = series.indexOf('/');
         return derivedKeys.pseudonym("owner " + (slash < 0 ? series : series.substring(0, slash)), SHORT_LENGTH) + "-";
     }
 
-    public String ofSeries(String series) {
-        return ofOwner(series) + derivedKeys.pseudonym("series " + series, SHORT_LENGTH) + "-";
+    public String seriesPrefix(String series) {
+        return ownerPrefix(series) + derivedKeys.pseudonym("series " + series, SHORT_LENGTH) + "-";
     }
 
     public String of(RunId run) {
-        return ofSeries(run.series()) + derivedKeys.pseudonym("run " + run, LONG_LENGTH) + "-";
+        return seriesPrefix(run.series()) + derivedKeys.pseudonym("run " + run, LONG_LENGTH) + "-";
     }
 
     public RunSlot of(RunId run, long writer) {

@@ -39,16 +39,16 @@ public final class RunVolumes implements VolumeWriter.Listener {
     }
 
     VolumeWriter begin(String volume, RunId id, Optional<Origin> origin, Instant started) {
-        String folder =
-                repositories.folder(slot.series(), origin.map(Origin::cluster).orElse(""), volume);
-        Optional<VolumeWriter.Parent> parent = catalog.list(slot.series()).readable().stream()
+        String folder = repositories.folder(
+                slot.seriesPrefix(), origin.map(Origin::cluster).orElse(""), volume);
+        Optional<VolumeWriter.Parent> parent = catalog.list(slot.seriesPrefix()).readable().stream()
                 .flatMap(run -> run.volumes().stream()
                         .filter(each -> each.repository().equals(folder))
                         .map(each -> new VolumeWriter.Parent(each, run.started())))
                 .findFirst();
         VolumeWriter writer = repositories.write(
                 folder,
-                new VolumeWriter.Target(volume, id.toString(), slot.writer(), started, this),
+                new VolumeWriter.Target(volume, id.toString(), slot.writerId(), started, this),
                 parent,
                 isMarkedForDeletion.get());
         writers.add(writer);

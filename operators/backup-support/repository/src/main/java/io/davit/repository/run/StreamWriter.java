@@ -24,23 +24,23 @@ import org.jspecify.annotations.Nullable;
 final class StreamWriter implements Chunker.ChunkConsumer {
 
     /** Limits the chunks in progress. Each takes up to three times its size. */
-    private static final int MAX_BYTES = HeapBudget.items(12, 3, 16 << 20);
+    private static final int MAX_BYTES = HeapBudget.capacity(12, 3, 16 << 20);
 
     private static final int[] NO_CUTS = {};
 
     private final PackWriter packWriter;
     private final AtomicLong remainingSplits;
     private final ChunkListWriter list;
-    private final MessageDigest digest = ContentHash.digest();
+    private final MessageDigest digest = ContentHash.newDigest();
     private final Deque<Task> tasks = new ArrayDeque<>();
     private CompletableFuture<Void> digested = CompletableFuture.completedFuture(null);
     private int bytesInProgress;
     private long size;
-    private @Nullable Single single;
+    private @Nullable SingleChunk singleChunk;
 
     private record Task(int size, CompletableFuture<PreparedChunk> prepared, CompletableFuture<Void> digested) {}
 
-    private record Single(ContentHash hash, PendingChunk chunk) {}
+    private record SingleChunk(ContentHash hash, PendingChunk chunk) {}
 
     /**
      * @param remainingSplits how many more files of tar archives the run may add to the {@link ChunkIndex}
@@ -52,10 +52,10 @@ final class StreamWriter implements Chunker.ChunkConsumer {
     }
 
     @Override
-    public void next(byte[] chunk, boolean only) {
+    public void accept(byte[] chunk, boolean only) {
         if (only) {
             ContentHash hash = ContentHash.of(chunk, chunk.length);
-            single = new Single(hash, packWriter.store(hash, chunk));
+            singleChunk = new SingleChunk(hash, packWriter.store(hash, chunk));
         } else {
             start(chunk);
         }
@@ -66,8 +66,8 @@ final class StreamWriter implements Chunker.ChunkConsumer {
     }
 
     IndexEntry finish(String path) {
-        if (single != null) {
-            return new IndexEntry(path, size, single.hash(), 0, single.chunk());
+        if (singleChunk != null) {
+            return new IndexEntry(path, size, singleChunk.hash(), 0, singleChunk.chunk());
         }
         while (!tasks.isEmpty()) {
             storeOldest();
@@ -76,7 +76,7 @@ final class StreamWriter implements Chunker.ChunkConsumer {
     }
 
     private void start(byte[] chunk) {
-        int[] cuts = remainingSplits.get() > 0 ? TarMembers.starts(chunk, size) : NO_CUTS;
+        int[] cuts = remainingSplits.get() > 0 ? TarMembers.startOffsets(chunk, size) : NO_CUTS;
         remainingSplits.addAndGet(-cuts.length);
         digested = digested.thenRunAsync(
                 () -> ContentHash.update(digest, chunk, 0, chunk.length), Thread::startVirtualThread);

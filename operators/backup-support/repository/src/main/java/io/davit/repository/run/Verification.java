@@ -7,17 +7,17 @@ import java.util.List;
  * The result of a test restore of a run.
  *
  * @param passed whether the run is intact and can be restored, except for the unrestorable objects
- * @param compared the number of objects and streams that were compared
+ * @param comparedCount the number of objects and streams that were compared
  * @param message the differences, or a summary of what was compared
- * @param unrestorable the number of objects that could not be recreated
+ * @param unrestorableCount the number of objects that could not be recreated
  * @param unrestorableObjects the first few of them
  */
 public record Verification(
         Instant time,
         boolean passed,
-        long compared,
+        long comparedCount,
         String message,
-        long unrestorable,
+        long unrestorableCount,
         List<Unrestorable> unrestorableObjects) {
 
     /** Creates a result without unrestorable objects. */

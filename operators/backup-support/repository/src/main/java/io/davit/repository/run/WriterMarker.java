@@ -20,7 +20,7 @@ public final class WriterMarker {
     private final RunSlot slot;
     private final InstantSource clock;
     private Instant lastHeartbeat;
-    private long signs;
+    private long heartbeatCount;
 
     private WriterMarker(BlobStore blobStore, RunSlot slot, InstantSource clock) {
         this.blobStore = blobStore;
@@ -30,15 +30,15 @@ public final class WriterMarker {
     }
 
     /** @param cluster a pseudonym of the writer's cluster; empty if it has none */
-    public static WriterMarker leave(BlobStore blobStore, RunSlot slot, String cluster, InstantSource clock) {
-        blobStore.create(slot.mark(), (cluster + "\n").getBytes(StandardCharsets.US_ASCII));
+    public static WriterMarker create(BlobStore blobStore, RunSlot slot, String cluster, InstantSource clock) {
+        blobStore.create(slot.markerFile(), (cluster + "\n").getBytes(StandardCharsets.US_ASCII));
         return new WriterMarker(blobStore, slot, clock);
     }
 
     /** Returns whether the slot's mark exists and records a cluster other than the given one. */
     public static boolean belongsToOtherCluster(BlobStore blobStore, RunSlot slot, String cluster) {
         try {
-            String writer = new String(blobStore.read(slot.mark()), StandardCharsets.US_ASCII).strip();
+            String writer = new String(blobStore.read(slot.markerFile()), StandardCharsets.US_ASCII).strip();
             return !cluster.isEmpty() && !writer.isEmpty() && !writer.equals(cluster);
         } catch (RepositoryException e) {
             if (e.reason() != RepositoryException.Reason.Missing) {
@@ -53,14 +53,14 @@ public final class WriterMarker {
         Instant now = clock.instant();
         if (now.isBefore(lastHeartbeat) || !now.isBefore(lastHeartbeat.plus(HEARTBEAT_INTERVAL))) {
             lastHeartbeat = now;
-            signs++;
-            blobStore.create(slot.heartbeatFile(signs), EMPTY_CONTENT);
+            heartbeatCount++;
+            blobStore.create(slot.heartbeatFile(heartbeatCount), EMPTY_CONTENT);
         }
     }
 
     /** Removes the marker once the run is committed or abandoned. */
     public static void remove(BlobStore blobStore, RunSlot slot) {
-        for (BlobInfo file : blobStore.list(slot.mark()).reversed()) {
+        for (BlobInfo file : blobStore.list(slot.markerFile()).reversed()) {
             blobStore.deleteIfAllowed(file.name());
         }
     }

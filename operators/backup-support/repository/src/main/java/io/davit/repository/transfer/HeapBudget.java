@@ -11,7 +11,7 @@ public final class HeapBudget {
      * @param divisor 8 for an eighth of the heap
      * @param itemBytes the size of one item
      */
-    public static int items(int divisor, int itemBytes, int max) {
+    public static int capacity(int divisor, int itemBytes, int max) {
         return Math.clamp(Runtime.getRuntime().maxMemory() / divisor / itemBytes, 1, max);
     }
 }

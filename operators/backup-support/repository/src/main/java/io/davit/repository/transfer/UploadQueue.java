@@ -9,39 +9,39 @@ import org.jspecify.annotations.Nullable;
 /** Uploads files in the background while the next one is prepared. The first failure aborts all uploads. */
 public final class UploadQueue implements AutoCloseable {
 
-    private static final int MAX_CONCURRENCY = Math.max(2, HeapBudget.items(8, 12 << 20, 4));
+    private static final int MAX_CONCURRENCY = Math.max(2, HeapBudget.capacity(8, 12 << 20, 4));
 
     private final int concurrency;
-    private final Semaphore free;
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final Semaphore permits;
+    private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
     private volatile @Nullable Throwable failure;
 
     public UploadQueue(int concurrency) {
         this.concurrency = Math.min(concurrency, MAX_CONCURRENCY);
-        this.free = new Semaphore(this.concurrency);
+        this.permits = new Semaphore(this.concurrency);
     }
 
     public void start(Runnable upload) {
         if (concurrency <= 1) {
             run(upload);
         } else {
-            free.acquireUninterruptibly();
-            threads.execute(() -> {
+            permits.acquireUninterruptibly();
+            executor.execute(() -> {
                 try {
                     run(upload);
                 } finally {
-                    free.release();
+                    permits.release();
                 }
             });
         }
-        throwFailure();
+        throwIfFailed();
     }
 
     /** Waits for all uploads to complete. */
     public void finish() {
-        free.acquireUninterruptibly(concurrency);
-        free.release(concurrency);
-        throwFailure();
+        permits.acquireUninterruptibly(concurrency);
+        permits.release(concurrency);
+        throwIfFailed();
     }
 
     private void run(Runnable upload) {
@@ -54,7 +54,7 @@ public final class UploadQueue implements AutoCloseable {
         }
     }
 
-    private void throwFailure() {
+    private void throwIfFailed() {
         switch (failure) {
             case RuntimeException e -> throw e;
             case Error e -> throw e;
@@ -64,9 +64,9 @@ public final class UploadQueue implements AutoCloseable {
 
     @Override
     public void close() {
-        threads.shutdown();
+        executor.shutdown();
         try {
-            threads.awaitTermination(1, TimeUnit.HOURS);
+            executor.awaitTermination(1, TimeUnit.HOURS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

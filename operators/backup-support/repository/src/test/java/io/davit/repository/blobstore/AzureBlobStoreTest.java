@@ -39,7 +39,7 @@ class AzureBlobStoreTest extends ObjectStoreContract {
         server.close();
     }
 
-    private static BlobStore with(AzureCredentials credentials) {
+    private static BlobStore storeWith(AzureCredentials credentials) {
         return new AzureBlobStore(server.container("clusters/" + UUID.randomUUID(), credentials));
     }
 
@@ -61,12 +61,12 @@ class AzureBlobStoreTest extends ObjectStoreContract {
 
     @Override
     BlobStore newBlobStore() {
-        return with(KEY);
+        return storeWith(KEY);
     }
 
     @Override
     BlobStore withWrongCredentials() {
-        return with(new AccountKey("d3Jvbmc="));
+        return storeWith(new AccountKey("d3Jvbmc="));
     }
 
     @Override
@@ -75,22 +75,22 @@ class AzureBlobStoreTest extends ObjectStoreContract {
     }
 
     @Override
-    BlobStore at(URI endpoint) {
+    BlobStore withEndpoint(URI endpoint) {
         return container(Azurite.CONTAINER, endpoint, Optional.empty());
     }
 
     @Test
     void verifiesTheServersCertificate() {
-        assertFails(Reason.Unavailable, () -> at(server.endpoint()).list(""))
+        assertFails(Reason.Unavailable, () -> withEndpoint(server.endpoint()).list(""))
                 .hasMessageContainingAll("certification path", "the CA bundle");
     }
 
     @Test
     void acceptsASasToken() {
-        assertUsable(with(new SasToken("?" + server.sasToken("rwdl"))));
+        assertUsable(storeWith(new SasToken("?" + server.sasToken("rwdl"))));
 
         String readOnly = server.sasToken("rl");
-        assertFails(Reason.Denied, () -> with(new SasToken(readOnly)).create("runs/a", new byte[1]))
+        assertFails(Reason.Denied, () -> storeWith(new SasToken(readOnly)).create("runs/a", new byte[1]))
                 .hasMessageContaining("403 AuthorizationPermissionMismatch")
                 .hasMessageNotContaining("sig=")
                 .hasNoCause();
@@ -98,9 +98,9 @@ class AzureBlobStoreTest extends ObjectStoreContract {
 
     @Test
     void acceptsAClientSecret() throws IOException {
-        assertUsable(with(new ClientSecret(principal(), Azurite.CLIENT_SECRET)));
+        assertUsable(storeWith(new ClientSecret(principal(), Azurite.CLIENT_SECRET)));
 
-        BlobStore wrong = with(new ClientSecret(principal(), "expired-secret"));
+        BlobStore wrong = storeWith(new ClientSecret(principal(), "expired-secret"));
         assertFails(Reason.Denied, () -> wrong.list(""))
                 .hasMessageContaining("AADSTS7000215")
                 .hasMessageNotContaining("expired-secret");
@@ -108,16 +108,16 @@ class AzureBlobStoreTest extends ObjectStoreContract {
 
     @Test
     void exchangesTheServiceAccountToken() throws IOException {
-        assertUsable(with(AzureCredentials.of(server.workloadIdentity(Azurite.SERVICE_ACCOUNT_TOKEN))
+        assertUsable(storeWith(AzureCredentials.of(server.workloadIdentity(Azurite.SERVICE_ACCOUNT_TOKEN))
                 .orElseThrow()));
 
-        BlobStore wrong = with(
+        BlobStore wrong = storeWith(
                 AzureCredentials.of(server.workloadIdentity("another-token")).orElseThrow());
         assertFails(Reason.Denied, () -> wrong.create("runs/a", new byte[1]))
                 .hasMessageContaining("AADSTS7000215")
                 .hasMessageNotContaining("another-token");
 
-        BlobStore unmounted = with(new WorkloadIdentity(principal(), directory.resolve("absent")));
+        BlobStore unmounted = storeWith(new WorkloadIdentity(principal(), directory.resolve("absent")));
         assertFails(Reason.Denied, () -> unmounted.list(""))
                 .hasMessageContaining("cannot read " + directory.resolve("absent"));
     }

@@ -136,7 +136,7 @@ abstract class BlobStoreContract {
                 writer.commit(Json.object());
             }
         }
-        repository.add(tuesday, new Verification(now[0], true, 2, "equal"));
+        repository.recordVerification(tuesday, new Verification(now[0], true, 2, "equal"));
         repository.delete(monday);
         repository.collectGarbage();
         now[0] = now[0].plus(Duration.ofDays(1));

@@ -28,7 +28,7 @@ class FileBlobStoreTest extends BlobStoreContract {
     }
 
     @Test
-    void onlyTheOwnerMayReadIt() throws IOException {
+    void filesAreReadableOnlyByTheOwner() throws IOException {
         newBlobStore().create("runs/a", "one".getBytes(UTF_8));
         try (Stream<Path> files = Files.walk(directory.resolve("backups"))) {
             for (Path file : files.toList()) {

@@ -46,12 +46,12 @@ class GcsBlobStoreTest extends ObjectStoreContract {
         server.close();
     }
 
-    private BlobStore with(GcsCredentials credentials) {
+    private BlobStore storeWith(GcsCredentials credentials) {
         return new GcsBlobStore(server.bucket("/clusters//west", credentials));
     }
 
     private BlobStore withKey(JsonNode key) {
-        return with(new ServiceAccountKey(Json.text(key)));
+        return storeWith(new ServiceAccountKey(Json.text(key)));
     }
 
     private BlobStore bucket(String name, URI endpoint) {
@@ -80,7 +80,7 @@ class GcsBlobStoreTest extends ObjectStoreContract {
     }
 
     @Override
-    BlobStore at(URI endpoint) {
+    BlobStore withEndpoint(URI endpoint) {
         return bucket(FakeGcsServer.BUCKET, endpoint);
     }
 
@@ -91,7 +91,8 @@ class GcsBlobStoreTest extends ObjectStoreContract {
         assertThat(server.objects).containsOnlyKeys("clusters/west/runs/a");
 
         server.failures.addAll(List.of("503 backendError", "503 backendError"));
-        assertFails(Reason.Unavailable, () -> at(server.endpoint()).list("")).hasMessageContaining("503 backendError");
+        assertFails(Reason.Unavailable, () -> withEndpoint(server.endpoint()).list(""))
+                .hasMessageContaining("503 backendError");
     }
 
     @Test
@@ -112,10 +113,10 @@ class GcsBlobStoreTest extends ObjectStoreContract {
         Path file = server.workloadIdentity(directory, FakeGcsServer.SERVICE_ACCOUNT_TOKEN);
         GcsCredentials credentials = GcsCredentials.of(Map.of("GOOGLE_APPLICATION_CREDENTIALS", file.toString()));
         assertThat(credentials).isEqualTo(new CredentialFile(file));
-        assertThat(with(credentials).create("runs/a", new byte[1])).isTrue();
+        assertThat(storeWith(credentials).create("runs/a", new byte[1])).isTrue();
 
         server.workloadIdentity(directory, "another-token");
-        assertFails(Reason.Denied, () -> with(credentials).list(""))
+        assertFails(Reason.Denied, () -> storeWith(credentials).list(""))
                 .hasMessageContaining("invalid_grant")
                 .hasMessageNotContaining("another-token");
     }
@@ -175,7 +176,7 @@ class GcsBlobStoreTest extends ObjectStoreContract {
         String configuration =
                 Files.readString(server.workloadIdentity(directory, FakeGcsServer.SERVICE_ACCOUNT_TOKEN));
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> with(new ServiceAccountKey(configuration)))
+                .isThrownBy(() -> storeWith(new ServiceAccountKey(configuration)))
                 .withMessage("the service account key must have the type service_account");
     }
 

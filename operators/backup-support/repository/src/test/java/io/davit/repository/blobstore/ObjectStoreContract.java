@@ -23,7 +23,7 @@ abstract class ObjectStoreContract extends BlobStoreContract {
     abstract BlobStore withoutBucket();
 
     /** Returns a store that makes two attempts per request. */
-    abstract BlobStore at(URI endpoint);
+    abstract BlobStore withEndpoint(URI endpoint);
 
     static AbstractThrowableAssert<?, ? extends Throwable> assertFails(Reason reason, ThrowingCallable request) {
         return assertThatThrownBy(request)
@@ -59,7 +59,7 @@ abstract class ObjectStoreContract extends BlobStoreContract {
         try (Socket reserved = new Socket()) {
             reserved.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             assertAllRequestsFail(
-                    at(URI.create("http://127.0.0.1:" + reserved.getLocalPort() + "/davit")),
+                    withEndpoint(URI.create("http://127.0.0.1:" + reserved.getLocalPort() + "/davit")),
                     Reason.Unavailable,
                     "Connection refused");
         }

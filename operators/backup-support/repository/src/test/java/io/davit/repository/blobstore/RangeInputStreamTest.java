@@ -20,17 +20,17 @@ class RangeInputStreamTest {
     void resumesAfterAnIncompleteResponse(boolean withError) throws IOException {
         store.create("a", "0123456789".getBytes(UTF_8));
 
-        assertThat(incomplete(withError)).hasContent("234567");
+        assertThat(truncatedResponse(withError)).hasContent("234567");
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void reportsWhyItCannotResume(boolean withError) {
         ObjectStoreContract.assertFails(
-                Reason.Missing, () -> incomplete(withError).readAllBytes());
+                Reason.Missing, () -> truncatedResponse(withError).readAllBytes());
     }
 
-    private InputStream incomplete(boolean withError) throws IOException {
+    private InputStream truncatedResponse(boolean withError) throws IOException {
         InputStream rest = InputStream.nullInputStream();
         if (withError) {
             rest.close();

@@ -62,7 +62,7 @@ class S3BlobStoreTest extends ObjectStoreContract {
     }
 
     @Override
-    BlobStore at(URI endpoint) {
+    BlobStore withEndpoint(URI endpoint) {
         return new S3BlobStore(server.bucket().withEndpoint(endpoint), 2);
     }
 

@@ -77,7 +77,7 @@ class S3FailureTest {
     }
 
     @Test
-    void aRepositoryThatExistsUnderALeadingSlashStaysThere() {
+    void keepsUsingAnExistingRepositoryUnderALeadingSlash() {
         server.files.create("/west/keys/1", new byte[1]);
         try (S3BlobStore west = new S3BlobStore(server.bucket().withPrefix("/west"))) {
             assertThat(west.read("keys/1")).hasSize(1);

@@ -21,7 +21,7 @@ class ChunkerTest {
 
     private final Chunker chunker = new Chunker(new DerivedKeys(new byte[KeyEncryptionKey.LENGTH]));
 
-    private List<byte[]> cut(byte[] content) throws IOException {
+    private List<byte[]> split(byte[] content) throws IOException {
         List<byte[]> chunks = new ArrayList<>();
         chunker.split(new ByteArrayInputStream(content), (chunk, only) -> chunks.add(chunk));
         return chunks;
@@ -38,7 +38,7 @@ class ChunkerTest {
     void chunksConcatenateToTheInput(int size) throws IOException {
         byte[] content = random(size);
         ByteArrayOutputStream together = new ByteArrayOutputStream();
-        cut(content).forEach(together::writeBytes);
+        split(content).forEach(together::writeBytes);
         assertThat(together.toByteArray()).isEqualTo(content);
     }
 
@@ -48,7 +48,7 @@ class ChunkerTest {
         byte[] content = random(24 << 20);
         Arrays.fill(content, 12 << 20, 18 << 20, (byte) 0);
 
-        assertThat(cut(content))
+        assertThat(split(content))
                 .extracting(chunk -> chunk.length)
                 .containsExactly(
                         1190925, 264010, 1377005, 1192674, 1483321, 1253922, 1171290, 1283067, 1190323, 1644142,
@@ -57,7 +57,7 @@ class ChunkerTest {
 
     @Test
     void sizesAreNearTheAverage() throws IOException {
-        List<byte[]> chunks = cut(random(24 << 20));
+        List<byte[]> chunks = split(random(24 << 20));
         assertThat(chunks).hasSizeBetween(14, 36);
         assertThat(chunks.subList(0, chunks.size() - 1))
                 .allSatisfy(chunk -> assertThat(chunk.length).isBetween(Chunker.MIN_SIZE, Chunker.MAX_SIZE));
@@ -72,14 +72,14 @@ class ChunkerTest {
         System.arraycopy(before, at, after, at + 1, before.length - at);
 
         Set<ContentHash> known = new HashSet<>();
-        cut(before).forEach(chunk -> known.add(ContentHash.of(chunk, chunk.length)));
-        assertThat(cut(after))
+        split(before).forEach(chunk -> known.add(ContentHash.of(chunk, chunk.length)));
+        assertThat(split(after))
                 .filteredOn(chunk -> !known.contains(ContentHash.of(chunk, chunk.length)))
                 .hasSizeBetween(1, 3);
     }
 
     @Test
     void splitsUniformData() throws IOException {
-        assertThat(cut(new byte[9 << 20])).hasSizeBetween(3, 36);
+        assertThat(split(new byte[9 << 20])).hasSizeBetween(3, 36);
     }
 }

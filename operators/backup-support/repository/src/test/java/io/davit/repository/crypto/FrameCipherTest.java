@@ -18,15 +18,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class FrameCipherTest {
 
-    private static final int FRAME = 16 << 10;
-    private static final int SEALED_FRAME = FRAME + 28;
+    private static final int FRAME_SIZE = 16 << 10;
+    private static final int SEALED_FRAME_SIZE = FRAME_SIZE + 28;
     private static final int OFFSET = 77;
 
     private final SecretKey key = new DerivedKeys(new byte[KeyEncryptionKey.LENGTH]).keyOf("pack");
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, FRAME - 1, FRAME, FRAME + 1, 3 * FRAME})
-    void writesTheFramesThatReleasesRead(int size) throws GeneralSecurityException {
+    @ValueSource(ints = {0, 1, FRAME_SIZE - 1, FRAME_SIZE, FRAME_SIZE + 1, 3 * FRAME_SIZE})
+    void frameFormatIsBackwardCompatible(int size) throws GeneralSecurityException {
         byte[] content = new byte[size];
         new Random(size).nextBytes(content);
 
@@ -34,11 +34,11 @@ class FrameCipherTest {
 
         ByteArrayOutputStream opened = new ByteArrayOutputStream();
         Set<ByteBuffer> nonces = new HashSet<>();
-        for (int from = 0; from < sealed.length; from += SEALED_FRAME) {
-            byte[] frame = Arrays.copyOfRange(sealed, from, Math.min(sealed.length, from + SEALED_FRAME));
+        for (int from = 0; from < sealed.length; from += SEALED_FRAME_SIZE) {
+            byte[] frame = Arrays.copyOfRange(sealed, from, Math.min(sealed.length, from + SEALED_FRAME_SIZE));
             byte[] place = ByteBuffer.allocate(8)
                     .putInt(OFFSET)
-                    .putInt(from / SEALED_FRAME)
+                    .putInt(from / SEALED_FRAME_SIZE)
                     .array();
             opened.writeBytes(AesGcm.decrypt(key, 0, place, frame));
             assertThat(nonces.add(ByteBuffer.wrap(frame, 0, 12))).isTrue();
@@ -48,9 +48,9 @@ class FrameCipherTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 27, 28, SEALED_FRAME - 1, SEALED_FRAME + 5})
+    @ValueSource(ints = {1, 27, 28, SEALED_FRAME_SIZE - 1, SEALED_FRAME_SIZE + 5})
     void rejectsATruncatedFrame(int length) {
-        byte[] truncated = Arrays.copyOf(FrameCipher.seal(key, OFFSET, new byte[2 * FRAME]), length);
+        byte[] truncated = Arrays.copyOf(FrameCipher.seal(key, OFFSET, new byte[2 * FRAME_SIZE]), length);
 
         assertThatThrownBy(() -> FrameCipher.open(key, OFFSET, truncated)).isInstanceOf(GeneralSecurityException.class);
     }

@@ -40,55 +40,55 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("e2e")
 class CollectionOrderTest {
 
-    private static final int ORDERS = Integer.getInteger("davit.repository.orders", 75);
+    private static final int INTERLEAVINGS = Integer.getInteger("davit.repository.orders", 75);
     private static final KeyEncryptionKey KEY = KeyEncryptionKey.of(KeyEncryptionKey.random());
     private static final Instant START = Instant.parse("2026-12-21T01:00:00Z");
 
-    private final InMemoryBlobStore memory = new InMemoryBlobStore();
-    private final Set<RunId> complete = ConcurrentHashMap.newKeySet();
+    private final InMemoryBlobStore store = new InMemoryBlobStore();
+    private final Set<RunId> committed = ConcurrentHashMap.newKeySet();
     private final Set<RunId> deleted = ConcurrentHashMap.newKeySet();
     private volatile Instant now = START;
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4})
     void collectsGarbageWithoutDamagingCompleteRuns(int group) {
-        for (int order = 0; order < ORDERS; order++) {
+        for (int order = 0; order < INTERLEAVINGS; order++) {
             long seed = group * 1_000_000L + order;
             try {
-                play(new Random(seed));
+                runInterleaving(new Random(seed));
             } catch (AssertionError | RuntimeException e) {
                 throw new AssertionError("in the order " + seed + ": " + e.getMessage(), e);
             }
         }
     }
 
-    private void play(Random random) {
-        memory.files.clear();
-        complete.clear();
+    private void runInterleaving(Random random) {
+        store.files.clear();
+        committed.clear();
         deleted.clear();
         now = START;
-        write(memory, Duration.ZERO, 0, random);
+        write(store, Duration.ZERO, 0, random);
         List<StepwiseBlobStore> processes = new ArrayList<>();
         int writers = random.nextInt(1, 4);
         for (int i = 1; i <= writers; i++) {
             int number = i;
             Duration wrong = clockSkew(random);
             Random own = new Random(random.nextLong());
-            processes.add(new StepwiseBlobStore(memory, blobStore -> {
+            processes.add(new StepwiseBlobStore(store, blobStore -> {
                 write(blobStore, wrong, number, own);
                 write(blobStore, wrong, number + 10, own);
             }));
         }
         for (int i = 0; i < 2; i++) {
             Duration wrong = clockSkew(random);
-            processes.add(new StepwiseBlobStore(memory, blobStore -> {
+            processes.add(new StepwiseBlobStore(store, blobStore -> {
                 for (int times = 0; times < 4; times++) {
                     open(blobStore, wrong).collectGarbage();
                 }
             }));
         }
         Random own = new Random(random.nextLong());
-        processes.add(new StepwiseBlobStore(memory, blobStore -> delete(blobStore, own)));
+        processes.add(new StepwiseBlobStore(store, blobStore -> delete(blobStore, own)));
         run(processes, random);
         assertThatNothingIsLost();
         assertThatGarbageIsCollected();
@@ -135,7 +135,7 @@ class CollectionOrderTest {
             }
             writer.add("c", ("content of " + number).getBytes(UTF_8));
             writer.commit(Json.object());
-            complete.add(id);
+            committed.add(id);
         } catch (RepositoryException e) {
             assertThat(e.reason()).isIn(Reason.Exists, Reason.Abandoned);
         }
@@ -154,7 +154,7 @@ class CollectionOrderTest {
     }
 
     private void assertThatNothingIsLost() {
-        Repository repository = open(memory, Duration.ZERO);
+        Repository repository = open(store, Duration.ZERO);
         assertThat(repository.problems()).isEmpty();
         Set<RunId> ids = new HashSet<>();
         for (Run run : repository.runs()) {
@@ -163,7 +163,7 @@ class CollectionOrderTest {
                 assertThat(reader.entries().map(reader::read)).hasSizeBetween(2, 3);
             }
         }
-        complete.stream()
+        committed.stream()
                 .filter(id -> !deleted.contains(id))
                 .forEach(id -> assertThat(ids).contains(id));
     }
@@ -171,19 +171,19 @@ class CollectionOrderTest {
     /** Two days after the last writer ended, another two for clocks that were wrong, and one for writers that are given up. */
     private void assertThatGarbageIsCollected() {
         now = now.plus(Duration.ofHours(100));
-        Repository repository = open(memory, Duration.ZERO);
+        Repository repository = open(store, Duration.ZERO);
         for (int days = 0; days < 5; days++) {
             repository.collectGarbage();
             now = now.plus(Duration.ofDays(1));
         }
         assertThatNothingIsLost();
         Set<String> required = new HashSet<>();
-        EncryptedDocuments documents = new EncryptedDocuments(memory, new DerivedKeys(new KeyFiles(memory).open(KEY)));
-        RunCatalog catalog = new RunCatalog(memory, documents);
+        EncryptedDocuments documents = new EncryptedDocuments(store, new DerivedKeys(new KeyFiles(store).open(KEY)));
+        RunCatalog catalog = new RunCatalog(store, documents);
         catalog.slots("")
                 .forEach(slot -> catalog.manifest(slot).packs().keySet().forEach(pack -> required.add(pack.file())));
-        assertThat(memory.list(PackId.FOLDER)).extracting(BlobInfo::name).containsExactlyInAnyOrderElementsOf(required);
-        assertThat(memory.list(RunSlot.MARKS)).isEmpty();
-        assertThat(memory.list(UnreferencedPacks.FOLDER)).isEmpty();
+        assertThat(store.list(PackId.FOLDER)).extracting(BlobInfo::name).containsExactlyInAnyOrderElementsOf(required);
+        assertThat(store.list(RunSlot.MARKERS)).isEmpty();
+        assertThat(store.list(UnreferencedPacks.FOLDER)).isEmpty();
     }
 }

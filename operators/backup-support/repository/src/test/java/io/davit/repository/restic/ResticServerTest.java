@@ -49,7 +49,7 @@ class ResticServerTest {
             assertThat(status(backup, "POST", "config")).isEqualTo(403);
             assertThat(status(backup, "POST", pack("new"))).isEqualTo(403);
 
-            assertThatThrownBy(backup::throwFailure).hasMessageContaining("does not match its hash");
+            assertThatThrownBy(backup::throwIfFailed).hasMessageContaining("does not match its hash");
             assertThat(Map.copyOf(location.store.files)).isEqualTo(before);
             assertThat(backup.environment()).doesNotContainValue(location.repository.resticPassword());
         }
@@ -61,11 +61,11 @@ class ResticServerTest {
                 ResticSession session = server.open(volume.view())) {
             location.failure = new RepositoryException(Reason.Unavailable, "restarting");
             assertThat(status(session, "GET", pack("file"))).isEqualTo(503);
-            session.throwFailure();
+            session.throwIfFailed();
 
             location.failure = new RepositoryException(Reason.Denied, "expired");
             assertThat(status(session, "GET", pack("file"))).isEqualTo(403);
-            assertThatThrownBy(session::throwFailure).hasMessage("expired");
+            assertThatThrownBy(session::throwIfFailed).hasMessage("expired");
         }
     }
 

@@ -71,7 +71,7 @@ final class SampleLocation {
     final ResticRepository restic = new ResticRepository(
             store,
             keys,
-            new VolumeRepositories(store, keys).folder(new RunSlotNames(keys).ofSeries(SERIES), "", VOLUME));
+            new VolumeRepositories(store, keys).folder(new RunSlotNames(keys).seriesPrefix(SERIES), "", VOLUME));
 
     /** The name in the store of the pack that was last uploaded for each content. */
     private final Map<String, String> packs = new HashMap<>();
@@ -92,7 +92,7 @@ final class SampleLocation {
     Run commit(RunWriter writer) {
         Run run = writer.commit(Json.object());
         verify(run, false);
-        repository.add(run.id(), new Verification(now, true, 1, ""));
+        repository.recordVerification(run.id(), new Verification(now, true, 1, ""));
         return run;
     }
 

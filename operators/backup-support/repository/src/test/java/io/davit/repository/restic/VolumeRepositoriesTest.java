@@ -68,7 +68,8 @@ class VolumeRepositoriesTest {
             if (committed) {
                 volume.finish(0);
                 // As an earlier release verifies it, without reading its volumes.
-                repository.add(run.commit(Json.object()).id(), new Verification(location.now, true, 1, ""));
+                repository.recordVerification(
+                        run.commit(Json.object()).id(), new Verification(location.now, true, 1, ""));
             }
         }
         String uploaded = location.packOf("new");
@@ -109,7 +110,7 @@ class VolumeRepositoriesTest {
     }
 
     @Test
-    void aRunKeepsWhatItReusesFromOneThatIsDeletedMeanwhile() {
+    void reusedDataSurvivesConcurrentDeletionOfItsRun() {
         Run first = location.backUp("first", "reused", "removed");
         try (RunWriter writer = location.begin("second")) {
             VolumeWriter volume = location.upload(writer, "reused", "new");
@@ -139,7 +140,7 @@ class VolumeRepositoriesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"index/", "snapshots/", "davit/inventory"})
-    void lostMetadataIsReportedAndCostsNoFile(String lost) {
+    void lostMetadataIsReportedAndNoFileIsLost(String lost) {
         Run run = location.backUp("first", "a", "b");
         location.store.files.keySet().removeIf(file -> file.startsWith(location.restic.path(lost)));
         location.collectDaily(3);

@@ -43,7 +43,7 @@ class ArchiveDeduplicationTest {
         }
 
         @Override
-        public int requests() {
+        public int concurrency() {
             return 4;
         }
     };
@@ -109,7 +109,7 @@ class ArchiveDeduplicationTest {
             small.change(10);
             reader = packs.write(small.bytes(), 10_000);
         }
-        IndexEntry entry = reader.items().next();
+        IndexEntry entry = reader.entries().next();
 
         reads.set(0);
         InputStream content = reader.open(entry);
@@ -137,8 +137,8 @@ class ArchiveDeduplicationTest {
         AtomicInteger chunks = new AtomicInteger();
         reader.visit((_, _) -> chunks.incrementAndGet());
 
-        assertThat(chunks).hasValueBetween(Chunker.MIN_SIZE / SampleArchive.MEMBER, 1000);
-        assertThat(reader.open(reader.items().next())).hasBinaryContent(archive.bytes());
+        assertThat(chunks).hasValueBetween(Chunker.MIN_SIZE / SampleArchive.MEMBER_SIZE, 1000);
+        assertThat(reader.open(reader.entries().next())).hasBinaryContent(archive.bytes());
     }
 
     @Test
@@ -175,7 +175,7 @@ class ArchiveDeduplicationTest {
                 IndexWriter.Root root = new IndexWriter(packs)
                         .write(List.of(stream.finish("volume")).iterator());
                 packs.finish();
-                stored += packs.stored();
+                stored += packs.storedBytes();
                 chunkIndex = new ChunkIndex();
                 new IndexReader(new BlockReader(store, keys), root).visit(chunkIndex::add);
                 return new IndexReader(new BlockReader(store, keys), root);

@@ -9,7 +9,7 @@ import java.util.Random;
 final class SampleArchive {
 
     /** The size of a file with its header. */
-    static final int MEMBER = 2048;
+    static final int MEMBER_SIZE = 2048;
 
     private final Random random = new Random(1);
     private final byte[][] members;
@@ -30,7 +30,7 @@ final class SampleArchive {
     }
 
     private byte[] member() {
-        byte[] member = new byte[MEMBER];
+        byte[] member = new byte[MEMBER_SIZE];
         random.nextBytes(member);
         member[156] = '0';
         System.arraycopy("ustar".getBytes(StandardCharsets.US_ASCII), 0, member, 257, 5);

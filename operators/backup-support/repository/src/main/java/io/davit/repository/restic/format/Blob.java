@@ -19,16 +19,16 @@ import java.security.MessageDigest;
 public record Blob(ContentHash id, boolean tree, int offset, int length, int uncompressedLength) {
 
     /** The size of restic's largest chunks. Only trees can be larger, and those are decompressed as streams. */
-    static final int MAX_CHUNK = 8 << 20;
+    static final int MAX_CHUNK_SIZE = 8 << 20;
 
     /** Up to this size, decoding in memory is faster than setting up streams. */
-    private static final int SMALL = 128 << 10;
+    private static final int MAX_IN_MEMORY_SIZE = 128 << 10;
 
     public Blob {
         if (offset < 0
                 || length < ResticKey.OVERHEAD_BYTES
                 || uncompressedLength < 0
-                || (!tree && (uncompressedLength > MAX_CHUNK || length > MAX_CHUNK + MAX_CHUNK / 8))) {
+                || (!tree && (uncompressedLength > MAX_CHUNK_SIZE || length > MAX_CHUNK_SIZE + MAX_CHUNK_SIZE / 8))) {
             throw new FormatException("blob " + id + " has an invalid size");
         }
     }
@@ -44,7 +44,7 @@ public record Blob(ContentHash id, boolean tree, int offset, int length, int unc
             byte[] content = uncompressedLength == 0
                     ? key.decrypt(stored)
                     : Zstd.decompress(key.decrypt(stored), uncompressedLength);
-            require(ContentHash.of(content), content.length);
+            verifyContent(ContentHash.of(content), content.length);
             return content;
         } catch (ZstdException e) {
             throw new FormatException("blob " + id + " cannot be decompressed", e);
@@ -53,12 +53,12 @@ public record Blob(ContentHash id, boolean tree, int offset, int length, int unc
 
     /** Like {@link #decode}, for content of any size. */
     public InputStream open(ResticKey key, byte[] stored) {
-        if (uncompressedLength <= MAX_CHUNK) {
+        if (uncompressedLength <= MAX_CHUNK_SIZE) {
             return new ByteArrayInputStream(decode(key, stored));
         }
         byte[] compressed = key.decrypt(stored);
         try (InputStream content = JsonFiles.decompress(compressed, 0)) {
-            require(content);
+            verifyContent(content);
             return JsonFiles.decompress(compressed, 0);
         } catch (IOException e) {
             throw new FormatException("blob " + id + " cannot be decompressed", e);
@@ -67,29 +67,29 @@ public record Blob(ContentHash id, boolean tree, int offset, int length, int unc
 
     /** Reads the blob from a pack and checks it as {@link #decode} does, with bounded memory. */
     public void verify(ResticKey key, InputStream pack) throws IOException {
-        if (Math.max(length, uncompressedLength) <= SMALL) {
+        if (Math.max(length, uncompressedLength) <= MAX_IN_MEMORY_SIZE) {
             decode(key, pack.readNBytes(length));
             return;
         }
         InputStream plain = key.decrypt(pack, length);
         try (InputStream content = uncompressedLength == 0 ? plain : JsonFiles.decompress(plain)) {
-            require(content);
+            verifyContent(content);
         } catch (ZstdIOException e) {
             throw new FormatException("blob " + id + " cannot be decompressed", e);
         }
     }
 
-    private void require(InputStream content) throws IOException {
-        MessageDigest digest = ContentHash.digest();
+    private void verifyContent(InputStream content) throws IOException {
+        MessageDigest digest = ContentHash.newDigest();
         byte[] buffer = new byte[1 << 14];
         long size = 0;
         for (int count; size <= size() && (count = content.read(buffer)) >= 0; size += count) {
             digest.update(buffer, 0, count);
         }
-        require(ContentHash.of(digest), size);
+        verifyContent(ContentHash.of(digest), size);
     }
 
-    private void require(ContentHash hash, long size) {
+    private void verifyContent(ContentHash hash, long size) {
         if (!hash.equals(id) || size != size()) {
             throw new FormatException("blob " + id + " does not match its hash");
         }

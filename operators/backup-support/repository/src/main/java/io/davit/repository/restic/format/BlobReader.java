@@ -38,11 +38,11 @@ public final class BlobReader {
         return index;
     }
 
-    byte[] chunk(int number) {
+    byte[] readChunk(int number) {
         return read(number, (blob, stored) -> blob.decode(key, stored));
     }
 
-    InputStream tree(int number) {
+    InputStream openTree(int number) {
         return read(number, (blob, stored) -> blob.open(key, stored));
     }
 
@@ -62,14 +62,14 @@ public final class BlobReader {
                     blob,
                     blob.length() > BLOCK_SIZE
                             ? packs.apply(pack).read(blob.offset(), blob.length())
-                            : fromBlocks(pack, blob));
+                            : readFromBlocks(pack, blob));
         } catch (FormatException e) {
             onDamage.accept(pack);
             throw new FormatException("pack " + pack + " is damaged: " + e.getMessage(), e);
         }
     }
 
-    private synchronized byte[] fromBlocks(ContentHash pack, Blob blob) {
+    private synchronized byte[] readFromBlocks(ContentHash pack, Blob blob) {
         ByteBuffer stored = ByteBuffer.allocate(blob.length());
         while (stored.hasRemaining()) {
             int at = blob.offset() + stored.position();

@@ -28,7 +28,7 @@ public final class FileNode {
     String rawPath = "";
     String linkTarget = "";
     String inode = "";
-    long links;
+    long linkCount;
     long device;
     int[] chunks = {};
     int subtree = BlobIndex.ABSENT;
@@ -60,10 +60,10 @@ public final class FileNode {
                 case "size" -> size = json.getLongValue();
                 case "inode" -> inode = json.getNumberValue().toString();
                 case "device_id" -> fileSystem = json.getNumberValue().toString();
-                case "links" -> links = json.getLongValue();
+                case "links" -> linkCount = json.getLongValue();
                 case "device" -> device = json.getNumberValue().longValue();
                 case "linktarget" -> linkTarget = RawNames.of(json.getString());
-                case "linktarget_raw" -> linkTarget = binary(json);
+                case "linktarget_raw" -> linkTarget = readBase64(json);
                 case "extended_attributes" -> readAttributes(json);
                 case "content" -> readChunks(json, index);
                 case "subtree" -> subtree = index.find(ContentHash.parse(json.getString()), true);
@@ -95,7 +95,7 @@ public final class FileNode {
         if (json.isExpectedStartArrayToken()) {
             for (int bytes = 0; json.nextToken() == JsonToken.START_OBJECT; json.nextToken()) {
                 String name = RawNames.of(JsonFiles.seek(json, "name").getString());
-                String value = binary(JsonFiles.seek(json, "value"));
+                String value = readBase64(JsonFiles.seek(json, "value"));
                 attributes.put(name, value);
                 bytes += name.length() + value.length() + Long.SIZE;
                 if (bytes > MAX_ATTRIBUTE_BYTES) {
@@ -105,7 +105,7 @@ public final class FileNode {
         }
     }
 
-    private static String binary(JsonParser json) {
+    private static String readBase64(JsonParser json) {
         return json.hasToken(JsonToken.VALUE_NULL)
                 ? ""
                 : new String(Base64.getDecoder().decode(json.getString()), ISO_8859_1);

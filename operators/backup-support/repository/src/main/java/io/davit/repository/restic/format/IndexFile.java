@@ -21,7 +21,7 @@ import tools.jackson.core.JsonToken;
 public final class IndexFile {
 
     /** A file ends with the pack that brings it to this many blobs. */
-    public static final int TARGET_BLOBS = 10_000;
+    public static final int TARGET_BLOB_COUNT = 10_000;
 
     private IndexFile() {}
 
@@ -32,7 +32,7 @@ public final class IndexFile {
             file.write(JsonFiles.COMPRESSED);
             try (JsonGenerator json = Json.mapper().createGenerator(new ZstdOutputStreamNoFinalizer(file, 1))) {
                 json.writeStartObject().writeArrayPropertyStart("packs");
-                for (int blobs = 0; blobs < TARGET_BLOBS && remaining.hasNext(); ) {
+                for (int blobs = 0; blobs < TARGET_BLOB_COUNT && remaining.hasNext(); ) {
                     BlobIndex.Pack pack = remaining.next();
                     json.writeStartObject()
                             .writeStringProperty("id", pack.id().toString())

@@ -11,8 +11,8 @@ public final class PackFile {
 
     private static final int TREE = 1;
     private static final int COMPRESSED = 2;
-    private static final int MAX_ENTRY = 41;
-    private static final int MAX_HEADER = (16 << 20) + 64;
+    private static final int MAX_ENTRY_SIZE = 41;
+    private static final int MAX_HEADER_SIZE = (16 << 20) + 64;
 
     /** Reads a range of a pack. */
     public interface Ranges {
@@ -25,7 +25,7 @@ public final class PackFile {
     /** Appends a blob as another pack stores it. */
     public void add(Blob blob, byte[] stored) {
         boolean compressed = blob.uncompressedLength() > 0;
-        ByteBuffer entry = littleEndian(new byte[MAX_ENTRY])
+        ByteBuffer entry = littleEndian(new byte[MAX_ENTRY_SIZE])
                 .put((byte) ((blob.tree() ? TREE : 0) | (compressed ? COMPRESSED : 0)))
                 .putInt(stored.length);
         if (compressed) {
@@ -57,7 +57,7 @@ public final class PackFile {
         int end = (int) size - Integer.BYTES;
         byte[] trailer = end < 0 ? new byte[0] : pack.read(end, Integer.BYTES);
         int length = trailer.length == Integer.BYTES ? littleEndian(trailer).getInt() : 0;
-        if (length <= 0 || length > Math.min(end, MAX_HEADER)) {
+        if (length <= 0 || length > Math.min(end, MAX_HEADER_SIZE)) {
             throw new FormatException("it has no header");
         }
         byte[] entries = key.decrypt(pack.read(end - length, length));
@@ -94,7 +94,7 @@ public final class PackFile {
         public Blob next() {
             int type = header.get(header.position()) & 0xff;
             boolean compressed = (type & COMPRESSED) != 0;
-            if (type > (TREE | COMPRESSED) || header.remaining() < MAX_ENTRY - (compressed ? 0 : Integer.BYTES)) {
+            if (type > (TREE | COMPRESSED) || header.remaining() < MAX_ENTRY_SIZE - (compressed ? 0 : Integer.BYTES)) {
                 throw new FormatException("its header is invalid");
             }
             int length = header.position(header.position() + 1).getInt();

@@ -41,19 +41,19 @@ public final class ResticKey {
 
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    private final byte[] encryption;
+    private final byte[] encryptionKey;
     private final byte[] macK;
     private final byte[] macR;
 
     public ResticKey(byte[] key) {
-        this.encryption = Arrays.copyOfRange(key, 0, 32);
+        this.encryptionKey = Arrays.copyOfRange(key, 0, 32);
         this.macK = Arrays.copyOfRange(key, 32, 48);
         this.macR = Arrays.copyOfRange(key, 48, LENGTH);
     }
 
     /** Returns the key file with which a password unlocks this key. The same arguments give the same file. */
     public byte[] keyFile(String password, byte[] salt) {
-        ObjectNode master = Json.object().put("encrypt", encryption);
+        ObjectNode master = Json.object().put("encrypt", encryptionKey);
         master.putObject("mac").put("k", macK).put("r", macR);
         ResticKey wrapping = new ResticKey(
                 SCrypt.generate(password.getBytes(UTF_8), salt, SCRYPT_COST, SCRYPT_BLOCK_SIZE, 1, LENGTH));
@@ -85,7 +85,7 @@ public final class ResticKey {
         if (sealed.length < OVERHEAD_BYTES
                 || !MessageDigest.isEqual(
                         mac(sealed), Arrays.copyOfRange(sealed, sealed.length - MAC_LENGTH, sealed.length))) {
-            throw notAuthentic();
+            throw macMismatch();
         }
         byte[] plain = new byte[sealed.length - OVERHEAD_BYTES];
         applyKeyStream(cipher(sealed), sealed, NONCE_LENGTH, plain, 0, plain.length);
@@ -96,7 +96,7 @@ public final class ResticKey {
     InputStream decrypt(InputStream sealed, int sealedLength) throws IOException {
         byte[] nonce = sealed.readNBytes(NONCE_LENGTH);
         if (nonce.length < NONCE_LENGTH) {
-            throw notAuthentic();
+            throw macMismatch();
         }
         Cipher cipher = cipher(nonce);
         Poly1305 mac = startMac(nonce);
@@ -114,7 +114,7 @@ public final class ResticKey {
                 remaining -= count;
                 if (count == 0
                         || (remaining == 0 && !MessageDigest.isEqual(finish(mac), sealed.readNBytes(MAC_LENGTH)))) {
-                    throw notAuthentic();
+                    throw macMismatch();
                 }
                 applyKeyStream(cipher, buffer, 0, into, offset, count);
                 return count;
@@ -122,7 +122,7 @@ public final class ResticKey {
         };
     }
 
-    private static FormatException notAuthentic() {
+    private static FormatException macMismatch() {
         return new FormatException("its authentication code does not match");
     }
 
@@ -131,7 +131,7 @@ public final class ResticKey {
             Cipher cipher = Cipher.getInstance("AES/CTR/NoPadding");
             cipher.init(
                     Cipher.ENCRYPT_MODE,
-                    new SecretKeySpec(encryption, "AES"),
+                    new SecretKeySpec(encryptionKey, "AES"),
                     new IvParameterSpec(nonce, 0, NONCE_LENGTH));
             return cipher;
         } catch (GeneralSecurityException e) {

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 final class SparseMap {
 
     /** restic splits a run of zeros into chunks of its minimum size. */
-    private static final ContentHash ZEROS = ContentHash.of(new byte[512 << 10]);
+    private static final ContentHash ZERO_CHUNK_HASH = ContentHash.of(new byte[512 << 10]);
 
     /** The end of each hole by its start. Both are multiples of tar's block size. */
     private final NavigableMap<Long, Long> holes = new TreeMap<>();
@@ -20,13 +20,13 @@ final class SparseMap {
     private long size;
     private long zerosFrom;
 
-    static boolean isZeros(Blob chunk) {
-        return chunk.id().equals(ZEROS);
+    static boolean isZeroChunk(Blob chunk) {
+        return chunk.id().equals(ZERO_CHUNK_HASH);
     }
 
     void add(Blob chunk, boolean allowHole) {
         size += chunk.size();
-        if (allowHole && isZeros(chunk)) {
+        if (allowHole && isZeroChunk(chunk)) {
             holes.put(zerosFrom + TarHeader.padding(zerosFrom), size - size % TarHeader.BLOCK_SIZE);
         } else {
             zerosFrom = size;

@@ -29,26 +29,26 @@ final class TarHeader {
     }
 
     /** Declares that the content starts with a map of its data regions. */
-    void sparse(long size) {
-        record("GNU.sparse.major", "1");
-        record("GNU.sparse.minor", "0");
-        record("GNU.sparse.name", name);
-        record("GNU.sparse.realsize", Long.toString(size));
+    void markSparse(long size) {
+        addRecord("GNU.sparse.major", "1");
+        addRecord("GNU.sparse.minor", "0");
+        addRecord("GNU.sparse.name", name);
+        addRecord("GNU.sparse.realsize", Long.toString(size));
     }
 
     byte[] encode(char type, String link, long size) {
         Instant time = node.modified();
-        record("path", name);
-        record(
+        addRecord("path", name);
+        addRecord(
                 "mtime",
                 BigDecimal.valueOf(time.getNano(), 9)
                         .add(BigDecimal.valueOf(time.getEpochSecond()))
                         .toPlainString());
         if (!link.isEmpty()) {
-            record("linkpath", link);
+            addRecord("linkpath", link);
         }
-        node.attributes.forEach(
-                (key, value) -> record("SCHILY.xattr." + key.replace("%", "%25").replace("=", "%3D"), value));
+        node.attributes.forEach((key, value) ->
+                addRecord("SCHILY.xattr." + key.replace("%", "%25").replace("=", "%3D"), value));
         int end = BLOCK_SIZE + records.length() + padding(records.length());
         return ByteBuffer.allocate(end + BLOCK_SIZE)
                 .put(block("PaxHeader", 'x', "", records.length(), 0))
@@ -62,7 +62,7 @@ final class TarHeader {
     }
 
     /** A record starts with its own length, including the digits of that number. */
-    private void record(String key, String value) {
+    private void addRecord(String key, String value) {
         String rest = " " + key + "=" + value + "\n";
         int estimate = rest.length() + Integer.toString(rest.length()).length();
         records.append(rest.length() + Integer.toString(estimate).length()).append(rest);

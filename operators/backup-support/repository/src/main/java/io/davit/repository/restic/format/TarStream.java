@@ -66,7 +66,7 @@ public final class TarStream extends PartsInputStream {
         TarHeader header = new TarHeader(node);
         return switch (node.type()) {
             case "file" ->
-                node.links > 1 && hardLinkTargets.containsKey(node.inode)
+                node.linkCount > 1 && hardLinkTargets.containsKey(node.inode)
                         ? header.encode('1', "./" + hardLinkTargets.get(node.inode), 0)
                         : beginEntry(node, header);
             case "symlink" -> header.encode('2', node.linkTarget, 0);
@@ -83,7 +83,7 @@ public final class TarStream extends PartsInputStream {
         node.blobs().forEach(number -> regions.add(blobs.index().blob(number), sparse));
         byte[] map = regions.encode();
         if (map.length > 0) {
-            header.sparse(regions.size());
+            header.markSparse(regions.size());
         }
         byte[] encoded = header.encode('0', "", map.length + regions.dataSize());
         current = new Content(node, regions);
@@ -96,7 +96,7 @@ public final class TarStream extends PartsInputStream {
     private Chunk fetch(int number) {
         Blob blob = blobs.index().blob(number);
         try {
-            return new Chunk(blob, SparseMap.isZeros(blob) ? null : blobs.chunk(number), null);
+            return new Chunk(blob, SparseMap.isZeroChunk(blob) ? null : blobs.readChunk(number), null);
         } catch (FormatException e) {
             return new Chunk(blob, null, e);
         }
@@ -128,7 +128,7 @@ public final class TarStream extends PartsInputStream {
 
         byte[] next() {
             if (!chunks.hasNext()) {
-                if (node.links > 1 && !damaged) {
+                if (node.linkCount > 1 && !damaged) {
                     hardLinkTargets.put(node.inode, node.rawPath);
                 }
                 current = null;

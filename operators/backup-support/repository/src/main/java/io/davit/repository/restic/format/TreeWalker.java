@@ -19,8 +19,8 @@ public final class TreeWalker implements AutoCloseable {
     /** The only entry of a snapshot's root tree: the directory at which the volume was mounted. */
     public static final String ROOT = "data";
 
-    private static final int MAX_PATH = 4096;
-    private static final long MAX_OPEN_BYTES = HeapBudget.items(5, 1, Integer.MAX_VALUE);
+    private static final int MAX_PATH_LENGTH = 4096;
+    private static final long MAX_OPEN_BYTES = HeapBudget.capacity(5, 1, Integer.MAX_VALUE);
 
     /** @param openBytes the memory that this directory and its parents take */
     private record Directory(String prefix, JsonParser entries, long openBytes) {}
@@ -28,7 +28,7 @@ public final class TreeWalker implements AutoCloseable {
     private final BlobReader blobs;
     private final Predicate<FileNode> filter;
     private final BiConsumer<String, FormatException> onDamage;
-    private final Deque<Directory> open = new ArrayDeque<>();
+    private final Deque<Directory> openDirectories = new ArrayDeque<>();
 
     /**
      * @param filter rejecting a directory also skips its content
@@ -47,13 +47,13 @@ public final class TreeWalker implements AutoCloseable {
 
     /** Returns the next file; null after the last. */
     public @Nullable FileNode next() {
-        while (!open.isEmpty()) {
+        while (!openDirectories.isEmpty()) {
             if (Thread.currentThread().isInterrupted()) {
                 throw new UncheckedIOException(new InterruptedIOException("interrupted while listing files"));
             }
-            FileNode node = read(open.getLast());
+            FileNode node = read(openDirectories.getLast());
             if (node == null) {
-                open.removeLast().entries().close();
+                openDirectories.removeLast().entries().close();
             } else if (filter.test(node)) {
                 if (node.isDirectory()) {
                     enter(node.rawPath.isEmpty() ? "" : node.rawPath + "/", node.subtree);
@@ -74,7 +74,7 @@ public final class TreeWalker implements AutoCloseable {
                 return null;
             }
             FileNode node = new FileNode(json, directory.prefix(), blobs.index());
-            if (open.size() == 1) {
+            if (openDirectories.size() == 1) {
                 if (!node.isDirectory() || !node.rawPath.equals(ROOT)) {
                     throw new FormatException("it is outside the volume");
                 }
@@ -82,7 +82,8 @@ public final class TreeWalker implements AutoCloseable {
             }
             return node;
         } catch (FormatException | JacksonException | IllegalArgumentException | IndexOutOfBoundsException e) {
-            report(directory.prefix(), new FormatException("a directory listing is invalid: " + e.getMessage(), e));
+            reportCorruption(
+                    directory.prefix(), new FormatException("a directory listing is invalid: " + e.getMessage(), e));
             return null;
         }
     }
@@ -90,24 +91,25 @@ public final class TreeWalker implements AutoCloseable {
     private void enter(String prefix, int tree) {
         try {
             Blob blob = blobs.index().blob(tree);
-            long bytes = (open.isEmpty() ? 0 : open.getLast().openBytes())
-                    + blob.length()
-                    + Math.min(blob.size(), Blob.MAX_CHUNK);
-            if (prefix.length() > MAX_PATH || bytes > MAX_OPEN_BYTES) {
+            long bytes =
+                    (openDirectories.isEmpty() ? 0 : openDirectories.getLast().openBytes())
+                            + blob.length()
+                            + Math.min(blob.size(), Blob.MAX_CHUNK_SIZE);
+            if (prefix.length() > MAX_PATH_LENGTH || bytes > MAX_OPEN_BYTES) {
                 throw new FormatException("a directory is too deep, or too large for the operator's memory limit");
             }
-            open.add(new Directory(prefix, JsonFiles.parser(blobs.tree(tree)), bytes));
+            openDirectories.add(new Directory(prefix, JsonFiles.parser(blobs.openTree(tree)), bytes));
         } catch (FormatException e) {
-            report(prefix, e);
+            reportCorruption(prefix, e);
         }
     }
 
-    private void report(String prefix, FormatException cause) {
+    private void reportCorruption(String prefix, FormatException cause) {
         onDamage.accept(prefix.isEmpty() ? "./" : RawNames.toText(prefix), cause);
     }
 
     @Override
     public void close() {
-        open.forEach(directory -> directory.entries().close());
+        openDirectories.forEach(directory -> directory.entries().close());
     }
 }

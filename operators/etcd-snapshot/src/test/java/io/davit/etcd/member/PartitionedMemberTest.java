@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A member without the majority answers as if nothing was wrong, unless it is asked whether it has a leader. */
 @NeedsEtcd
-class CutOffMemberTest {
+class PartitionedMemberTest {
 
     @TempDir
     private Path folder;
@@ -27,7 +27,7 @@ class CutOffMemberTest {
     void doesNotTrustAPartitionedMember() throws Exception {
         try (EtcdServer etcd = EtcdServer.start(folder);
                 ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                MemberClient member = MemberClient.at(etcd.url(), null);
+                MemberClient member = MemberClient.forEndpoint(etcd.url(), null);
                 EtcdWatch watch = member.watch(1)) {
             etcd.run("put", "ship", "sound");
             member.catchUp();

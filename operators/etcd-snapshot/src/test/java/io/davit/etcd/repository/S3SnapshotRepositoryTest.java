@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The same stories with copies in S3. */
 @NeedsEtcd
-class CopiesInS3Test extends EtcdSnapshotRepositoryTest {
+class S3SnapshotRepositoryTest extends EtcdSnapshotRepositoryTest {
 
     private static final AtomicInteger STORE_COUNTER = new AtomicInteger();
 

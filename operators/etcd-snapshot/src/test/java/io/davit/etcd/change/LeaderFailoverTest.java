@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Leaders come, write at once and are killed at any moment. {@code -Ddavit.etcd.leaders=200} has more of them, {@code -Ddavit.etcd.seed} others. */
 @NeedsEtcd
-class LeadersTest {
+class LeaderFailoverTest {
 
     private static final String SERIES = "shop/etcd/main";
     private static final Duration INTERVAL = Duration.ofMillis(20);
@@ -42,7 +42,7 @@ class LeadersTest {
         long seed = Long.getLong("davit.etcd.seed", 1);
         Random random = new Random(seed);
         try (EtcdServer etcd = EtcdServer.start(folder);
-                MemberClient member = MemberClient.at(etcd.url(), null);
+                MemberClient member = MemberClient.forEndpoint(etcd.url(), null);
                 Repository repository = Repository.open(
                         new FileBlobStore(folder.resolve("copies")),
                         KeyEncryptionKey.of(KeyEncryptionKey.random()),
@@ -50,7 +50,7 @@ class LeadersTest {
             EtcdSnapshotRepository snapshotRepository =
                     new EtcdSnapshotRepository(repository, folder.resolve("scratch"), InstantSource.system());
             Run first = snapshotRepository.take(member, new RunId(SERIES, "first"), "test", action -> {});
-            ChangeLog changeLog = EtcdSnapshotRepository.chain(repository, first);
+            ChangeLog changeLog = EtcdSnapshotRepository.changeLog(repository, first);
             long start = SnapshotMetadata.of(first).revision();
 
             for (int leader = 0; leader < Integer.getInteger("davit.etcd.leaders", 8); leader++) {
@@ -80,9 +80,9 @@ class LeadersTest {
 
     @Test
     @SuppressWarnings("try") // etcd stops early
-    void writesWhatItHasReceivedWhenEtcdStops() throws Exception {
+    void flushesReceivedChangesWhenEtcdStops() throws Exception {
         try (EtcdServer etcd = EtcdServer.start(folder);
-                MemberClient member = MemberClient.at(etcd.url(), null);
+                MemberClient member = MemberClient.forEndpoint(etcd.url(), null);
                 Repository repository = Repository.open(
                         new FileBlobStore(folder.resolve("copies")),
                         KeyEncryptionKey.of(KeyEncryptionKey.random()),

@@ -46,7 +46,7 @@ import org.springframework.context.annotation.Configuration;
 
 /** When data are written into the claim of a member, and when they are not. */
 @OperatorTest
-class RestoredClaimTest {
+class RestoredPvcTest {
 
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
@@ -74,7 +74,7 @@ class RestoredClaimTest {
     }
 
     @BeforeEach
-    void claim(TestCluster cluster) {
+    void createPvc(TestCluster cluster) {
         cluster.apply("""
                 apiVersion: v1
                 kind: PersistentVolumeClaim
@@ -84,7 +84,7 @@ class RestoredClaimTest {
     }
 
     @Test
-    void aRunningEtcdKeepsItsDataBesideAPodThatAKilledOperatorLeft(TestCluster cluster, KubernetesClient client) {
+    void keepsTheDataOfARunningEtcdDespiteALeftoverHelperPod(TestCluster cluster, KubernetesClient client) {
         Pod etcd = cluster.apply("""
                 apiVersion: v1
                 kind: Pod
@@ -106,11 +106,11 @@ class RestoredClaimTest {
     }
 
     @Test
-    void theVolumeRemembersARestoreWithoutItsLocation(TestCluster cluster, KubernetesClient client) throws Exception {
+    void detectsARepeatedRestoreFromTheVolumeMarker(TestCluster cluster, KubernetesClient client) throws Exception {
         EtcdRestore restore = restore(cluster);
         restore.getMetadata().setName("remembered");
         try (MemberVolume volume = MemberVolume.open(client, DataMover.DEFAULT, restore, OTHER)) {
-            volume.rejectRepetition();
+            volume.rejectIfAlreadyRestored();
             volume.markRestored(7);
             assertThat(volume.isRestored(7)).isTrue();
             assertThat(volume.isRestored(8)).isFalse();
@@ -118,14 +118,14 @@ class RestoredClaimTest {
         restore.getMetadata().setUid("created-again");
         try (MemberVolume volume = MemberVolume.open(client, DataMover.DEFAULT, restore, OTHER)) {
             assertThat(volume.isRestored(7)).isFalse();
-            assertThatThrownBy(volume::rejectRepetition)
+            assertThatThrownBy(volume::rejectIfAlreadyRestored)
                     .isInstanceOf(EtcdException.class)
                     .hasMessageContaining("has already restored PVC " + CLAIM);
         }
     }
 
     @Test
-    void aRestoreWhoseEtcdLostItsStatusGetsItBack(TestCluster cluster, KubernetesClient client) throws Exception {
+    void recoversTheLostStatusOfARestore(TestCluster cluster, KubernetesClient client) throws Exception {
         OperatorClock clock = new OperatorClock(Clock.systemUTC());
         ClusterClient api = ClusterClient.of(client, Duration.ofSeconds(30));
         DefaultLocation defaultLocation = new DefaultLocation(folder.resolve("backups"), folder.resolve("key"));
@@ -150,7 +150,7 @@ class RestoredClaimTest {
                 api, (_, _, _, _) -> {}, defaultLocation, cluster.namespace(), FileBlobStore::new, clock);
         Path scratch = folder.resolve("scratch");
         try (EtcdServer etcd = EtcdServer.start(Files.createDirectory(folder.resolve("lost")));
-                MemberClient member = MemberClient.at(etcd.url(), null);
+                MemberClient member = MemberClient.forEndpoint(etcd.url(), null);
                 Repository repository = locations.open(cluster.namespace(), null)) {
             RunId id = new RunId(SnapshotSeries.unscheduled(cluster.namespace(), "last"), "last");
             new EtcdSnapshotRepository(repository, scratch, clock).take(member, id, "last", action -> {});

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class DecisionsTest {
+class RestoreDecisionsTest {
 
     private static JsonNode json(String text) {
         return ObjectJson.readAny(text);
@@ -46,13 +46,13 @@ class DecisionsTest {
     void restoresBackupResourcesOnlyInAFullRestore() {
         ObjectPath backup = new ObjectPath("davit.io", "v1", "backups", "shop", "nightly");
 
-        assertThat(choice(null).includes(backup)).isTrue();
-        assertThat(choice(List.of("shop")).includes(backup)).isFalse();
-        assertThat(choice(List.of("shop")).includes(new ObjectPath("", "v1", "secrets", "shop", "login")))
+        assertThat(filter(null).includes(backup)).isTrue();
+        assertThat(filter(List.of("shop")).includes(backup)).isFalse();
+        assertThat(filter(List.of("shop")).includes(new ObjectPath("", "v1", "secrets", "shop", "login")))
                 .isTrue();
     }
 
-    private static RestoreFilter choice(@Nullable List<String> namespaces) {
+    private static RestoreFilter filter(@Nullable List<String> namespaces) {
         return RestoreFilter.of(new Restore.Spec(
                 "nightly", null, null, namespaces, null, null, null, null, ConflictPolicy.Skip, null, null, false));
     }
@@ -73,15 +73,15 @@ class DecisionsTest {
                 null,
                 false));
 
-        assertThat(restoreFilter.policyOfObject("deployments.apps")).isEqualTo(ConflictPolicy.Recreate);
-        assertThat(restoreFilter.policyOfObject("secrets")).isEqualTo(ConflictPolicy.Fail);
+        assertThat(restoreFilter.objectConflictPolicy("deployments.apps")).isEqualTo(ConflictPolicy.Recreate);
+        assertThat(restoreFilter.objectConflictPolicy("secrets")).isEqualTo(ConflictPolicy.Fail);
         for (String holder : List.of(
                 "namespaces",
                 "persistentvolumeclaims",
                 "customresourcedefinitions.apiextensions.k8s.io",
                 "serviceaccounts",
                 "clusterrolebindings.rbac.authorization.k8s.io")) {
-            assertThat(restoreFilter.policyOfObject(holder)).isEqualTo(ConflictPolicy.Update);
+            assertThat(restoreFilter.objectConflictPolicy(holder)).isEqualTo(ConflictPolicy.Update);
         }
     }
 
@@ -101,12 +101,12 @@ class DecisionsTest {
                 null,
                 false));
 
-        assertThat(restoreFilter.policyOfData(DataPath.VOLUMES)).isEqualTo(ConflictPolicy.Skip);
-        assertThat(restoreFilter.policyOfData(DataPath.COMMANDS)).isEqualTo(ConflictPolicy.Update);
+        assertThat(restoreFilter.dataConflictPolicy(DataPath.VOLUMES)).isEqualTo(ConflictPolicy.Skip);
+        assertThat(restoreFilter.dataConflictPolicy(DataPath.COMMANDS)).isEqualTo(ConflictPolicy.Update);
     }
 
     @Test
-    void labelsChooseTheClaimsWhoseFilesAreRestored() {
+    void theLabelSelectorFiltersRestoredPvcData() {
         LabelSelector web = new LabelSelector(List.of(), Map.of("app", "web"));
         RestoreFilter restoreFilter = RestoreFilter.of(new Restore.Spec(
                 "nightly", null, null, null, null, web, null, null, ConflictPolicy.Skip, null, null, false));
@@ -121,7 +121,7 @@ class DecisionsTest {
     }
 
     @Test
-    void differencesNameTheirFieldsAndValuesButNoSecrets() {
+    void diffsShowFieldsAndValuesButRedactSecrets() {
         JsonNode backup = json("{\"spec\":{\"replicas\":3,\"names\":[\"a\",\"b\"]},\"same\":1.0}");
         JsonNode existing = json("{\"spec\":{\"replicas\":2,\"names\":[\"a\",\"c\"],\"more\":{}},\"same\":1}");
 
@@ -159,7 +159,7 @@ class DecisionsTest {
             ObjectNode again = service(random);
             for (ObjectNode each : List.of(service, again)) {
                 ServerPopulatedFields.removeCommon(each);
-                ServerPopulatedFields.removeSpecial("services", each);
+                ServerPopulatedFields.removeResourceSpecific("services", each);
                 each.remove(ServerPopulatedFields.STATUS);
             }
             assertThat(FieldDiff.between(service, again, false)).isEmpty();
@@ -199,7 +199,7 @@ class DecisionsTest {
     }
 
     @Test
-    void aCopyIsNotTrackedByTheGitOpsToolsOfTheOriginal() {
+    void aMappedObjectLosesItsGitOpsTrackingMetadata() {
         ObjectNode object = (ObjectNode) json("""
                 {"metadata": {"annotations": {"argocd.argoproj.io/tracking-id": "shop:/Service:shop/web"}, "labels": {
                   "kustomize.toolkit.fluxcd.io/namespace": "flux-system", "kustomize.toolkit.fluxcd.io/name": "apps",

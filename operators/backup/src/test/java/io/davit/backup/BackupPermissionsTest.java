@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** With the rights of its chart the operator backs up all there is, and writes only what is its own. */
 @Tag("slow")
-class OperatorRightsTest {
+class BackupPermissionsTest {
 
     private static final Path PERMISSIONS = Path.of("../../charts/backup/files/rbac");
 
@@ -165,14 +165,15 @@ class OperatorRightsTest {
     }
 
     @Test
-    void advisesNoRoleBindingInANamespaceThatDoesNotExist() {
+    void suggestsNoRoleBindingForAMissingNamespace() {
         try (KubernetesClient client = server.client("operator")) {
             AccessChecker accessChecker = new AccessChecker(client);
 
-            assertThatThrownBy(() -> accessChecker.requireCommands("typo")).hasMessage("namespace typo does not exist");
-            assertThat(accessChecker.forbidden("create pods", AccessChecker.ALL, "copy"))
+            assertThatThrownBy(() -> accessChecker.requireExecPermission("typo"))
+                    .hasMessage("namespace typo does not exist");
+            assertThat(accessChecker.forbidden("create pods", AccessChecker.CLUSTER_ADMIN_ROLE, "copy"))
                     .hasMessageContaining("To allow it: kubectl create namespace copy && kubectl create rolebinding");
-            assertThatThrownBy(() -> accessChecker.requireCommands("default"))
+            assertThatThrownBy(() -> accessChecker.requireExecPermission("default"))
                     .hasMessageContaining("To allow it: kubectl create rolebinding");
         }
     }
