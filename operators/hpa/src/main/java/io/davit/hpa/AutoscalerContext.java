@@ -10,8 +10,8 @@ import io.davit.operator.controller.Cluster;
 /** The dependencies shared by all autoscalers of a cluster. */
 record AutoscalerContext(
         Cluster cluster,
-        RestMapper plurals,
+        RestMapper restMapper,
         Metrics metrics,
         MetricsSource source,
         PodIndex pods,
-        SelectorTracker claims) {}
+        SelectorTracker selectorTracker) {}

@@ -19,7 +19,7 @@ import java.util.stream.LongStream;
 /** The metrics of the HPA controller, named as in kube-controller-manager. */
 final class AutoscalerMeters implements AutoCloseable {
 
-    private static final String NAME = "horizontal.pod.autoscaler.controller.";
+    private static final String METRIC_PREFIX = "horizontal.pod.autoscaler.controller.";
 
     /** From 1 ms to 16 s. */
     private static final Duration[] BUCKETS = LongStream.iterate(1, millis -> millis * 2)
@@ -27,22 +27,23 @@ final class AutoscalerMeters implements AutoCloseable {
             .mapToObj(Duration::ofMillis)
             .toArray(Duration[]::new);
 
-    private static final Set<String> SPEC = Set.of("InvalidSelector", "AmbiguousSelector", "InvalidMetricSourceType");
+    private static final Set<String> SPEC_ERROR_REASONS =
+            Set.of("InvalidSelector", "AmbiguousSelector", "InvalidMetricSourceType");
 
     private final MeterRegistry registry;
     private final Tags tags;
     private final Gauge count;
-    private final Map<Key, Desired> desired = new ConcurrentHashMap<>();
+    private final Map<Key, DesiredReplicasGauge> desiredReplicasGauges = new ConcurrentHashMap<>();
 
     /**
      * @param replicas the value of the gauge
      */
-    private record Desired(Gauge gauge, AtomicInteger replicas) {}
+    private record DesiredReplicasGauge(Gauge gauge, AtomicInteger replicas) {}
 
     AutoscalerMeters(MeterRegistry registry, Tags tags) {
         this.registry = registry;
         this.tags = tags;
-        this.count = Gauge.builder(NAME + "num.horizontal.pod.autoscalers", desired, Map::size)
+        this.count = Gauge.builder(METRIC_PREFIX + "num.horizontal.pod.autoscalers", desiredReplicasGauges, Map::size)
                 .description("HorizontalPodAutoscalers managed by this operator")
                 .tags(tags)
                 .register(registry);
@@ -52,17 +53,18 @@ final class AutoscalerMeters implements AutoCloseable {
      * @param status the status that was written
      */
     void recordReconcile(Key key, HorizontalPodAutoscalerStatus status, Duration time) {
-        desired.computeIfAbsent(key, this::show)
+        desiredReplicasGauges
+                .computeIfAbsent(key, this::registerGauge)
                 .replicas()
                 .set(Objects.requireNonNullElse(status.getDesiredReplicas(), 0));
         String error = error(status);
         Tags result = tags.and("action", error.equals("none") ? action(status) : "none", "error", error);
-        Counter.builder(NAME + "reconciliations")
+        Counter.builder(METRIC_PREFIX + "reconciliations")
                 .description("HorizontalPodAutoscaler reconciliations, by action and error")
                 .tags(result)
                 .register(registry)
                 .increment();
-        Timer.builder(NAME + "reconciliation.duration")
+        Timer.builder(METRIC_PREFIX + "reconciliation.duration")
                 .description("Duration of a HorizontalPodAutoscaler reconciliation")
                 .tags(result)
                 .serviceLevelObjectives(BUCKETS)
@@ -70,10 +72,10 @@ final class AutoscalerMeters implements AutoCloseable {
                 .record(time);
     }
 
-    private Desired show(Key key) {
+    private DesiredReplicasGauge registerGauge(Key key) {
         AtomicInteger replicas = new AtomicInteger();
-        return new Desired(
-                Gauge.builder(NAME + "desired.replicas", replicas, AtomicInteger::get)
+        return new DesiredReplicasGauge(
+                Gauge.builder(METRIC_PREFIX + "desired.replicas", replicas, AtomicInteger::get)
                         .description("Desired replicas of a HorizontalPodAutoscaler")
                         .tags(tags.and(
                                 "namespace", Objects.requireNonNullElse(key.namespace(), ""), "hpa_name", key.name()))
@@ -82,7 +84,7 @@ final class AutoscalerMeters implements AutoCloseable {
     }
 
     void remove(Key key) {
-        Desired removed = desired.remove(key);
+        DesiredReplicasGauge removed = desiredReplicasGauges.remove(key);
         if (removed != null) {
             registry.remove(removed.gauge());
         }
@@ -100,13 +102,13 @@ final class AutoscalerMeters implements AutoCloseable {
                 .map(HorizontalPodAutoscalerCondition::getReason)
                 .filter(reason -> !reason.equals("ScalingDisabled"))
                 .findFirst()
-                .map(reason -> SPEC.contains(reason) ? "spec" : "internal")
+                .map(reason -> SPEC_ERROR_REASONS.contains(reason) ? "spec" : "internal")
                 .orElse("none");
     }
 
     @Override
     public void close() {
         registry.remove(count);
-        desired.keySet().forEach(this::remove);
+        desiredReplicasGauges.keySet().forEach(this::remove);
     }
 }

@@ -26,11 +26,11 @@ final class Canary {
 
     private static final String REASON = "DetectingControllers";
     private static final String SUFFIX = "-canary";
-    private static final String MANAGER = "davit-hpa";
+    private static final String FIELD_MANAGER = "davit-hpa";
 
     private Canary() {}
 
-    static boolean is(HorizontalPodAutoscaler autoscaler) {
+    static boolean isCanary(HorizontalPodAutoscaler autoscaler) {
         return new CrossVersionObjectReference(
                         "v1", "ReplicationController", autoscaler.getMetadata().getName() + SUFFIX)
                 .equals(autoscaler.getSpec().getScaleTargetRef());
@@ -97,12 +97,12 @@ final class Canary {
                         .withReplicas(0)
                         .withNewTemplate()
                         .withNewMetadata()
-                        .addToLabels("app.kubernetes.io/name", MANAGER + SUFFIX)
+                        .addToLabels("app.kubernetes.io/name", FIELD_MANAGER + SUFFIX)
                         .endMetadata()
                         .withNewSpec()
                         .addNewContainer()
                         .withName("never-started")
-                        .withImage(MANAGER)
+                        .withImage(FIELD_MANAGER)
                         .endContainer()
                         .endSpec()
                         .endTemplate()
@@ -121,7 +121,7 @@ final class Canary {
         if (!objects.stream().allMatch(object -> isAllowed(api, "create", object) && isAllowed(api, "patch", object))) {
             return false;
         }
-        objects.forEach(object -> api.apply(object, MANAGER));
+        objects.forEach(object -> api.apply(object, FIELD_MANAGER));
         return true;
     }
 

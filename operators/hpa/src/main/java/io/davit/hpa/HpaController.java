@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
         verbs = {"create", "patch"})
 public final class HpaController implements Controller {
 
-    private static final Duration PERIOD = Duration.ofSeconds(15);
+    private static final Duration SYNC_PERIOD = Duration.ofSeconds(15);
 
     private final HpaSettings settings;
     private final MetricsSource source;
@@ -85,46 +85,46 @@ public final class HpaController implements Controller {
         OwnershipCheck ownershipCheck = canary == null ? null : new OwnershipCheck(cluster, canary);
         Pause pause = new Pause(cluster);
         IgnoredAnnotations ignored = new IgnoredAnnotations(cluster);
-        ControllerInCharge self =
-                ownershipCheck == null ? ControllerInCharge.CONTROL_PLANE : ControllerInCharge.OPERATOR;
+        ActiveHpaController self =
+                ownershipCheck == null ? ActiveHpaController.CONTROL_PLANE : ActiveHpaController.OPERATOR;
         return key -> {
             // Also called for the canary's key, which is requeued every period and keeps the check running without
             // other HPAs.
             boolean isActive = ownershipCheck == null || ownershipCheck.isSoleController();
-            if (ownershipCheck != null && ownershipCheck.is(key)) {
-                return Result.requeueAfter(PERIOD);
+            if (ownershipCheck != null && ownershipCheck.isCanary(key)) {
+                return Result.requeueAfter(SYNC_PERIOD);
             }
             Optional<HorizontalPodAutoscaler> hpa = autoscalers.get(key);
             if (hpa.isEmpty()) {
                 ignored.forget(key);
-            } else if (isActive || (ownershipCheck != null && ownershipCheck.hasFoundOther())) {
-                ignored.report(hpa.get(), isActive ? self : ControllerInCharge.OTHER);
+            } else if (isActive || (ownershipCheck != null && ownershipCheck.hasFoundOtherController())) {
+                ignored.report(hpa.get(), isActive ? self : ActiveHpaController.OTHER);
             }
             if (hpa.isEmpty() || !isActive) {
                 reconcilers.remove(key);
-                context.claims().remove(key);
+                context.selectorTracker().remove(key);
                 meters.remove(key);
-                return hpa.isEmpty() ? Result.done() : Result.requeueAfter(PERIOD);
+                return hpa.isEmpty() ? Result.done() : Result.requeueAfter(SYNC_PERIOD);
             }
             if (Pause.isPaused(hpa.get())) {
                 pause.updateStatus(hpa.get());
-                return Result.requeueAfter(PERIOD);
+                return Result.requeueAfter(SYNC_PERIOD);
             }
             HpaReconciler autoscaler = reconcilers.compute(
                     key,
-                    (any, before) -> before != null && before.isOf(hpa.get())
+                    (any, before) -> before != null && before.hasSameUid(hpa.get())
                             ? before
                             : new HpaReconciler(context, settings, hpa.get()));
             Instant now = cluster.now();
             if (autoscaler.isDue(hpa.get(), now)) {
                 long startTime = System.nanoTime();
                 try {
-                    autoscaler.reconcileOnce(hpa.get(), now.plus(PERIOD));
+                    autoscaler.reconcileOnce(hpa.get(), now.plus(SYNC_PERIOD));
                 } finally {
                     meters.recordReconcile(key, autoscaler.status(), Duration.ofNanos(System.nanoTime() - startTime));
                 }
             }
-            return Result.requeueAfter(Duration.between(now, autoscaler.next()));
+            return Result.requeueAfter(Duration.between(now, autoscaler.nextSyncTime()));
         };
     }
 }

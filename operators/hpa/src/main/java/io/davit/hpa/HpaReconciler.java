@@ -31,14 +31,14 @@ final class HpaReconciler {
 
     private static final Logger LOG = LoggerFactory.getLogger(HpaReconciler.class);
     private static final String JSON = "application/json";
-    private static final String EVENTS_FROM = "horizontal-pod-autoscaler";
+    private static final String EVENT_SOURCE = "horizontal-pod-autoscaler";
 
     private final AutoscalerContext context;
     private final HpaSettings settings;
     private final String uid;
     private final Key key;
     private Recording recording;
-    private Instant next = Instant.MIN;
+    private Instant nextSyncTime = Instant.MIN;
     private @Nullable Long generation;
     private boolean scaleFailed;
 
@@ -57,7 +57,7 @@ final class HpaReconciler {
     }
 
     /** Returns whether this is the same object. A recreated HPA of the same name starts without history. */
-    boolean isOf(HorizontalPodAutoscaler autoscaler) {
+    boolean hasSameUid(HorizontalPodAutoscaler autoscaler) {
         return uid.equals(autoscaler.getMetadata().getUid());
     }
 
@@ -66,18 +66,18 @@ final class HpaReconciler {
         return lastStatus;
     }
 
-    Instant next() {
-        return next;
+    Instant nextSyncTime() {
+        return nextSyncTime;
     }
 
     boolean isDue(HorizontalPodAutoscaler autoscaler, Instant now) {
-        return !now.isBefore(next)
+        return !now.isBefore(nextSyncTime)
                 || !Objects.equals(generation, autoscaler.getMetadata().getGeneration());
     }
 
     /** Computes the desired replicas, scales the target, and updates the status. */
     void reconcileOnce(HorizontalPodAutoscaler autoscaler, Instant nextSync) {
-        next = nextSync;
+        nextSyncTime = nextSync;
         stored = autoscaler;
         generation = autoscaler.getMetadata().getGeneration();
         HpaConditions hpaConditions =
@@ -98,7 +98,7 @@ final class HpaReconciler {
             HorizontalPodAutoscalerStatusBuilder status) {
         ScaleTarget target;
         try {
-            target = ScaleTarget.read(context.cluster().api(), context.plurals(), autoscaler);
+            target = ScaleTarget.read(context.cluster().api(), context.restMapper(), autoscaler);
         } catch (KubernetesClientException e) {
             warn(autoscaler, "FailedGetScale", reason(e));
             hpaConditions.set(Condition.ableToScale(
@@ -112,14 +112,14 @@ final class HpaReconciler {
         DesiredReplicas decision = decide(autoscaler, target);
         decision.conditions().forEach(hpaConditions::set);
         decision.warnings().forEach(warning -> warn(autoscaler, warning.reason(), warning.message()));
-        status.withCurrentReplicas(decision.current()).withCurrentMetrics(decision.metrics());
+        status.withCurrentReplicas(decision.currentReplicas()).withCurrentMetrics(decision.metrics());
         if (!(decision.outcome() instanceof DesiredReplicas.Outcome.Unknown)) {
             status.withDesiredReplicas(decision.replicas());
         }
-        if (decision.isChange()) {
+        if (decision.changesReplicas()) {
             String now = context.cluster().now().truncatedTo(ChronoUnit.SECONDS).toString();
             if (!scaleFailed) {
-                announce(autoscaler, decision, now);
+                persistBeforeScaling(autoscaler, decision, now);
             }
             scaleFailed = true;
             scale(autoscaler, target, decision, hpaConditions);
@@ -132,7 +132,7 @@ final class HpaReconciler {
      * Persists, before scaling, what could not be recovered after a crash: the scale time, the new size, and whether
      * the HPA scaled to zero. If scaling fails, this reconciliation's final status replaces it.
      */
-    private void announce(HorizontalPodAutoscaler autoscaler, DesiredReplicas decision, String now) {
+    private void persistBeforeScaling(HorizontalPodAutoscaler autoscaler, DesiredReplicas decision, String now) {
         HorizontalPodAutoscalerBuilder announced = new HorizontalPodAutoscalerBuilder(autoscaler)
                 .editOrNewStatus()
                 .withDesiredReplicas(decision.replicas())
@@ -141,7 +141,7 @@ final class HpaReconciler {
         if (decision.replicas() == 0) {
             HpaConditions hpaConditions =
                     new HpaConditions(autoscaler, context.cluster().now());
-            hpaConditions.set(Condition.toZero(true));
+            hpaConditions.set(Condition.scaledToZero(true));
             announced.editStatus().withConditions(hpaConditions.conditions()).endStatus();
         }
         try {
@@ -171,23 +171,23 @@ final class HpaReconciler {
                 HpaConditions.isScaledToZero(autoscaler),
                 now);
         recording = Recording.isEnabled(autoscaler)
-                ? recording.with(decision, now)
-                : Recording.NONE.with(decision.history());
+                ? recording.withDecision(decision, now)
+                : Recording.NONE.withDecision(decision.history());
         return decision;
     }
 
     /** Finds the target's pods and the other HPAs that select them. */
-    private final class TargetPods implements ScaleTarget.Pods {
+    private final class TargetPods implements ScaleTarget.PodFinder {
 
         @Override
-        public List<Pod> selected(LabelSelector selector) {
-            context.claims().put(key, selector);
-            return context.pods().selected(String.valueOf(key.namespace()), selector);
+        public List<Pod> select(LabelSelector selector) {
+            context.selectorTracker().put(key, selector);
+            return context.pods().select(String.valueOf(key.namespace()), selector);
         }
 
         @Override
         public List<String> autoscalers(List<Pod> pods) {
-            return context.claims().of(pods);
+            return context.selectorTracker().of(pods);
         }
     }
 
@@ -212,13 +212,13 @@ final class HpaReconciler {
                 "SucceededRescale",
                 "the HPA controller was able to update the target scale to " + decision.replicas()));
         if (decision.replicas() == 0 || hpaConditions.has("ScaledToZero")) {
-            hpaConditions.set(Condition.toZero(decision.replicas() == 0));
+            hpaConditions.set(Condition.scaledToZero(decision.replicas() == 0));
         }
-        context.cluster().events().from(EVENTS_FROM).normal(autoscaler, "SuccessfulRescale", size);
-        recording = recording.with(recording
+        context.cluster().events().from(EVENT_SOURCE).normal(autoscaler, "SuccessfulRescale", size);
+        recording = recording.withDecision(recording
                 .history()
                 .withScaleEvent(
-                        decision.replicas() - decision.current(),
+                        decision.replicas() - decision.currentReplicas(),
                         context.cluster().now(),
                         autoscaler.getSpec().getBehavior()));
     }
@@ -230,14 +230,14 @@ final class HpaReconciler {
         } catch (KubernetesClientException e) {
             // A write whose response was lost is retried, and then conflicts with itself.
             if (e.getCode() != 409
-                    || ScaleTarget.read(api, context.plurals(), autoscaler).replicas() != replicas) {
+                    || ScaleTarget.read(api, context.restMapper(), autoscaler).replicas() != replicas) {
                 throw e;
             }
         }
     }
 
     private void warn(HorizontalPodAutoscaler autoscaler, String reason, String message) {
-        context.cluster().events().from(EVENTS_FROM).warning(autoscaler, reason, message);
+        context.cluster().events().from(EVENT_SOURCE).warning(autoscaler, reason, message);
     }
 
     private static String reason(KubernetesClientException e) {
@@ -258,7 +258,7 @@ final class HpaReconciler {
 
     private HorizontalPodAutoscaler withHistory(HorizontalPodAutoscaler hpa) {
         if (Recording.isEnabled(hpa)) {
-            hpa.getMetadata().getAnnotations().put(Recording.HISTORY, recording.text());
+            hpa.getMetadata().getAnnotations().put(Recording.HISTORY_ANNOTATION, recording.serialize());
         }
         return hpa;
     }

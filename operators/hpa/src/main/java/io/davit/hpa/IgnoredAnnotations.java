@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /** Reports the annotations of HPAs that have no effect as Warning Events. */
 public final class IgnoredAnnotations {
 
-    private static final String DOMAIN = "hpa.davit.io/";
+    private static final String ANNOTATION_PREFIX = "hpa.davit.io/";
 
     /** Shorter than the hour for which the API server retains an Event. */
     private static final Duration REPEAT_INTERVAL = Duration.ofMinutes(30);
@@ -27,20 +27,20 @@ public final class IgnoredAnnotations {
     private final Cluster cluster;
     private final Map<Key, Report> reports = new ConcurrentHashMap<>();
 
-    private record Report(String uid, List<String> messages, Instant at) {}
+    private record Report(String uid, List<String> messages, Instant reportedAt) {}
 
     IgnoredAnnotations(Cluster cluster) {
         this.cluster = cluster;
     }
 
     /** Returns a message for each annotation that has no effect while the given controller is in charge. */
-    public static List<String> of(HorizontalPodAutoscaler hpa, ControllerInCharge controller) {
+    public static List<String> of(HorizontalPodAutoscaler hpa, ActiveHpaController controller) {
         Map<String, String> annotations =
                 new TreeMap<>(Objects.requireNonNullElse(hpa.getMetadata().getAnnotations(), Map.of()));
         return annotations.entrySet().stream()
-                .filter(each ->
-                        each.getKey().startsWith(DOMAIN) || each.getKey().contains("." + DOMAIN))
-                .filter(each -> !each.getKey().equals(Recording.HISTORY))
+                .filter(each -> each.getKey().startsWith(ANNOTATION_PREFIX)
+                        || each.getKey().contains("." + ANNOTATION_PREFIX))
+                .filter(each -> !each.getKey().equals(Recording.HISTORY_ANNOTATION))
                 .flatMap(each -> cause(hpa, each.getKey(), each.getValue(), controller)
                         .map(cause -> "The annotation %s has no effect: %s".formatted(each.getKey(), cause))
                         .stream())
@@ -48,26 +48,26 @@ public final class IgnoredAnnotations {
     }
 
     private static Optional<String> cause(
-            HorizontalPodAutoscaler hpa, String key, String value, ControllerInCharge controller) {
-        if (controller == ControllerInCharge.OTHER) {
+            HorizontalPodAutoscaler hpa, String key, String value, ActiveHpaController controller) {
+        if (controller == ActiveHpaController.OTHER) {
             return Optional.of(
                     "this HPA is managed by the cluster's own controller; use an Autoscaler resource instead");
         }
-        if (key.equals(Recording.SAFE) || key.equals(Recording.RECORD)) {
+        if (key.equals(Recording.SAFE_ANNOTATION) || key.equals(Recording.RECORD_ANNOTATION)) {
             return causeUnless(
                     value.equals("true") || value.equals("false"), "its value must be \"true\" or \"false\"");
         }
-        if (!key.equals(DirectMetrics.SCRAPE) && !key.startsWith(DirectMetrics.QUERY)) {
+        if (!key.equals(DirectMetrics.SCRAPE_ANNOTATION) && !key.startsWith(DirectMetrics.QUERY_ANNOTATION_PREFIX)) {
             return causeUnless(key.equals(Pause.ANNOTATION), "it is unknown");
         }
-        if (controller == ControllerInCharge.CONTROL_PLANE) {
+        if (controller == ActiveHpaController.CONTROL_PLANE) {
             return Optional.of("only the standalone HPA operator supports it");
         }
         List<String> metrics = hpa.getSpec().getMetrics().stream().map(Load::id).toList();
-        if (key.equals(DirectMetrics.SCRAPE)) {
+        if (key.equals(DirectMetrics.SCRAPE_ANNOTATION)) {
             return causeUnless(metrics.stream().anyMatch(id -> id.startsWith("Pods/")), "the spec has no Pods metric");
         }
-        String name = key.substring(DirectMetrics.QUERY.length());
+        String name = key.substring(DirectMetrics.QUERY_ANNOTATION_PREFIX.length());
         return causeUnless(
                 Stream.of("Pods/", "Object/", "External/").anyMatch(type -> metrics.contains(type + name)),
                 "the spec has no Pods, Object or External metric named " + name);
@@ -77,7 +77,7 @@ public final class IgnoredAnnotations {
         return isEffective ? Optional.empty() : Optional.of(cause);
     }
 
-    void report(HorizontalPodAutoscaler hpa, ControllerInCharge controller) {
+    void report(HorizontalPodAutoscaler hpa, ActiveHpaController controller) {
         Report report = new Report(hpa.getMetadata().getUid(), of(hpa, controller), cluster.now());
         Report last = reports.get(Key.of(hpa));
         if (report.messages().isEmpty()) {
@@ -85,7 +85,7 @@ public final class IgnoredAnnotations {
         } else if (last == null
                 || !last.uid().equals(report.uid())
                 || !last.messages().equals(report.messages())
-                || last.at().plus(REPEAT_INTERVAL).isBefore(report.at())) {
+                || last.reportedAt().plus(REPEAT_INTERVAL).isBefore(report.reportedAt())) {
             reports.put(Key.of(hpa), report);
             report.messages()
                     .forEach(message -> cluster.events()

@@ -34,15 +34,15 @@ final class OwnershipCheck {
     private final Key key;
     private Instant lastCheck = Instant.MIN;
     private volatile boolean soleController;
-    private volatile boolean foundOther;
+    private volatile boolean otherControllerFound;
     private String lastLogged = "";
 
     /** The result of the check. */
     enum Finding {
         /** No other controller is running. */
-        ALONE,
+        SOLE_CONTROLLER,
         /** No other controller has been seen, but it is too early to be sure. */
-        EARLY,
+        UNDETERMINED,
         /** Another controller is running. */
         OTHER,
         /** Another controller was running some time ago. */
@@ -60,7 +60,7 @@ final class OwnershipCheck {
         cluster.enqueue(key);
     }
 
-    boolean is(Key autoscaler) {
+    boolean isCanary(Key autoscaler) {
         return key.equals(autoscaler);
     }
 
@@ -82,8 +82,8 @@ final class OwnershipCheck {
     }
 
     /** Returns whether the last check saw another controller. */
-    boolean hasFoundOther() {
-        return foundOther;
+    boolean hasFoundOtherController() {
+        return otherControllerFound;
     }
 
     private void check(Instant now) {
@@ -101,11 +101,12 @@ final class OwnershipCheck {
             return;
         }
         Finding finding = finding(canary.get(), now);
-        soleController = finding == Finding.ALONE;
-        foundOther = finding == Finding.OTHER || finding == Finding.OUTDATED;
+        soleController = finding == Finding.SOLE_CONTROLLER;
+        otherControllerFound = finding == Finding.OTHER || finding == Finding.OUTDATED;
         switch (finding) {
-            case ALONE -> log(Level.INFO, "No other autoscaling controller is running: this operator scales workloads");
-            case EARLY -> {
+            case SOLE_CONTROLLER ->
+                log(Level.INFO, "No other autoscaling controller is running: this operator scales workloads");
+            case UNDETERMINED -> {
                 if (lastLogged.isEmpty()) {
                     log(Level.INFO, "Checking whether another autoscaling controller is running");
                 }
@@ -131,7 +132,7 @@ final class OwnershipCheck {
         if (Canary.isOverwritten(canary)) {
             return since.plus(RETRY_DELAY).isAfter(now) ? Finding.OTHER : Finding.OUTDATED;
         }
-        return since.plus(TIMEOUT).isAfter(now) ? Finding.EARLY : Finding.ALONE;
+        return since.plus(TIMEOUT).isAfter(now) ? Finding.UNDETERMINED : Finding.SOLE_CONTROLLER;
     }
 
     private void log(Level level, String message) {

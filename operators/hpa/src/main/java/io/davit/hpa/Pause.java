@@ -14,7 +14,7 @@ import java.util.Map;
 public final class Pause {
 
     public static final String ANNOTATION = "hpa.davit.io/paused";
-    private static final String ACTIVE = "ScalingActive";
+    private static final String SCALING_ACTIVE = "ScalingActive";
     private static final String REASON = "ScalingPaused";
 
     private final Cluster cluster;
@@ -38,14 +38,14 @@ public final class Pause {
         if (conditions.stream().anyMatch(each -> REASON.equals(each.getReason()))) {
             return;
         }
-        conditions.removeIf(each -> ACTIVE.equals(each.getType()));
+        conditions.removeIf(each -> SCALING_ACTIVE.equals(each.getType()));
         conditions.add(new HorizontalPodAutoscalerCondition(
                 cluster.now().truncatedTo(ChronoUnit.SECONDS).toString(),
                 "scaling is paused by the annotation " + ANNOTATION,
                 null,
                 REASON,
                 "False",
-                ACTIVE));
+                SCALING_ACTIVE));
         HorizontalPodAutoscaler hpa = new HorizontalPodAutoscalerBuilder(autoscaler)
                 .editOrNewStatus()
                 .withConditions(conditions)

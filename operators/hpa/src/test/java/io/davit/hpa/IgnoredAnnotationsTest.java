@@ -22,7 +22,8 @@ class IgnoredAnnotationsTest {
             CONTROL_PLANE, hpa.davit.io/safe,       true,
             OTHER,         example.com/owner,       me,
             """)
-    void namesTheCause(ControllerInCharge controller, String key, String value, @Nullable String cause) {
+    void reportsWhyAnAnnotationIsIgnored(
+            ActiveHpaController controller, String key, String value, @Nullable String cause) {
         HorizontalPodAutoscaler hpa =
                 new KubernetesSerialization().unmarshal("""
                 metadata: {annotations: {%s: "%s"}}

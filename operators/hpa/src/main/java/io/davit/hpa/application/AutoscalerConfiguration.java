@@ -52,7 +52,7 @@ class AutoscalerConfiguration {
     AutoscalerController autoscalerController(
             KubernetesClient client, Environment environment, TriggerReader triggers, HpaProperties properties) {
         Optional<String> blocker =
-                blocker(ClusterClient.of(client, TIMEOUT), HpaApplication.watchedNamespaces(environment));
+                unavailableReason(ClusterClient.of(client, TIMEOUT), HpaApplication.watchedNamespaces(environment));
         if (blocker.isPresent()) {
             LOG.warn(
                     "Autoscaler resources are ignored, because {}. Restart the operator after correcting that",
@@ -68,7 +68,7 @@ class AutoscalerConfiguration {
     }
 
     /** Returns why Autoscalers can be listed in none of the namespaces. */
-    private static Optional<String> blocker(ClusterClient api, List<String> namespaces) {
+    private static Optional<String> unavailableReason(ClusterClient api, List<String> namespaces) {
         ApiResource autoscalers = ApiResource.of(Autoscaler.class);
         List<String> paths = namespaces.isEmpty()
                 ? List.of(autoscalers.path(null))

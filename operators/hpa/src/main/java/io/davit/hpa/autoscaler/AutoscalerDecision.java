@@ -15,19 +15,19 @@ import org.jspecify.annotations.Nullable;
  * The replica count that an Autoscaler chooses, and why.
  *
  * @param reason the reason for the replica count
- * @param measured the decision of the HPA algorithm; null if no metric was evaluated
+ * @param hpaDecision the decision of the HPA algorithm; null if no metric was evaluated
  * @param adjustments one sentence for each rule that applies beyond the HPA algorithm, in order
- * @param activity the reason why the workload is active; null if it is inactive or that is unknown
+ * @param activeReason the reason why the workload is active; null if it is inactive or that is unknown
  * @param failure the reason why metrics are unavailable or incomplete; null if they work
  * @param isFallback whether the fallback is in effect
  */
 public record AutoscalerDecision(
-        int current,
+        int currentReplicas,
         int replicas,
         String reason,
-        @Nullable DesiredReplicas measured,
+        @Nullable DesiredReplicas hpaDecision,
         List<String> adjustments,
-        @Nullable String activity,
+        @Nullable String activeReason,
         @Nullable String failure,
         boolean isFallback,
         AutoscalerState state) {
@@ -61,8 +61,8 @@ public record AutoscalerDecision(
                 AutoscalerState.NONE);
     }
 
-    public boolean isChange() {
-        return replicas != current;
+    public boolean changesReplicas() {
+        return replicas != currentReplicas;
     }
 
     /** Returns the state once the workload has been scaled, which counts toward the scaling policies. */
@@ -72,7 +72,7 @@ public record AutoscalerDecision(
                 ? ScalingHistory.NONE
                 : state.history()
                         .withScaleEvent(
-                                replicas - current,
+                                replicas - currentReplicas,
                                 now,
                                 AutoscalerSpecs.asHpa(spec).getBehavior());
         return new AutoscalerState(history, state.inactiveSince(), state.failingSince(), replicas);

@@ -35,11 +35,11 @@ final class AutoscalerRules {
 
     private final Autoscaler.Spec spec;
     private final Workload workload;
-    private final AutoscalerState before;
+    private final AutoscalerState previousState;
     private final HpaSettings settings;
     private final HorizontalPodAutoscalerBehavior behavior;
     private final Instant now;
-    private final int current;
+    private final int currentReplicas;
     private final List<Input> inputs;
     private final List<String> adjustments = new ArrayList<>();
     private ScalingHistory history;
@@ -47,63 +47,67 @@ final class AutoscalerRules {
     private String reason = "";
 
     AutoscalerRules(
-            Autoscaler.Spec spec, Workload workload, AutoscalerState before, HpaSettings settings, Instant now) {
+            Autoscaler.Spec spec, Workload workload, AutoscalerState previousState, HpaSettings settings, Instant now) {
         this.spec = spec;
-        this.before = before;
-        this.history = before.history();
+        this.previousState = previousState;
+        this.history = previousState.history();
         this.settings = settings;
         this.behavior = Objects.requireNonNullElseGet(spec.behavior(), HorizontalPodAutoscalerBehavior::new);
         this.now = now;
-        this.current = workload.specReplicas();
+        this.currentReplicas = workload.specReplicas();
         // A rollout's surge must not become the desired count, and only the metrics of pods need a selector.
-        this.workload = new Workload(workload.namespace(), current, current, workload.selector(), workload.pods());
+        this.workload = new Workload(
+                workload.namespace(), currentReplicas, currentReplicas, workload.selector(), workload.pods());
         this.inputs = AutoscalerSpecs.inputs(spec).stream()
-                .filter(input -> current > 0 || !input.isPerPod())
+                .filter(input -> currentReplicas > 0 || !input.isPerPod())
                 .toList();
     }
 
     AutoscalerDecision decide(Metrics metrics) {
         boolean wasScaledUp = accountForOtherScaling();
-        Optional<Autoscaler.Schedule> window = AutoscalerSpecs.openSchedule(spec, now);
+        Optional<Autoscaler.Schedule> window = AutoscalerSpecs.activeSchedule(spec, now);
         int required =
                 Math.clamp(window.map(Autoscaler.Schedule::replicas).orElse(0), spec.minReplicas(), spec.maxReplicas());
         // Below its minimum, the HPA algorithm would not evaluate the metrics.
-        int min = Math.max(1, Math.min(required, current));
-        DesiredReplicas measured = inputs.isEmpty() ? null : measure(metrics, min);
+        int min = Math.max(1, Math.min(required, currentReplicas));
+        DesiredReplicas measured = inputs.isEmpty() ? null : evaluateMetrics(metrics, min);
         List<MetricResult> results = measured == null ? List.of() : measured.metricResults();
         if (measured == null) {
-            descendTo(min);
+            scaleDownTo(min);
         } else {
             replicas = measured.replicas();
             reason = measured.reason();
             history = measured.history();
         }
         boolean hasUnmeasuredPods = results.stream().anyMatch(AutoscalerRules::hasUnmeasuredPods);
-        holdIf(hasUnmeasuredPods, "Some pods have no metrics");
-        holdIf(results.stream().anyMatch(AutoscalerRules::exceedsValueTarget), "A metric is above its target");
-        window.ifPresent(open ->
-                raise(required, "the schedule '%s' to '%s' requires %d".formatted(open.start(), open.end(), required)));
+        preventScaleDownIf(hasUnmeasuredPods, "Some pods have no metrics");
+        preventScaleDownIf(
+                results.stream().anyMatch(AutoscalerRules::exceedsValueTarget), "A metric is above its target");
+        window.ifPresent(open -> raiseMinimum(
+                required, "the schedule '%s' to '%s' requires %d".formatted(open.start(), open.end(), required)));
         if (replicas < required) {
-            raise(required, "minReplicas is " + required);
+            raiseMinimum(required, "minReplicas is " + required);
         }
 
         String activity = window.map(open -> "the schedule '%s' is open".formatted(open.start()))
-                .or(() -> activity(results))
+                .or(() -> activeReason(results))
                 .orElse(null);
         String failure = results.stream()
                 .flatMap(result -> failure(result).stream())
                 .findFirst()
                 .orElse(null);
         boolean isKnown = failure == null && !hasUnmeasuredPods && results.size() == inputs.size();
-        Instant inactiveSince = activity == null && isKnown ? since(wasScaledUp ? null : before.inactiveSince()) : null;
+        Instant inactiveSince =
+                activity == null && isKnown ? orNow(wasScaledUp ? null : previousState.inactiveSince()) : null;
         if (required == 0) {
             applyActivation(activity, inactiveSince);
         }
-        Instant failingSince = results.stream().anyMatch(this::countsForFallback) ? since(before.failingSince()) : null;
+        Instant failingSince =
+                results.stream().anyMatch(this::countsForFallback) ? orNow(previousState.failingSince()) : null;
         boolean isFallback = failingSince != null && applyFallback(failingSince);
 
         return new AutoscalerDecision(
-                current,
+                currentReplicas,
                 replicas,
                 reason,
                 measured,
@@ -112,10 +116,10 @@ final class AutoscalerRules {
                 failure,
                 isFallback,
                 new AutoscalerState(
-                        current == 0 && replicas == 0 ? ScalingHistory.NONE : history,
+                        currentReplicas == 0 && replicas == 0 ? ScalingHistory.NONE : history,
                         inactiveSince,
                         failingSince,
-                        current));
+                        currentReplicas));
     }
 
     /**
@@ -123,18 +127,18 @@ final class AutoscalerRules {
      * user, or from an operator that crashed before it updated the status.
      */
     private boolean accountForOtherScaling() {
-        Integer expected = before.replicas();
+        Integer expected = previousState.replicas();
         if (expected == null) {
             if (!inputs.isEmpty() || hasScaleDownBehavior()) {
-                recommend(current);
+                recordRecommendation(currentReplicas);
             }
-        } else if (current > expected && (expected == 0 || !spec.recommendOnly())) {
+        } else if (currentReplicas > expected && (expected == 0 || !spec.recommendOnly())) {
             adjustments.add("The workload was scaled up from %d: its stabilization window and cooldown period restart."
                     .formatted(expected));
-            recommend(current);
+            recordRecommendation(currentReplicas);
             return true;
-        } else if (current < expected) {
-            history = history.withScaleEvent(current - expected, now, behavior);
+        } else if (currentReplicas < expected) {
+            history = history.withScaleEvent(currentReplicas - expected, now, behavior);
         }
         return false;
     }
@@ -144,7 +148,7 @@ final class AutoscalerRules {
         return behavior.getScaleDown() != null;
     }
 
-    private void recommend(int count) {
+    private void recordRecommendation(int count) {
         history = history.withRecommendation(count, now, ScalingBehavior.retention(behavior, settings));
     }
 
@@ -153,33 +157,34 @@ final class AutoscalerRules {
     }
 
     /** Takes the place of the HPA algorithm for an Autoscaler that has only schedules. */
-    private void descendTo(int min) {
+    private void scaleDownTo(int min) {
         reason = "no schedule requires more";
-        int stable = explain(limits().stabilize(current, Math.min(current, min)));
-        replicas = Math.min(spec.maxReplicas(), explain(limits().limit(current, stable, min, spec.maxReplicas())));
-        recommend(0);
+        int stable = explain(limits().stabilize(currentReplicas, Math.min(currentReplicas, min)));
+        replicas =
+                Math.min(spec.maxReplicas(), explain(limits().limit(currentReplicas, stable, min, spec.maxReplicas())));
+        recordRecommendation(0);
     }
 
     private int explain(LimitedReplicas limit) {
-        if (limit.applied()) {
+        if (limit.wasApplied()) {
             adjustments.add("The scale-down stops at %d: %s.".formatted(limit.replicas(), limit.explanation()));
         }
         return limit.replicas();
     }
 
-    private DesiredReplicas measure(Metrics metrics, int minReplicas) {
+    private DesiredReplicas evaluateMetrics(Metrics metrics, int minReplicas) {
         return DesiredReplicas.of(
                 AutoscalerSpecs.asHpa(spec, inputs, minReplicas),
                 workload,
                 metrics,
                 history,
                 settings,
-                spec.safeMode() ? Mode.SAFE : Mode.USUAL,
+                spec.safeMode() ? Mode.SAFE : Mode.STANDARD,
                 true,
                 now);
     }
 
-    private Instant since(@Nullable Instant previous) {
+    private Instant orNow(@Nullable Instant previous) {
         return previous == null ? now.truncatedTo(ChronoUnit.SECONDS) : previous;
     }
 
@@ -195,25 +200,25 @@ final class AutoscalerRules {
                 && proposed.proposal().ratio() > 1;
     }
 
-    private void holdIf(boolean condition, String cause) {
-        if (condition && replicas < current) {
-            replicas = current;
+    private void preventScaleDownIf(boolean condition, String cause) {
+        if (condition && replicas < currentReplicas) {
+            replicas = currentReplicas;
             adjustments.add(cause + ": no scale-down.");
         }
     }
 
-    private void raise(int minimum, String cause) {
+    private void raiseMinimum(int minimum, String cause) {
         adjustments.add("The minimum is %d, because %s.".formatted(minimum, cause));
-        if (hasScaleDownBehavior() && minimum >= history.latest()) {
-            recommend(minimum);
+        if (hasScaleDownBehavior() && minimum >= history.latestRecommendation()) {
+            recordRecommendation(minimum);
         }
         if (replicas <= minimum) {
             replicas = minimum;
-            reason = minimum > current ? cause : reason;
+            reason = minimum > currentReplicas ? cause : reason;
         }
     }
 
-    private Optional<String> activity(List<MetricResult> results) {
+    private Optional<String> activeReason(List<MetricResult> results) {
         return IntStream.range(0, results.size())
                 .filter(index -> results.get(index) instanceof MetricResult.Proposed proposed
                         && proposed.total() != null
@@ -243,8 +248,8 @@ final class AutoscalerRules {
         if (activity != null) {
             adjustments.add("The workload is active, because %s.".formatted(activity));
             replicas = Math.max(1, replicas);
-            reason = current == 0 ? activity : reason;
-        } else if (current == 0) {
+            reason = currentReplicas == 0 ? activity : reason;
+        } else if (currentReplicas == 0) {
             adjustments.add("Nothing is above its activation threshold: the workload stays at zero.");
             replicas = 0;
         } else if (inactiveSince != null) {
@@ -258,7 +263,8 @@ final class AutoscalerRules {
                             isWindowLonger ? "stabilization window" : "cooldown period",
                             left.isPositive() ? "ends in " + left.toSeconds() + " s" : "has ended"));
             if (!left.isPositive()) {
-                replicas = Math.min(spec.maxReplicas(), explain(limits().limit(current, 0, 0, spec.maxReplicas())));
+                replicas = Math.min(
+                        spec.maxReplicas(), explain(limits().limit(currentReplicas, 0, 0, spec.maxReplicas())));
                 reason = "the workload has been inactive for its cooldown period";
             }
         }
@@ -275,7 +281,7 @@ final class AutoscalerRules {
                     .formatted(failingSince, left.toSeconds()));
             return false;
         }
-        raise(Math.min(fallback.replicas(), spec.maxReplicas()), "the fallback applies while metrics fail");
+        raiseMinimum(Math.min(fallback.replicas(), spec.maxReplicas()), "the fallback applies while metrics fail");
         return true;
     }
 }

@@ -114,7 +114,7 @@ public final class AutoscalerSpecs {
     }
 
     /** Returns the open schedule that requires the most replicas. */
-    public static Optional<Autoscaler.Schedule> openSchedule(Autoscaler.Spec spec, Instant now) {
+    public static Optional<Autoscaler.Schedule> activeSchedule(Autoscaler.Spec spec, Instant now) {
         return orEmpty(spec.schedules()).stream()
                 .filter(schedule -> ScheduleWindow.of(schedule).isOpen(now))
                 .max(Comparator.comparingInt(Autoscaler.Schedule::replicas));
@@ -123,12 +123,12 @@ public final class AutoscalerSpecs {
     /** Returns the time of the next evaluation: after the polling interval, or when a schedule opens or closes. */
     public static Instant nextEvaluation(Autoscaler.Spec spec, Instant last) {
         Instant due = last.plus(pollingInterval(spec));
-        Optional<Autoscaler.Schedule> open = openSchedule(spec, last);
+        Optional<Autoscaler.Schedule> open = activeSchedule(spec, last);
         return Stream.iterate(
                         last.truncatedTo(ChronoUnit.MINUTES).plusSeconds(60),
                         due::isAfter,
                         minute -> minute.plusSeconds(60))
-                .filter(minute -> !openSchedule(spec, minute).equals(open))
+                .filter(minute -> !activeSchedule(spec, minute).equals(open))
                 .findFirst()
                 .orElse(due);
     }

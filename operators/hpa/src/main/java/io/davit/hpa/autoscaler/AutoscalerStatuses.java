@@ -22,7 +22,7 @@ public final class AutoscalerStatuses {
     private AutoscalerStatuses() {}
 
     /** Returns the status after a decision. */
-    public static Autoscaler.Status after(
+    public static Autoscaler.Status afterDecision(
             Autoscaler.Spec spec,
             Autoscaler.Status before,
             AutoscalerDecision decision,
@@ -31,7 +31,7 @@ public final class AutoscalerStatuses {
             Instant now) {
 
         AutoscalerState state = hasScaled ? decision.stateAfterScaling(spec, now) : decision.state();
-        DesiredReplicas measured = decision.measured();
+        DesiredReplicas measured = decision.hpaDecision();
         Map<String, Load> loads =
                 new HashMap<>(AutoscalerState.recording(before, now).load());
         loads.keySet()
@@ -40,8 +40,9 @@ public final class AutoscalerStatuses {
                         .toList());
         List<MetricStatus> metrics = List.of();
         if (measured != null) {
-            loads.putAll(
-                    new Recording(state.history(), loads).with(measured, now).load());
+            loads.putAll(new Recording(state.history(), loads)
+                    .withDecision(measured, now)
+                    .load());
             metrics = measured.metricResults().stream()
                     .limit(Math.max(0, measured.metricResults().size() - values.size()))
                     .filter(MetricResult.Proposed.class::isInstance)
@@ -49,18 +50,18 @@ public final class AutoscalerStatuses {
                     .toList();
         }
         return new Autoscaler.Status(
-                hasScaled ? decision.replicas() : decision.current(),
+                hasScaled ? decision.replicas() : decision.currentReplicas(),
                 decision.replicas(),
                 hasScaled ? now.truncatedTo(ChronoUnit.SECONDS) : before.lastScaleTime(),
                 state.inactiveSince(),
                 state.failingSince(),
                 metrics.isEmpty() ? null : metrics,
                 values.isEmpty() ? null : values,
-                new Recording(state.history(), loads).text());
+                new Recording(state.history(), loads).serialize());
     }
 
     /** Returns the status without a decision. It keeps only the history, so the timers restart. */
-    public static Autoscaler.Status undecided(Autoscaler.Status before) {
+    public static Autoscaler.Status withoutDecision(Autoscaler.Status before) {
         return new Autoscaler.Status(null, null, before.lastScaleTime(), null, null, null, null, before.history());
     }
 
@@ -68,7 +69,8 @@ public final class AutoscalerStatuses {
      * Returns whether the stored status has other replica counts or timers, or would let a new leader scale down too early.
      * That leader assumes that the last stored recommendation still held, so only a higher one must be stored.
      */
-    public static boolean mustStore(Autoscaler.Spec spec, Autoscaler.Status stored, Autoscaler.Status latest) {
+    public static boolean needsImmediateWrite(
+            Autoscaler.Spec spec, Autoscaler.Status stored, Autoscaler.Status latest) {
         return !Objects.equals(stored.currentReplicas(), latest.currentReplicas())
                 || !Objects.equals(stored.desiredReplicas(), latest.desiredReplicas())
                 || !Objects.equals(stored.lastScaleTime(), latest.lastScaleTime())
@@ -81,6 +83,6 @@ public final class AutoscalerStatuses {
     public static int recommendation(Autoscaler.Spec spec, Autoscaler.Status status) {
         return Math.min(
                 spec.maxReplicas(),
-                Recording.parseHistory(status.history(), Instant.EPOCH).latest());
+                Recording.parseHistory(status.history(), Instant.EPOCH).latestRecommendation());
     }
 }

@@ -49,7 +49,7 @@ public final class AutoscalerValidation {
         validateEach(
                 "spec.schedules",
                 spec.schedules(),
-                (path, schedule) -> attempt(path + ": ", () -> ScheduleWindow.of(schedule)));
+                (path, schedule) -> validateParsable(path + ": ", () -> ScheduleWindow.of(schedule)));
         if (spec.behavior() != null) {
             validateRules("spec.behavior.scaleUp", spec.behavior().getScaleUp());
             validateRules("spec.behavior.scaleDown", spec.behavior().getScaleDown());
@@ -133,8 +133,8 @@ public final class AutoscalerValidation {
         Optional.ofNullable(target.getAverageUtilization())
                 .ifPresent(percent -> values.put("averageUtilization", percent.longValue()));
         Optional.ofNullable(target.getAverageValue())
-                .ifPresent(value -> values.put("averageValue", Sample.milli(value)));
-        Optional.ofNullable(target.getValue()).ifPresent(value -> values.put("value", Sample.milli(value)));
+                .ifPresent(value -> values.put("averageValue", Sample.toMilli(value)));
+        Optional.ofNullable(target.getValue()).ifPresent(value -> values.put("value", Sample.toMilli(value)));
         List<String> allowed = switch (metric.getType()) {
             case "Pods" -> List.of("averageValue");
             case "Object", "External" -> List.of("averageValue", "value");
@@ -154,7 +154,7 @@ public final class AutoscalerValidation {
             validateEach(
                     path + ".kafka.bootstrapServers",
                     kafka.bootstrapServers(),
-                    (at, server) -> attempt(at + ": ", () -> BrokerAddress.parse(server)));
+                    (at, server) -> validateParsable(at + ": ", () -> BrokerAddress.parse(server)));
             validateEach(
                     path + ".kafka.topics",
                     kafka.topics(),
@@ -164,11 +164,12 @@ public final class AutoscalerValidation {
         }
         String url = trigger.url();
         if (url != null) {
-            attempt(path + ".url: ", () -> Endpoint.parse(url));
+            validateParsable(path + ".url: ", () -> Endpoint.parse(url));
         }
         if (trigger.headers() != null) {
             trigger.headers()
-                    .forEach((name, value) -> attempt(path + ".headers: ", () -> Endpoint.checkHeader(name, value)));
+                    .forEach((name, value) ->
+                            validateParsable(path + ".headers: ", () -> Endpoint.checkHeader(name, value)));
         }
         require(
                 trigger.secretRef() == null
@@ -189,7 +190,7 @@ public final class AutoscalerValidation {
                 path + ".selectPolicy: must be Max, Min or Disabled");
         require(
                 rules.getTolerance() == null
-                        || (isComputable(rules.getTolerance()) && Sample.milli(rules.getTolerance()) >= 0),
+                        || (isComputable(rules.getTolerance()) && Sample.toMilli(rules.getTolerance()) >= 0),
                 path + ".tolerance: must be a non-negative number such as 0.05");
         validateEach(
                 path + ".policies",
@@ -217,7 +218,7 @@ public final class AutoscalerValidation {
         }
     }
 
-    private void attempt(String prefix, Runnable parse) {
+    private void validateParsable(String prefix, Runnable parse) {
         try {
             parse.run();
         } catch (IllegalArgumentException e) {

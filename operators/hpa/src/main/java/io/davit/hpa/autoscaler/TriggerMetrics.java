@@ -23,32 +23,32 @@ import org.jspecify.annotations.Nullable;
 public record TriggerMetrics(List<TriggerStatus> triggers, Metrics apis, Instant now) implements Metrics {
 
     @Override
-    public Map<String, Sample> resource(
+    public Map<String, Sample> resourceMetric(
             String namespace, LabelSelector pods, String resource, @Nullable String container) throws MissingException {
-        return apis.resource(namespace, pods, resource, container);
+        return apis.resourceMetric(namespace, pods, resource, container);
     }
 
     @Override
-    public Map<String, Sample> ofPods(String namespace, LabelSelector pods, MetricIdentifier metric)
+    public Map<String, Sample> podsMetric(String namespace, LabelSelector pods, MetricIdentifier metric)
             throws MissingException {
-        return apis.ofPods(namespace, pods, metric);
+        return apis.podsMetric(namespace, pods, metric);
     }
 
     @Override
-    public Sample ofObject(String namespace, CrossVersionObjectReference object, MetricIdentifier metric)
+    public Sample objectMetric(String namespace, CrossVersionObjectReference object, MetricIdentifier metric)
             throws MissingException {
-        return apis.ofObject(namespace, object, metric);
+        return apis.objectMetric(namespace, object, metric);
     }
 
     @Override
-    public List<Sample> external(String namespace, MetricIdentifier metric) throws MissingException {
+    public List<Sample> externalMetric(String namespace, MetricIdentifier metric) throws MissingException {
         for (TriggerStatus trigger : triggers) {
             if (trigger.name().equals(metric.getName())) {
                 if (trigger.value() == null) {
                     throw new MissingException(String.valueOf(trigger.message()));
                 }
                 return List.of(new Sample(
-                        Sample.milli(new Quantity(trigger.value())),
+                        Sample.toMilli(new Quantity(trigger.value())),
                         now,
                         Duration.ZERO,
                         trigger.message(),
@@ -56,6 +56,6 @@ public record TriggerMetrics(List<TriggerStatus> triggers, Metrics apis, Instant
                         trigger.maxReplicas()));
             }
         }
-        return apis.external(namespace, metric);
+        return apis.externalMetric(namespace, metric);
     }
 }

@@ -3,7 +3,7 @@ package io.davit.hpa.decision;
 /** An HPA condition without its transition time. */
 public record Condition(String type, boolean status, String reason, String message) {
 
-    static Condition active(boolean status, String reason, String message) {
+    static Condition scalingActive(boolean status, String reason, String message) {
         return new Condition("ScalingActive", status, reason, message);
     }
 
@@ -12,7 +12,7 @@ public record Condition(String type, boolean status, String reason, String messa
     }
 
     /** Returns the {@code ScaledToZero} condition. */
-    public static Condition toZero(boolean status) {
+    public static Condition scaledToZero(boolean status) {
         return status
                 ? new Condition("ScaledToZero", true, "ScaledToZero", "the HPA controller scaled the workload to zero")
                 : new Condition(

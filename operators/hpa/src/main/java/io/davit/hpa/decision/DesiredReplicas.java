@@ -12,15 +12,15 @@ import java.util.stream.Stream;
 /**
  * A scaling decision and its inputs, from which conditions, Events and explanations are derived.
  *
- * @param current the previous desired replica count
- * @param replicas the new replica count; equal to {@code current} if it cannot be computed
+ * @param currentReplicas the previous desired replica count
+ * @param replicas the new replica count; equal to {@code currentReplicas} if it cannot be computed
  * @param reason the reason for a change
  * @param metricResults the metric results, in spec order
  * @param limits the limits that were applied, in order
  * @param history the history including this decision
  */
 public record DesiredReplicas(
-        int current,
+        int currentReplicas,
         int replicas,
         String reason,
         Outcome outcome,
@@ -85,10 +85,10 @@ public record DesiredReplicas(
                 history.recommendations().isEmpty() ? history.withRecommendation(current, now, memory) : history;
         boolean wakes = current == 0 && scaledToZero && hasMetricsWithoutPods(spec);
         if (current == 0 && !wakes && !(scaledToZero && min != 0)) {
-            return without(current, current, "", new Outcome.Disabled(), seeded);
+            return withoutMetrics(current, current, "", new Outcome.Disabled(), seeded);
         }
         if (current > max) {
-            return without(
+            return withoutMetrics(
                     current,
                     max,
                     "Current number of replicas above Spec.MaxReplicas",
@@ -96,7 +96,7 @@ public record DesiredReplicas(
                     seeded);
         }
         if (current < min && !wakes) {
-            return without(
+            return withoutMetrics(
                     current,
                     min,
                     "Current number of replicas below Spec.MinReplicas",
@@ -104,11 +104,11 @@ public record DesiredReplicas(
                     seeded);
         }
         if (workload.problem() != null) {
-            return without(current, current, "", unknown(workload.problem()), seeded);
+            return withoutMetrics(current, current, "", unknown(workload.problem()), seeded);
         }
         Tolerances tolerances = Tolerances.of(spec.getBehavior(), settings);
         MetricEvaluator metricEvaluator = new MetricEvaluator(workload, metrics, tolerances, settings, mode, now);
-        Highest highest = Highest.of(
+        HighestProposal highest = HighestProposal.of(
                 spec.getMetrics().stream().map(metricEvaluator::evaluate).toList());
         if (highest.isUnusable(current)) {
             return new DesiredReplicas(
@@ -135,26 +135,26 @@ public record DesiredReplicas(
                 .anyMatch(metric -> "Object".equals(metric.getType()) || "External".equals(metric.getType()));
     }
 
-    private static DesiredReplicas without(
+    private static DesiredReplicas withoutMetrics(
             int current, int replicas, String reason, Outcome outcome, ScalingHistory history) {
         return new DesiredReplicas(current, replicas, reason, outcome, List.of(), List.of(), history);
     }
 
-    private static Outcome unknown(Workload.Problem problem) {
+    private static Outcome unknown(Workload.SelectorProblem problem) {
         return new Outcome.Unknown(
-                Condition.active(false, problem.reason(), problem.condition()),
+                Condition.scalingActive(false, problem.reason(), problem.conditionMessage()),
                 List.of(
-                        new Warning(problem.event(), problem.message()),
+                        new Warning(problem.eventReason(), problem.message()),
                         new Warning("FailedComputeMetricsReplicas", problem.message())));
     }
 
-    public boolean isChange() {
-        return replicas != current;
+    public boolean changesReplicas() {
+        return replicas != currentReplicas;
     }
 
     /** Returns the highest proposal of the metrics, or the current count if there is none. */
     public int highestProposal() {
-        return limits.isEmpty() ? replicas : limits.getFirst().before();
+        return limits.isEmpty() ? replicas : limits.getFirst().unlimitedReplicas();
     }
 
     /** Returns the current metrics for the HPA's status. */
@@ -166,13 +166,13 @@ public record DesiredReplicas(
     public List<Condition> conditions() {
         return switch (outcome) {
             case Outcome.Disabled disabled ->
-                List.of(Condition.active(
+                List.of(Condition.scalingActive(
                         false, "ScalingDisabled", "scaling is disabled since the replica count of the target is zero"));
             case Outcome.OutOfBounds bounds -> List.of();
             case Outcome.Unknown unknown -> List.of(unknown.problem());
             case Outcome.Measured measured ->
                 Stream.concat(
-                                Stream.of(Condition.active(
+                                Stream.of(Condition.scalingActive(
                                         true,
                                         "ValidMetricFound",
                                         "the HPA was able to successfully calculate a replica count from "
@@ -198,10 +198,10 @@ public record DesiredReplicas(
     }
 
     /** The highest proposal among the metrics. */
-    private record Highest(
+    private record HighestProposal(
             int replicas, String name, List<MetricResult> metricResults, List<MetricEvaluationException> problems) {
 
-        static Highest of(List<MetricResult> metricResults) {
+        static HighestProposal of(List<MetricResult> metricResults) {
             int replicas = 0;
             String name = "";
             List<MetricEvaluationException> problems = new ArrayList<>();
@@ -217,7 +217,7 @@ public record DesiredReplicas(
                     }
                 }
             }
-            return new Highest(replicas, name, metricResults, problems);
+            return new HighestProposal(replicas, name, metricResults, problems);
         }
 
         String reason(int current, int min) {
@@ -239,7 +239,7 @@ public record DesiredReplicas(
                             "InvalidMetricSourceType", "the spec has no metrics", "invalid metric source")
                     : problems.getFirst();
             return new Outcome.Unknown(
-                    Condition.active(
+                    Condition.scalingActive(
                             false,
                             first.reason(),
                             "the HPA was unable to compute the replica count: " + first.message()),

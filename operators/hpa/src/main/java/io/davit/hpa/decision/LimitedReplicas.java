@@ -3,12 +3,13 @@ package io.davit.hpa.decision;
 /**
  * A replica count after a limit was applied.
  *
- * @param before the count without the limit
+ * @param unlimitedReplicas the count without the limit
  * @param reason the condition's reason
  * @param message the condition's message
  * @param explanation the limit's inputs, for explanations
  */
-public record LimitedReplicas(Rule rule, int before, int replicas, String reason, String message, String explanation) {
+public record LimitedReplicas(
+        Rule rule, int unlimitedReplicas, int replicas, String reason, String message, String explanation) {
 
     /** The limits, in the order they are applied. */
     public enum Rule {
@@ -26,12 +27,12 @@ public record LimitedReplicas(Rule rule, int before, int replicas, String reason
         }
     }
 
-    public boolean applied() {
-        return replicas != before;
+    public boolean wasApplied() {
+        return replicas != unlimitedReplicas;
     }
 
     Condition condition() {
-        return new Condition(rule.condition(), rule == Rule.STABILIZATION || applied(), reason, message);
+        return new Condition(rule.condition(), rule == Rule.STABILIZATION || wasApplied(), reason, message);
     }
 
     static LimitedReplicas stable(int replicas, String explanation) {

@@ -28,7 +28,7 @@ final class MetricEvaluator {
     private final Workload workload;
     private final Metrics metrics;
     private final HpaSettings settings;
-    private final ReplicaCalculator math;
+    private final ReplicaCalculator calculator;
     private final Mode mode;
     private final Instant now;
 
@@ -37,7 +37,7 @@ final class MetricEvaluator {
         this.workload = workload;
         this.metrics = metrics;
         this.settings = settings;
-        this.math = new ReplicaCalculator(tolerances);
+        this.calculator = new ReplicaCalculator(tolerances);
         this.mode = mode;
         this.now = now;
     }
@@ -45,11 +45,11 @@ final class MetricEvaluator {
     MetricResult evaluate(MetricSpec spec) {
         try {
             return switch (String.valueOf(spec.getType())) {
-                case "Resource" -> resource(spec);
-                case "ContainerResource" -> containerResource(spec);
-                case "Pods" -> pods(spec, spec.getPods());
-                case "Object" -> object(spec, spec.getObject());
-                case "External" -> external(spec, spec.getExternal());
+                case "Resource" -> evaluateResource(spec);
+                case "ContainerResource" -> evaluateContainerResource(spec);
+                case "Pods" -> evaluatePods(spec, spec.getPods());
+                case "Object" -> evaluateObject(spec, spec.getObject());
+                case "External" -> evaluateExternal(spec, spec.getExternal());
                 default ->
                     throw new MetricEvaluationException(
                             "InvalidMetricSourceType",
@@ -61,8 +61,8 @@ final class MetricEvaluator {
         }
     }
 
-    private MetricResult resource(MetricSpec spec) throws MetricEvaluationException {
-        return resource(
+    private MetricResult evaluateResource(MetricSpec spec) throws MetricEvaluationException {
+        return evaluateResource(
                 spec,
                 spec.getResource().getName(),
                 null,
@@ -71,8 +71,8 @@ final class MetricEvaluator {
                 "resource");
     }
 
-    private MetricResult containerResource(MetricSpec spec) throws MetricEvaluationException {
-        return resource(
+    private MetricResult evaluateContainerResource(MetricSpec spec) throws MetricEvaluationException {
+        return evaluateResource(
                 spec,
                 spec.getContainerResource().getName(),
                 spec.getContainerResource().getContainer(),
@@ -81,7 +81,7 @@ final class MetricEvaluator {
                 "container");
     }
 
-    private MetricResult resource(
+    private MetricResult evaluateResource(
             MetricSpec spec,
             String resource,
             @Nullable String container,
@@ -101,23 +101,23 @@ final class MetricEvaluator {
                 + (container != null && ofRequests ? " container resource" : " resource")
                 + (ofRequests ? " utilization (percentage of request)" : "");
         try {
-            Map<String, Sample> samples = orFail(
-                    () -> metrics.resource(workload.namespace(), workload.selector(), resource, container),
+            Map<String, Sample> samples = getOrFail(
+                    () -> metrics.resourceMetric(workload.namespace(), workload.selector(), resource, container),
                     "unable to get metrics for resource " + resource);
-            PodGroups groups = groups(samples, resource);
+            PodGroups groups = groupPods(samples, resource);
             Map<String, Long> requests = ofRequests ? PodRequests.of(workload.pods(), resource, container) : Map.of();
-            Proposal proposal = ofPods(
+            Proposal proposal = proposeForPods(
                     groups,
                     samples,
                     ofRequests
                             ? ReplicaCalculator.utilization(requests, target.getAverageUtilization())
-                            : ReplicaCalculator.average(Sample.milli(target.getAverageValue())));
+                            : ReplicaCalculator.average(Sample.toMilli(target.getAverageValue())));
             return new MetricResult.Proposed(
                     spec,
                     name,
                     proposal,
                     status(resource, container, proposal),
-                    groups.standings(),
+                    groups.classifications(),
                     samples,
                     requests,
                     null);
@@ -129,12 +129,12 @@ final class MetricEvaluator {
         }
     }
 
-    private Proposal ofPods(PodGroups groups, Map<String, Sample> samples, ReplicaCalculator.Usage usage)
+    private Proposal proposeForPods(PodGroups groups, Map<String, Sample> samples, ReplicaCalculator.Usage usage)
             throws Metrics.MissingException {
         return limitIfIncomplete(
                 mode == Mode.SAFE
-                        ? math.ofSettledPods(workload.specReplicas(), groups, samples, usage)
-                        : math.ofPods(workload.specReplicas(), groups, samples, usage),
+                        ? calculator.proposeForWarmPods(workload.specReplicas(), groups, samples, usage)
+                        : calculator.proposeForPods(workload.specReplicas(), groups, samples, usage),
                 samples.values());
     }
 
@@ -147,17 +147,18 @@ final class MetricEvaluator {
         return proposal;
     }
 
-    private PodGroups groups(Map<String, Sample> samples, String resource) throws Metrics.MissingException {
+    private PodGroups groupPods(Map<String, Sample> samples, String resource) throws Metrics.MissingException {
         if (workload.pods().isEmpty()) {
             throw new Metrics.MissingException("no pods returned by selector while calculating replica count");
         }
         return mode == Mode.SAFE
-                ? PodGroups.settled(workload.pods(), samples)
+                ? PodGroups.forSafeMode(workload.pods(), samples)
                 : PodGroups.of(workload.pods(), samples, resource, settings, now);
     }
 
     private static MetricStatus status(String resource, @Nullable String container, Proposal proposal) {
-        MetricValueStatus current = new MetricValueStatus(proposal.utilization(), quantity(proposal.milli()), null);
+        MetricValueStatus current =
+                new MetricValueStatus(proposal.utilization(), quantity(proposal.milliValue()), null);
         return container == null
                 ? new MetricStatusBuilder()
                         .withType("Resource")
@@ -176,48 +177,48 @@ final class MetricEvaluator {
                         .build();
     }
 
-    private MetricResult pods(MetricSpec spec, PodsMetricSource source) throws MetricEvaluationException {
+    private MetricResult evaluatePods(MetricSpec spec, PodsMetricSource source) throws MetricEvaluationException {
         String name = source.getMetric().getName();
         try {
-            Map<String, Sample> samples = orFail(
-                    () -> metrics.ofPods(workload.namespace(), workload.selector(), source.getMetric()),
+            Map<String, Sample> samples = getOrFail(
+                    () -> metrics.podsMetric(workload.namespace(), workload.selector(), source.getMetric()),
                     "unable to get metric " + name);
-            PodGroups groups = groups(samples, "");
-            Proposal proposal = ofPods(
+            PodGroups groups = groupPods(samples, "");
+            Proposal proposal = proposeForPods(
                     groups,
                     samples,
-                    ReplicaCalculator.average(Sample.milli(source.getTarget().getAverageValue())));
+                    ReplicaCalculator.average(Sample.toMilli(source.getTarget().getAverageValue())));
             MetricStatus status = new MetricStatusBuilder()
                     .withType("Pods")
                     .withNewPods()
                     .withMetric(source.getMetric())
-                    .withCurrent(new MetricValueStatus(null, quantity(proposal.milli()), null))
+                    .withCurrent(new MetricValueStatus(null, quantity(proposal.milliValue()), null))
                     .endPods()
                     .build();
             return new MetricResult.Proposed(
-                    spec, "pods metric " + name, proposal, status, groups.standings(), samples, Map.of(), null);
+                    spec, "pods metric " + name, proposal, status, groups.classifications(), samples, Map.of(), null);
         } catch (Metrics.MissingException e) {
             throw new MetricEvaluationException(
                     "FailedGetPodsMetric", String.valueOf(e.getMessage()), "failed to get pods metric value");
         }
     }
 
-    private MetricResult object(MetricSpec spec, ObjectMetricSource source) throws MetricEvaluationException {
+    private MetricResult evaluateObject(MetricSpec spec, ObjectMetricSource source) throws MetricEvaluationException {
         MetricTarget target = source.getTarget();
         String name = source.getDescribedObject().getKind() + " metric "
                 + source.getMetric().getName();
         try {
-            Sample sample = orFail(
-                    () -> metrics.ofObject(workload.namespace(), source.getDescribedObject(), source.getMetric()),
+            Sample sample = getOrFail(
+                    () -> metrics.objectMetric(workload.namespace(), source.getDescribedObject(), source.getMetric()),
                     "unable to get metric " + source.getMetric().getName());
             Proposal proposal = limitIfIncomplete(
-                    shared(target, sample, "invalid object metric source: " + NO_TARGET), List.of(sample));
+                    proposeForValue(target, sample, "invalid object metric source: " + NO_TARGET), List.of(sample));
             MetricStatus status = new MetricStatusBuilder()
                     .withType("Object")
                     .withNewObject()
                     .withDescribedObject(source.getDescribedObject())
                     .withMetric(source.getMetric())
-                    .withCurrent(current(target, proposal))
+                    .withCurrent(currentValue(target, proposal))
                     .endObject()
                     .build();
             return new MetricResult.Proposed(spec, name, proposal, status, Map.of(), Map.of(), Map.of(), sample);
@@ -229,26 +230,27 @@ final class MetricEvaluator {
         }
     }
 
-    private MetricResult external(MetricSpec spec, ExternalMetricSource source) throws MetricEvaluationException {
+    private MetricResult evaluateExternal(MetricSpec spec, ExternalMetricSource source)
+            throws MetricEvaluationException {
         String name = source.getMetric().getName();
         MetricTarget target = source.getTarget();
         String selector = format(source.getMetric().getSelector());
         try {
-            List<Sample> samples = orFail(
-                    () -> metrics.external(workload.namespace(), source.getMetric()),
+            List<Sample> samples = getOrFail(
+                    () -> metrics.externalMetric(workload.namespace(), source.getMetric()),
                     "unable to get external metric " + workload.namespace() + "/" + name + "/" + selector);
-            long used = samples.stream().mapToLong(Sample::milli).reduce(0, ReplicaCalculator::sum);
+            long used = samples.stream().mapToLong(Sample::milliValue).reduce(0, ReplicaCalculator::saturatedAdd);
             Sample total = samples.size() == 1
                     ? samples.getFirst()
                     : new Sample(
                             used, now, Duration.ZERO, Sample.firstGap(samples).orElse(null));
-            Proposal proposal =
-                    limitIfIncomplete(shared(target, total, "invalid external metric source: " + NO_TARGET), samples);
+            Proposal proposal = limitIfIncomplete(
+                    proposeForValue(target, total, "invalid external metric source: " + NO_TARGET), samples);
             MetricStatus status = new MetricStatusBuilder()
                     .withType("External")
                     .withNewExternal()
                     .withMetric(source.getMetric())
-                    .withCurrent(current(target, proposal))
+                    .withCurrent(currentValue(target, proposal))
                     .endExternal()
                     .build();
             return new MetricResult.Proposed(
@@ -272,37 +274,41 @@ final class MetricEvaluator {
      * Evaluates an object or external metric against a total or per-replica target. Safe mode divides by the desired
      * replicas rather than by the pods, whose number fluctuates during a rollout.
      */
-    private Proposal shared(MetricTarget target, Sample used, String invalid) throws Metrics.MissingException {
+    private Proposal proposeForValue(MetricTarget target, Sample used, String invalid) throws Metrics.MissingException {
         int current = workload.specReplicas();
         if (target.getAverageValue() != null) {
             int replicas = mode == Mode.SAFE ? current : workload.statusReplicas();
-            return propose(used, target.getAverageValue(), (value, goal) -> math.averageValue(replicas, value, goal));
+            return propose(
+                    used,
+                    target.getAverageValue(),
+                    (value, goal) -> calculator.proposeForAverageValue(replicas, value, goal));
         }
         if (target.getValue() != null) {
-            int ready = mode == Mode.SAFE || current == 0 ? current : ReplicaCalculator.ready(workload.pods());
-            return propose(used, target.getValue(), (value, goal) -> math.value(current, ready, value, goal));
+            int ready = mode == Mode.SAFE || current == 0 ? current : ReplicaCalculator.countReady(workload.pods());
+            return propose(
+                    used, target.getValue(), (value, goal) -> calculator.proposeForValue(current, ready, value, goal));
         }
         throw new Metrics.MissingException(invalid);
     }
 
     /** Calculates in nano-units if the sample is exact and milli-units would distort the target. */
     private static Proposal propose(Sample used, Quantity target, BiFunction<Long, Long, Proposal> calculation) {
-        Proposal proposal = calculation.apply(used.milli(), Sample.milli(target));
-        if (used.exact() != null
+        Proposal proposal = calculation.apply(used.milliValue(), Sample.toMilli(target));
+        if (used.exactValue() != null
                 && target.getNumericalAmount().stripTrailingZeros().scale() > 3) {
             proposal = calculation
-                    .apply(nano(used.value()), nano(target.getNumericalAmount()))
-                    .withMilli(proposal.milli());
+                    .apply(toNano(used.value()), toNano(target.getNumericalAmount()))
+                    .withMilliValue(proposal.milliValue());
         }
         return used.maxReplicas() == null ? proposal : proposal.cappedAt(used.maxReplicas());
     }
 
-    private static long nano(BigDecimal value) {
+    private static long toNano(BigDecimal value) {
         return (long) Math.ceil(value.movePointRight(9).doubleValue());
     }
 
-    private static MetricValueStatus current(MetricTarget target, Proposal proposal) {
-        Quantity measured = quantity(proposal.milli());
+    private static MetricValueStatus currentValue(MetricTarget target, Proposal proposal) {
+        Quantity measured = quantity(proposal.milliValue());
         return target.getAverageValue() != null
                 ? new MetricValueStatus(null, measured, null)
                 : new MetricValueStatus(null, null, measured);
@@ -323,7 +329,7 @@ final class MetricEvaluator {
         T get() throws Metrics.MissingException;
     }
 
-    private static <T> T orFail(Source<T> source, String failed) throws Metrics.MissingException {
+    private static <T> T getOrFail(Source<T> source, String failed) throws Metrics.MissingException {
         try {
             return source.get();
         } catch (Metrics.MissingException e) {

@@ -25,16 +25,17 @@ public interface Metrics {
      *
      * @param container null for the sum of all containers
      */
-    Map<String, Sample> resource(String namespace, LabelSelector pods, String resource, @Nullable String container)
-            throws MissingException;
+    Map<String, Sample> resourceMetric(
+            String namespace, LabelSelector pods, String resource, @Nullable String container) throws MissingException;
 
     /** Returns a pods metric, by pod name. */
-    Map<String, Sample> ofPods(String namespace, LabelSelector pods, MetricIdentifier metric) throws MissingException;
+    Map<String, Sample> podsMetric(String namespace, LabelSelector pods, MetricIdentifier metric)
+            throws MissingException;
 
     /** Returns an object metric. */
-    Sample ofObject(String namespace, CrossVersionObjectReference object, MetricIdentifier metric)
+    Sample objectMetric(String namespace, CrossVersionObjectReference object, MetricIdentifier metric)
             throws MissingException;
 
     /** Returns an external metric, which may have several values. */
-    List<Sample> external(String namespace, MetricIdentifier metric) throws MissingException;
+    List<Sample> externalMetric(String namespace, MetricIdentifier metric) throws MissingException;
 }

@@ -3,7 +3,7 @@ package io.davit.hpa.decision;
 /** The scaling algorithm to use. */
 public enum Mode {
     /** The standard Kubernetes algorithm. */
-    USUAL,
+    STANDARD,
     /** Safe mode, in which neither a rollout nor a missing metric causes scaling. */
     SAFE
 }

@@ -2,9 +2,9 @@ package io.davit.hpa.decision;
 
 /** The classification of a pod for one metric, with its reason. */
 public enum PodClassification {
-    COUNTS(Group.READY, "counts"),
+    COUNTED(Group.READY, "counts"),
     DELETED(Group.IGNORED, "is being deleted"),
-    ENDED(Group.IGNORED, "has ended"),
+    TERMINATED(Group.IGNORED, "has ended"),
     PENDING(Group.UNREADY, "has not started yet"),
     UNMEASURED(Group.MISSING, "has no metric"),
     UNKNOWN(Group.UNREADY, "has no readiness status yet"),

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Groups pods by whether their samples count for a metric.
  *
- * @param standings the classification by pod name
+ * @param classifications the classification by pod name
  * @param readyCount the number of ready pods, whether or not they count
  */
-record PodGroups(Map<String, PodClassification> standings, int readyCount) {
+record PodGroups(Map<String, PodClassification> classifications, int readyCount) {
 
     /** How long a pod must have been ready before it counts in safe mode. */
     private static final Duration WARM_UP = Duration.ofMinutes(1);
@@ -36,13 +36,13 @@ record PodGroups(Map<String, PodClassification> standings, int readyCount) {
                 pods,
                 metrics,
                 resource.equals("cpu")
-                        ? (pod, sample) -> ofCpu(pod, sample, settings, now)
-                        : (pod, sample) -> PodClassification.COUNTS);
+                        ? (pod, sample) -> classifyForCpu(pod, sample, settings, now)
+                        : (pod, sample) -> PodClassification.COUNTED);
     }
 
     /** Groups pods for safe mode: only pods that have warmed up count, for every metric. */
-    static PodGroups settled(Collection<Pod> pods, Map<String, Sample> metrics) {
-        return of(pods, metrics, PodGroups::ofSettled);
+    static PodGroups forSafeMode(Collection<Pod> pods, Map<String, Sample> metrics) {
+        return of(pods, metrics, PodGroups::classifyForSafeMode);
     }
 
     private static PodGroups of(Collection<Pod> pods, Map<String, Sample> metrics, Rule rule) {
@@ -64,7 +64,7 @@ record PodGroups(Map<String, PodClassification> standings, int readyCount) {
             return PodClassification.DELETED;
         }
         return switch (phase(pod)) {
-            case "Succeeded", "Failed" -> PodClassification.ENDED;
+            case "Succeeded", "Failed" -> PodClassification.TERMINATED;
             case "Pending" -> PodClassification.PENDING;
             default -> sample == null ? PodClassification.UNMEASURED : rule.of(pod, sample);
         };
@@ -77,8 +77,8 @@ record PodGroups(Map<String, PodClassification> standings, int readyCount) {
     }
 
     /** Classifies a pod for CPU, whose usage may reflect startup rather than load. */
-    private static PodClassification ofCpu(Pod pod, Sample sample, HpaSettings settings, Instant now) {
-        Optional<PodCondition> ready = readiness(pod);
+    private static PodClassification classifyForCpu(Pod pod, Sample sample, HpaSettings settings, Instant now) {
+        Optional<PodCondition> ready = readyCondition(pod);
         if (ready.isEmpty() || pod.getStatus().getStartTime() == null) {
             return PodClassification.UNKNOWN;
         }
@@ -88,28 +88,28 @@ record PodGroups(Map<String, PodClassification> standings, int readyCount) {
         if (start.plus(settings.cpuInitialization()).isAfter(now)) {
             return isUnready
                     ? PodClassification.STARTING
-                    : sample.at().isBefore(changed.plus(sample.window()))
+                    : sample.timestamp().isBefore(changed.plus(sample.window()))
                             ? PodClassification.JUST_READY
-                            : PodClassification.COUNTS;
+                            : PodClassification.COUNTED;
         }
         return isUnready && start.plus(settings.initialReadiness()).isAfter(changed)
                 ? PodClassification.NEVER_READY
-                : PodClassification.COUNTS;
+                : PodClassification.COUNTED;
     }
 
-    private static PodClassification ofSettled(Pod pod, Sample sample) {
+    private static PodClassification classifyForSafeMode(Pod pod, Sample sample) {
         if (!isReady(pod)) {
             return PodClassification.NOT_READY;
         }
-        Instant since = time(readiness(pod).orElseThrow().getLastTransitionTime());
-        return sample.at().minus(sample.window()).isBefore(since.plus(WARM_UP))
+        Instant since = time(readyCondition(pod).orElseThrow().getLastTransitionTime());
+        return sample.timestamp().minus(sample.window()).isBefore(since.plus(WARM_UP))
                 ? PodClassification.WARMING_UP
-                : PodClassification.COUNTS;
+                : PodClassification.COUNTED;
     }
 
     static boolean isReady(Pod pod) {
         return phase(pod).equals("Running")
-                && readiness(pod)
+                && readyCondition(pod)
                         .filter(each -> "True".equals(each.getStatus()))
                         .isPresent();
     }
@@ -118,7 +118,7 @@ record PodGroups(Map<String, PodClassification> standings, int readyCount) {
         return text == null ? Instant.EPOCH : Instant.parse(text);
     }
 
-    private static Optional<PodCondition> readiness(Pod pod) {
+    private static Optional<PodCondition> readyCondition(Pod pod) {
         return pod.getStatus().getConditions().stream()
                 .filter(condition -> "Ready".equals(condition.getType()))
                 .findFirst();
@@ -137,8 +137,8 @@ record PodGroups(Map<String, PodClassification> standings, int readyCount) {
     }
 
     /** Returns whether all pods count, apart from the ignored ones. */
-    boolean isSettled() {
-        return standings.values().stream()
+    boolean areAllCounted() {
+        return classifications.values().stream()
                 .allMatch(each -> each.group() == Group.READY || each.group() == Group.IGNORED);
     }
 
@@ -146,8 +146,8 @@ record PodGroups(Map<String, PodClassification> standings, int readyCount) {
     Map<String, Long> countedSamples(Map<String, Sample> samples) {
         Map<String, Long> counted = new LinkedHashMap<>();
         samples.forEach((pod, sample) -> {
-            if (standings.getOrDefault(pod, PodClassification.COUNTS) == PodClassification.COUNTS) {
-                counted.put(pod, sample.milli());
+            if (classifications.getOrDefault(pod, PodClassification.COUNTED) == PodClassification.COUNTED) {
+                counted.put(pod, sample.milliValue());
             }
         });
         return counted;
@@ -155,7 +155,7 @@ record PodGroups(Map<String, PodClassification> standings, int readyCount) {
 
     private List<String> names(Group group) {
         List<String> names = new ArrayList<>();
-        standings.forEach((name, classification) -> {
+        classifications.forEach((name, classification) -> {
             if (classification.group() == group) {
                 names.add(name);
             }

@@ -30,12 +30,12 @@ final class PodRequests {
     private static long of(Pod pod, String resource, @Nullable String container) throws Metrics.MissingException {
         Optional<Quantity> ofPod = request(pod.getSpec().getResources(), resource);
         if (container == null && ofPod.isPresent()) {
-            return Sample.milli(ofPod.get());
+            return Sample.toMilli(ofPod.get());
         }
         long sum = 0;
         for (Container each : containers(pod).toList()) {
             if (container == null || container.equals(each.getName())) {
-                sum += Sample.milli(request(each.getResources(), resource)
+                sum += Sample.toMilli(request(each.getResources(), resource)
                         .orElseThrow(
                                 () -> new Metrics.MissingException("missing request for %s in container %s of Pod %s"
                                         .formatted(

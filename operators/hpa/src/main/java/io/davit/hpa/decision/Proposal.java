@@ -7,42 +7,42 @@ import org.jspecify.annotations.Nullable;
  * The replica count proposed for one metric, and how it was calculated.
  *
  * @param utilization the usage as a percentage of requests, for a utilization target
- * @param milli the measured value in milli-units
+ * @param milliValue the measured value in milli-units
  * @param ratio the ratio of the measured value to the target
  * @param conservativeRatio the ratio recalculated for unready pods and pods without metrics; null if there are none
  * @param multiplier the number of pods or replicas that the ratio was multiplied by
- * @param assumptions the usage assumed for pods that did not count, in milli-units
+ * @param assumedUsage the usage assumed for pods that did not count, in milli-units
  */
 public record Proposal(
         int replicas,
         @Nullable Integer utilization,
-        long milli,
+        long milliValue,
         double ratio,
         @Nullable Double conservativeRatio,
         int multiplier,
         Rule rule,
-        Map<String, Long> assumptions) {
+        Map<String, Long> assumedUsage) {
 
     /** The rule that determined the proposal. */
     public enum Rule {
         /** The replica count is proportional to the ratio. */
-        PROPORTION,
+        PROPORTIONAL,
         /** The ratio is within the tolerance, so nothing changes. */
         TOLERANCE,
         /** Pods that did not count could reverse the direction, so nothing changes. */
-        TURNED,
+        DIRECTION_REVERSED,
         /** The value is divided by the per-replica target. */
-        SHARED,
+        AVERAGE_VALUE,
         /** No more replicas can share the load. */
         CAPPED,
         /** Safe mode: no scale-down while pods lack metrics. */
-        MISSING,
+        MISSING_METRICS,
         /** Safe mode: no pod has been ready for a minute. */
-        UNSETTLED
+        WARMING_UP
     }
 
-    Proposal withMilli(long measured) {
-        return new Proposal(replicas, utilization, measured, ratio, conservativeRatio, multiplier, rule, assumptions);
+    Proposal withMilliValue(long measured) {
+        return new Proposal(replicas, utilization, measured, ratio, conservativeRatio, multiplier, rule, assumedUsage);
     }
 
     Proposal cappedAt(int maxReplicas) {
@@ -51,11 +51,11 @@ public record Proposal(
                 : new Proposal(
                         maxReplicas,
                         utilization,
-                        milli,
+                        milliValue,
                         ratio,
                         conservativeRatio,
                         multiplier,
                         Rule.CAPPED,
-                        assumptions);
+                        assumedUsage);
     }
 }

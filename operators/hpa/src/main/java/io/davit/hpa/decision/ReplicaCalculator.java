@@ -25,7 +25,7 @@ final class ReplicaCalculator {
     /** Relates the usage of pods to the target. */
     interface Usage {
 
-        Measured of(Map<String, Long> metrics) throws Metrics.MissingException;
+        Measurement of(Map<String, Long> metrics) throws Metrics.MissingException;
 
         /**
          * Returns the usage assumed for a pod without a metric, chosen so that it does not contribute to a scale-down.
@@ -34,12 +34,12 @@ final class ReplicaCalculator {
     }
 
     /**
-     * @param level the value compared with the target: a percentage of requests, or an average in milli-units
+     * @param value the value compared with the target: a percentage of requests, or an average in milli-units
      */
-    record Measured(long level, long target, @Nullable Integer utilization, long average) {
+    record Measurement(long value, long target, @Nullable Integer utilization, long average) {
 
         double ratio() {
-            return level / (double) target;
+            return value / (double) target;
         }
     }
 
@@ -49,8 +49,8 @@ final class ReplicaCalculator {
     static Usage utilization(Map<String, Long> requests, int target) {
         return new Usage() {
             @Override
-            public Measured of(Map<String, Long> metrics) throws Metrics.MissingException {
-                return ofRequests(metrics, requests, target);
+            public Measurement of(Map<String, Long> metrics) throws Metrics.MissingException {
+                return measureUtilization(metrics, requests, target);
             }
 
             @Override
@@ -60,7 +60,7 @@ final class ReplicaCalculator {
         };
     }
 
-    private static Measured ofRequests(Map<String, Long> metrics, Map<String, Long> requests, int target)
+    private static Measurement measureUtilization(Map<String, Long> metrics, Map<String, Long> requests, int target)
             throws Metrics.MissingException {
         long used = 0;
         long requested = 0;
@@ -68,8 +68,8 @@ final class ReplicaCalculator {
         for (Map.Entry<String, Long> metric : metrics.entrySet()) {
             Long request = requests.get(metric.getKey());
             if (request != null) {
-                used = sum(used, metric.getValue());
-                requested = sum(requested, request);
+                used = saturatedAdd(used, metric.getValue());
+                requested = saturatedAdd(requested, request);
                 pods++;
             }
         }
@@ -77,7 +77,7 @@ final class ReplicaCalculator {
             throw new Metrics.MissingException("no metrics returned matched known pods");
         }
         int utilization = (int) percent(used, requested);
-        return new Measured(utilization, target, utilization, used / pods);
+        return new Measurement(utilization, target, utilization, used / pods);
     }
 
     private static long percent(long used, long requested) {
@@ -90,9 +90,9 @@ final class ReplicaCalculator {
     static Usage average(long target) {
         return new Usage() {
             @Override
-            public Measured of(Map<String, Long> metrics) {
-                long average = metrics.values().stream().reduce(0L, ReplicaCalculator::sum) / metrics.size();
-                return new Measured(average, target, null, average);
+            public Measurement of(Map<String, Long> metrics) {
+                long average = metrics.values().stream().reduce(0L, ReplicaCalculator::saturatedAdd) / metrics.size();
+                return new Measurement(average, target, null, average);
             }
 
             @Override
@@ -103,30 +103,30 @@ final class ReplicaCalculator {
     }
 
     /** Adds with saturation. */
-    static long sum(long a, long b) {
+    static long saturatedAdd(long a, long b) {
         long sum = a + b;
         return a > 0 && b > 0 && sum < 0 ? Long.MAX_VALUE : sum;
     }
 
     /** Calculates the proposal for a per-pod metric. */
-    Proposal ofPods(int current, PodGroups groups, Map<String, Sample> samples, Usage usage)
+    Proposal proposeForPods(int current, PodGroups groups, Map<String, Sample> samples, Usage usage)
             throws Metrics.MissingException {
         Map<String, Long> metrics = groups.countedSamples(samples);
         if (metrics.isEmpty()) {
             throw new Metrics.MissingException("did not receive metrics for targeted pods (pods might be unready)");
         }
-        Measured measured = usage.of(metrics);
+        Measurement measured = usage.of(metrics);
         double ratio = measured.ratio();
         boolean growsWhileStarting = !groups.unready().isEmpty() && ratio > 1.0;
         if (!growsWhileStarting && groups.missing().isEmpty()) {
-            boolean holds = tolerances.hold(ratio);
+            boolean holds = tolerances.isWithin(ratio);
             int ready = groups.ready();
             return proposal(
                     holds ? current : ceil(ratio * ready),
                     measured,
                     null,
                     ready,
-                    holds ? Rule.TOLERANCE : Rule.PROPORTION,
+                    holds ? Rule.TOLERANCE : Rule.PROPORTIONAL,
                     Map.of());
         }
         Map<String, Long> assumptions = assumptions(groups, usage, ratio);
@@ -135,7 +135,7 @@ final class ReplicaCalculator {
         int replicas = ceil(conservativeRatio * metrics.size());
         Rule rule = rule(current, ratio, conservativeRatio, replicas);
         return proposal(
-                rule == Rule.PROPORTION ? replicas : current,
+                rule == Rule.PROPORTIONAL ? replicas : current,
                 measured,
                 conservativeRatio,
                 metrics.size(),
@@ -144,13 +144,13 @@ final class ReplicaCalculator {
     }
 
     private Rule rule(int current, double ratio, double conservativeRatio, int replicas) {
-        if (tolerances.hold(conservativeRatio)) {
+        if (tolerances.isWithin(conservativeRatio)) {
             return Rule.TOLERANCE;
         }
         boolean crosses = (ratio < 1.0 && conservativeRatio > 1.0) || (ratio > 1.0 && conservativeRatio < 1.0);
         boolean reversesDirection =
                 (conservativeRatio < 1.0 && replicas > current) || (conservativeRatio > 1.0 && replicas < current);
-        return crosses || reversesDirection ? Rule.TURNED : Rule.PROPORTION;
+        return crosses || reversesDirection ? Rule.DIRECTION_REVERSED : Rule.PROPORTIONAL;
     }
 
     /**
@@ -170,7 +170,7 @@ final class ReplicaCalculator {
 
     private static Proposal proposal(
             int replicas,
-            Measured measured,
+            Measurement measured,
             @Nullable Double conservativeRatio,
             int multiplier,
             Rule rule,
@@ -193,45 +193,45 @@ final class ReplicaCalculator {
      * be per pod or shared among the ready pods. A change must be justified under both assumptions, so a rollout alone
      * never causes one.
      */
-    Proposal ofSettledPods(int current, PodGroups groups, Map<String, Sample> samples, Usage usage)
+    Proposal proposeForWarmPods(int current, PodGroups groups, Map<String, Sample> samples, Usage usage)
             throws Metrics.MissingException {
         Map<String, Long> metrics = groups.countedSamples(samples);
         if (metrics.isEmpty()) {
-            return proposeWhileUnsettled(current, groups, samples, usage);
+            return proposeWhileWarmingUp(current, groups, samples, usage);
         }
-        Measured measured = usage.of(metrics);
+        Measurement measured = usage.of(metrics);
         int missing = groups.missing().size();
         int replicas = Math.max(1, current);
-        boolean isSteady = groups.isSettled() && groups.readyCount() == current;
-        long level = measured.level();
+        boolean isSteady = groups.areAllCounted() && groups.readyCount() == current;
+        long level = measured.value();
         long seen = level * metrics.size() / (metrics.size() + missing);
         long min = isSteady ? level : Math.min(seen, seen * groups.readyCount() / replicas);
         long max = isSteady ? level : Math.max(level, Math.ceilDiv((level + 1) * groups.readyCount(), (long) replicas));
         double up = min / (double) measured.target();
         double down = max / (double) measured.target();
-        if (up > 1.0 && !tolerances.hold(up)) {
-            return proposal(ceil(up * current), measured, up, current, Rule.PROPORTION, Map.of());
+        if (up > 1.0 && !tolerances.isWithin(up)) {
+            return proposal(ceil(up * current), measured, up, current, Rule.PROPORTIONAL, Map.of());
         }
-        if (down < 1.0 && !tolerances.hold(down)) {
+        if (down < 1.0 && !tolerances.isWithin(down)) {
             return missing > 0
-                    ? proposal(current, measured, down, current, Rule.MISSING, Map.of())
-                    : proposal(ceil(down * current), measured, down, current, Rule.PROPORTION, Map.of());
+                    ? proposal(current, measured, down, current, Rule.MISSING_METRICS, Map.of())
+                    : proposal(ceil(down * current), measured, down, current, Rule.PROPORTIONAL, Map.of());
         }
         return proposal(current, measured, null, current, Rule.TOLERANCE, Map.of());
     }
 
-    private static Proposal proposeWhileUnsettled(
+    private static Proposal proposeWhileWarmingUp(
             int current, PodGroups groups, Map<String, Sample> samples, Usage usage) throws Metrics.MissingException {
         Map<String, Long> all = new HashMap<>();
         samples.forEach((pod, sample) -> {
             if (groups.unready().contains(pod)) {
-                all.put(pod, sample.milli());
+                all.put(pod, sample.milliValue());
             }
         });
         if (all.isEmpty()) {
             throw new Metrics.MissingException("did not receive metrics for targeted pods (pods might be unready)");
         }
-        return proposal(current, usage.of(all), null, current, Rule.UNSETTLED, Map.of());
+        return proposal(current, usage.of(all), null, current, Rule.WARMING_UP, Map.of());
     }
 
     /**
@@ -239,18 +239,18 @@ final class ReplicaCalculator {
      *
      * @param ready the number of ready pods
      */
-    Proposal value(int current, int ready, long used, long target) {
+    Proposal proposeForValue(int current, int ready, long used, long target) {
         double ratio = used / (double) target;
         if (current == 0) {
-            return shared(ceil(ratio), used, ratio, 1, Rule.PROPORTION);
+            return valueProposal(ceil(ratio), used, ratio, 1, Rule.PROPORTIONAL);
         }
-        return tolerances.hold(ratio)
-                ? shared(current, used, ratio, ready, Rule.TOLERANCE)
-                : shared(ceil(ratio * ready), used, ratio, ready, Rule.PROPORTION);
+        return tolerances.isWithin(ratio)
+                ? valueProposal(current, used, ratio, ready, Rule.TOLERANCE)
+                : valueProposal(ceil(ratio * ready), used, ratio, ready, Rule.PROPORTIONAL);
     }
 
     /** Counts the pods that are running and ready. */
-    static int ready(Collection<Pod> pods) throws Metrics.MissingException {
+    static int countReady(Collection<Pod> pods) throws Metrics.MissingException {
         if (pods.isEmpty()) {
             throw new Metrics.MissingException(
                     "unable to calculate ready pods: no pods returned by selector while calculating replica count");
@@ -263,15 +263,15 @@ final class ReplicaCalculator {
      *
      * @param replicas the current replica count
      */
-    Proposal averageValue(int replicas, long used, long target) {
+    Proposal proposeForAverageValue(int replicas, long used, long target) {
         double ratio = used / ((double) target * replicas);
         long average = replicas == 0 ? 0 : (long) Math.ceil(used / (double) replicas);
-        return replicas != 0 && tolerances.hold(ratio)
-                ? shared(replicas, average, ratio, replicas, Rule.TOLERANCE)
-                : shared(ceil(used / (double) target), average, ratio, replicas, Rule.SHARED);
+        return replicas != 0 && tolerances.isWithin(ratio)
+                ? valueProposal(replicas, average, ratio, replicas, Rule.TOLERANCE)
+                : valueProposal(ceil(used / (double) target), average, ratio, replicas, Rule.AVERAGE_VALUE);
     }
 
-    private static Proposal shared(int replicas, long milli, double ratio, int multiplier, Rule rule) {
+    private static Proposal valueProposal(int replicas, long milli, double ratio, int multiplier, Rule rule) {
         return new Proposal(replicas, null, milli, ratio, null, multiplier, rule, Map.of());
     }
 

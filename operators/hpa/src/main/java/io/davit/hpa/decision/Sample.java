@@ -13,20 +13,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * A metric sample.
  *
- * @param milli the value in milli-units
- * @param at the end of the measurement window
+ * @param milliValue the value in milli-units
+ * @param timestamp the end of the measurement window
  * @param window the length of the measurement window
  * @param gap describes the data that is missing from the measurement, which then cannot justify a scale-down; null if
  *     it is complete
- * @param exact the value without rounding; null if the source has only milli-units
+ * @param exactValue the value without rounding; null if the source has only milli-units
  * @param maxReplicas the most replicas that can share this load; null for any number
  */
 public record Sample(
-        long milli,
-        Instant at,
+        long milliValue,
+        Instant timestamp,
         Duration window,
         @Nullable String gap,
-        @Nullable BigDecimal exact,
+        @Nullable BigDecimal exactValue,
         @Nullable Integer maxReplicas) {
 
     public Sample(long milli, Instant at, Duration window, @Nullable String gap) {
@@ -39,11 +39,11 @@ public record Sample(
     }
 
     public Sample withGap(@Nullable String missing) {
-        return new Sample(milli, at, window, missing, exact, maxReplicas);
+        return new Sample(milliValue, timestamp, window, missing, exactValue, maxReplicas);
     }
 
     public BigDecimal value() {
-        return exact == null ? BigDecimal.valueOf(milli, 3) : exact;
+        return exactValue == null ? BigDecimal.valueOf(milliValue, 3) : exactValue;
     }
 
     /** Returns the first gap among the samples. */
@@ -52,7 +52,7 @@ public record Sample(
     }
 
     /** Converts a quantity to milli-units, rounding up as Kubernetes does. */
-    public static long milli(Quantity quantity) {
+    public static long toMilli(Quantity quantity) {
         return quantity.getNumericalAmount()
                 .movePointRight(3)
                 .setScale(0, RoundingMode.CEILING)
@@ -61,7 +61,7 @@ public record Sample(
     }
 
     /** Converts to the nearest milli-unit, but never turns some load into none. */
-    public static long milli(double value) {
+    public static long toMilli(double value) {
         long nearest = Math.round(value * 1000);
         return value > 0 ? Math.max(1, nearest) : nearest;
     }

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ScalingBehavior {
 
-    private static final HPAScalingPolicy DOUBLE = new HPAScalingPolicy(15, "Percent", 100);
-    private static final HPAScalingPolicy FOUR_MORE = new HPAScalingPolicy(15, "Pods", 4);
+    private static final HPAScalingPolicy DEFAULT_PERCENT_POLICY = new HPAScalingPolicy(15, "Percent", 100);
+    private static final HPAScalingPolicy DEFAULT_PODS_POLICY = new HPAScalingPolicy(15, "Pods", 4);
     private static final Comparator<Recommendation> BY_REPLICAS = Comparator.comparingInt(Recommendation::replicas);
 
     private final @Nullable HorizontalPodAutoscalerBehavior behavior;
@@ -148,7 +148,7 @@ public final class ScalingBehavior {
     private record Bound(int replicas, String reason) {}
 
     private Bound scaleUpBound(int current, @Nullable HPAScalingRules rules) {
-        List<Bound> bounds = policies(rules, List.of(FOUR_MORE, DOUBLE)).stream()
+        List<Bound> bounds = policies(rules, List.of(DEFAULT_PODS_POLICY, DEFAULT_PERCENT_POLICY)).stream()
                 .map(policy -> {
                     int start = start(current, policy);
                     return bound(
@@ -163,7 +163,7 @@ public final class ScalingBehavior {
     }
 
     private Bound scaleDownBound(int current, @Nullable HPAScalingRules rules) {
-        List<Bound> bounds = policies(rules, List.of(DOUBLE)).stream()
+        List<Bound> bounds = policies(rules, List.of(DEFAULT_PERCENT_POLICY)).stream()
                 .map(policy -> {
                     int start = start(current, policy);
                     return bound(
@@ -206,7 +206,7 @@ public final class ScalingBehavior {
     /** Returns the replica count at the start of the policy's period. */
     private int start(int current, HPAScalingPolicy policy) {
         int seconds = policy.getPeriodSeconds();
-        return current - history.added(seconds, now) + history.removed(seconds, now);
+        return current - history.replicasAdded(seconds, now) + history.replicasRemoved(seconds, now);
     }
 
     private static List<HPAScalingPolicy> policies(@Nullable HPAScalingRules rules, List<HPAScalingPolicy> defaults) {
@@ -215,7 +215,7 @@ public final class ScalingBehavior {
 
     /** Returns the longest policy period for a direction. */
     static int longestPeriod(@Nullable HPAScalingRules rules) {
-        return policies(rules, List.of(DOUBLE)).stream()
+        return policies(rules, List.of(DEFAULT_PERCENT_POLICY)).stream()
                 .mapToInt(HPAScalingPolicy::getPeriodSeconds)
                 .max()
                 .orElse(0);

@@ -91,17 +91,17 @@ public record ScalingHistory(List<Recommendation> recommendations, List<Change> 
     }
 
     /** Returns the latest recommendation, or 0 if there is none. */
-    public int latest() {
+    public int latestRecommendation() {
         return recommendations.isEmpty() ? 0 : recommendations.getLast().replicas();
     }
 
     /** Returns the number of replicas added within the given period. */
-    int added(int seconds, Instant now) {
+    int replicasAdded(int seconds, Instant now) {
         return sum(seconds, now, 1);
     }
 
     /** Returns the number of replicas removed within the given period. */
-    int removed(int seconds, Instant now) {
+    int replicasRemoved(int seconds, Instant now) {
         return sum(seconds, now, -1);
     }
 

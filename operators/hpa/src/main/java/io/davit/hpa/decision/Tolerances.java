@@ -20,11 +20,11 @@ public record Tolerances(double up, double down) {
 
     /** Converts with the same floating-point error as Kubernetes: 9m is 0.009000000000000001. */
     private static double approximate(Quantity quantity) {
-        long milli = Sample.milli(quantity);
+        long milli = Sample.toMilli(quantity);
         return milli % 1000 == 0 ? Math.floorDiv(milli, 1000) : milli * 1e-3;
     }
 
-    boolean hold(double ratio) {
+    boolean isWithin(double ratio) {
         return 1.0 - down <= ratio && ratio <= 1.0 + up;
     }
 }

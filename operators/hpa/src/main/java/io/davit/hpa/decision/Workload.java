@@ -19,7 +19,7 @@ public record Workload(
         int statusReplicas,
         LabelSelector selector,
         List<Pod> pods,
-        @Nullable Problem problem) {
+        @Nullable SelectorProblem problem) {
 
     public Workload {
         pods = List.copyOf(pods);
@@ -32,30 +32,30 @@ public record Workload(
     /**
      * A problem with the selector.
      *
-     * @param condition the message of the condition
+     * @param conditionMessage the message of the condition
      */
-    public record Problem(String event, String message, String reason, String condition) {
+    public record SelectorProblem(String eventReason, String message, String reason, String conditionMessage) {
 
-        public static Problem missing() {
-            return new Problem(
+        public static SelectorProblem missing() {
+            return new SelectorProblem(
                     "SelectorRequired",
                     "selector is required",
                     "InvalidSelector",
                     "the HPA target's scale is missing a selector");
         }
 
-        public static Problem unreadable(String reason) {
+        public static SelectorProblem invalid(String reason) {
             String message = "couldn't convert selector into a corresponding internal selector object: " + reason;
-            return new Problem("InvalidSelector", message, "InvalidSelector", message);
+            return new SelectorProblem("InvalidSelector", message, "InvalidSelector", message);
         }
 
         /**
          * @param autoscalers the HPAs that select some of the same pods
          */
-        public static Problem shared(String selector, List<String> autoscalers) {
+        public static SelectorProblem ambiguous(String selector, List<String> autoscalers) {
             String message = "pods by selector %s are controlled by multiple HPAs: [%s]"
                     .formatted(selector, String.join(" ", autoscalers));
-            return new Problem("AmbiguousSelector", message, "AmbiguousSelector", message);
+            return new SelectorProblem("AmbiguousSelector", message, "AmbiguousSelector", message);
         }
     }
 }

@@ -116,7 +116,7 @@ public final class AutoscalerDryRun {
     /** Returns the per-pod request for each utilization target, by {@linkplain Load#id metric}. */
     public Map<String, Long> requests(Autoscaler autoscaler) {
         DesiredReplicas measured = decide(autoscaler, ScaleTarget.read(api, TargetOwnership.scalePath(autoscaler)))
-                .measured();
+                .hpaDecision();
         return DecisionDryRun.requests(AutoscalerSpecs.asHpa(autoscaler.getSpec()), measured, now);
     }
 }

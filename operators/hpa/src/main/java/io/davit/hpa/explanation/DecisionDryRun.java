@@ -1,6 +1,6 @@
 package io.davit.hpa.explanation;
 
-import io.davit.hpa.ControllerInCharge;
+import io.davit.hpa.ActiveHpaController;
 import io.davit.hpa.IgnoredAnnotations;
 import io.davit.hpa.Pause;
 import io.davit.hpa.decision.DesiredReplicas;
@@ -55,8 +55,8 @@ public final class DecisionDryRun {
 
     /** Explains the current decision. */
     public String explain(HorizontalPodAutoscaler autoscaler) {
-        ControllerInCharge controller = ControllerInCharge.detect(api, now);
-        boolean isOther = controller == ControllerInCharge.OTHER;
+        ActiveHpaController controller = ActiveHpaController.detect(api, now);
+        boolean isOther = controller == ActiveHpaController.OTHER;
         HorizontalPodAutoscaler effective = isOther
                 ? new HorizontalPodAutoscalerBuilder(autoscaler)
                         .editMetadata()
@@ -97,13 +97,13 @@ public final class DecisionDryRun {
                         Recording.isEnabled(autoscaler) || !canRecord
                                 ? ""
                                 : "%nOnly the history in the status is available. Set the annotation %s=true to record the full history.%n"
-                                        .formatted(Recording.RECORD));
+                                        .formatted(Recording.RECORD_ANNOTATION));
     }
 
     private DesiredReplicas decide(HorizontalPodAutoscaler autoscaler, ScaleTarget target) {
         return DesiredReplicas.of(
                 autoscaler.getSpec(),
-                target.workload(new Listed(autoscaler)),
+                target.workload(new ListedPods(autoscaler)),
                 new MetricsApis(api, restMapper, () -> now),
                 history(autoscaler),
                 settings,
@@ -123,7 +123,7 @@ public final class DecisionDryRun {
         for (MetricSpec metric : spec.getMetrics()) {
             requests.put(Load.id(metric), DEFAULT_REQUEST);
         }
-        (decision == null ? Recording.NONE : Recording.NONE.with(decision, now))
+        (decision == null ? Recording.NONE : Recording.NONE.withDecision(decision, now))
                 .load()
                 .forEach((metric, load) -> {
                     if (load.request() > 0) {
@@ -144,16 +144,16 @@ public final class DecisionDryRun {
                 : ScalingHistory.ofStatus(autoscaler.getStatus(), now);
     }
 
-    private final class Listed implements ScaleTarget.Pods {
+    private final class ListedPods implements ScaleTarget.PodFinder {
 
         private final HorizontalPodAutoscaler autoscaler;
 
-        Listed(HorizontalPodAutoscaler autoscaler) {
+        ListedPods(HorizontalPodAutoscaler autoscaler) {
             this.autoscaler = autoscaler;
         }
 
         @Override
-        public List<Pod> selected(LabelSelector selector) {
+        public List<Pod> select(LabelSelector selector) {
             return pods(api, autoscaler.getMetadata().getNamespace(), selector);
         }
 
@@ -164,13 +164,13 @@ public final class DecisionDryRun {
                     : api.list(
                                     HorizontalPodAutoscaler.class,
                                     autoscaler.getMetadata().getNamespace())
-                            .filter(each -> hasOneOf(each, pods))
+                            .filter(each -> selectsAny(each, pods))
                             .map(each -> Key.of(each).toString())
                             .sorted()
                             .toList();
         }
 
-        private boolean hasOneOf(HorizontalPodAutoscaler other, List<Pod> pods) {
+        private boolean selectsAny(HorizontalPodAutoscaler other, List<Pod> pods) {
             return selector(other)
                     .anyMatch(selector -> pods.stream()
                             .anyMatch(pod -> LabelSelectors.matches(

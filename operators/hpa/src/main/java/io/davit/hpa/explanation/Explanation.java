@@ -37,17 +37,17 @@ final class Explanation {
     static String of(DesiredReplicas decision, Tolerances tolerances) {
         Explanation explanation = new Explanation(tolerances, false);
         explanation.explainSteps(decision);
-        return explanation.result("Result", decision.current(), decision.replicas());
+        return explanation.result("Result", decision.currentReplicas(), decision.replicas());
     }
 
     static String of(AutoscalerDecision decision, Tolerances tolerances, boolean isRecommendation) {
         Explanation explanation = new Explanation(tolerances, true);
-        if (decision.measured() != null) {
-            explanation.explainSteps(decision.measured());
+        if (decision.hpaDecision() != null) {
+            explanation.explainSteps(decision.hpaDecision());
         }
         decision.adjustments().forEach(explanation::explainStep);
         return explanation.result(
-                isRecommendation ? "Recommendation" : "Result", decision.current(), decision.replicas());
+                isRecommendation ? "Recommendation" : "Result", decision.currentReplicas(), decision.replicas());
     }
 
     private void explainSteps(DesiredReplicas decision) {
@@ -60,8 +60,8 @@ final class Explanation {
             case Outcome.Unknown unknown -> explainUnknown(decision, unknown);
             case Outcome.Measured measured -> {
                 if (decision.metricResults().size() > 1) {
-                    explainStep("The highest recommendation wins: " + replicas(decision.highestProposal()) + ", from "
-                            + measured.metric().replace("(nil)", "") + ".");
+                    explainStep("The highest recommendation wins: " + formatReplicas(decision.highestProposal())
+                            + ", from " + measured.metric().replace("(nil)", "") + ".");
                 }
                 decision.limits().forEach(this::explainLimit);
             }
@@ -71,8 +71,8 @@ final class Explanation {
     private String result(String label, int current, int replicas) {
         text.append(
                 current != replicas
-                        ? "%n%s: scale from %d to %s.%n".formatted(label, current, replicas(replicas))
-                        : "%n%s: stay at %s.%n".formatted(label, replicas(replicas)));
+                        ? "%n%s: scale from %d to %s.%n".formatted(label, current, formatReplicas(replicas))
+                        : "%n%s: stay at %s.%n".formatted(label, formatReplicas(replicas)));
         return text.toString();
     }
 
@@ -81,7 +81,7 @@ final class Explanation {
         text.append("%n%d. %s%n".formatted(step, sentence));
     }
 
-    private void line(String line) {
+    private void appendLine(String line) {
         text.append("   ").append(line).append(System.lineSeparator());
     }
 
@@ -92,7 +92,7 @@ final class Explanation {
                         ? "The other metrics recommend scaling down, which is unsafe while a metric is unavailable: no change."
                         : "No metric is available: no change.");
         if (decision.metricResults().isEmpty()) {
-            line(unknown.problem().message());
+            appendLine(unknown.problem().message());
         }
     }
 
@@ -100,12 +100,12 @@ final class Explanation {
         switch (metricResult) {
             case MetricResult.Failed failed -> {
                 explainStep(name(failed.spec()) + " is unavailable.");
-                line(String.valueOf(failed.reason()));
+                appendLine(String.valueOf(failed.reason()));
             }
             case MetricResult.Proposed proposed -> {
                 explainStep(proposed.name().replace("(nil)", "") + " recommends "
-                        + replicas(proposed.proposal().replicas()) + ".");
-                calculation(proposed);
+                        + formatReplicas(proposed.proposal().replicas()) + ".");
+                explainCalculation(proposed);
                 explainPods(proposed);
             }
         }
@@ -124,48 +124,50 @@ final class Explanation {
         };
     }
 
-    private void calculation(MetricResult.Proposed proposed) {
+    private void explainCalculation(MetricResult.Proposed proposed) {
         Proposal proposal = proposed.proposal();
         String metric = resource(proposed.spec());
         Sample total = proposed.total();
         if (total != null && total.gap() != null) {
-            line("The value is incomplete: " + total.gap() + ".");
+            appendLine("The value is incomplete: " + total.gap() + ".");
         }
-        if (total != null && proposal.multiplier() == 0 && proposal.rule() == Proposal.Rule.SHARED) {
-            line("The total of %s divided by the target per pod, %s, rounded up: %d."
+        if (total != null && proposal.multiplier() == 0 && proposal.rule() == Proposal.Rule.AVERAGE_VALUE) {
+            appendLine("The total of %s divided by the target per pod, %s, rounded up: %d."
                     .formatted(
-                            MetricFormat.text(metric, total.milli()),
+                            MetricFormat.text(metric, total.milliValue()),
                             formatTarget(metric, Load.target(proposed.spec())),
                             proposal.replicas()));
             return;
         }
-        line("Current %s, target %s: the ratio is %s."
+        appendLine("Current %s, target %s: the ratio is %s."
                 .formatted(
-                        measure(metric, proposal),
+                        formatMeasurement(metric, proposal),
                         formatTarget(metric, Load.target(proposed.spec())),
                         ratio(proposal.ratio())));
         Double conservativeRatio = proposal.conservativeRatio();
         if (conservativeRatio != null) {
-            line("Adjusted for unready pods and missing metrics, the ratio is " + ratio(conservativeRatio) + ".");
+            appendLine("Adjusted for unready pods and missing metrics, the ratio is " + ratio(conservativeRatio) + ".");
         }
         double last = conservativeRatio == null ? proposal.ratio() : conservativeRatio;
-        line(
+        appendLine(
                 switch (proposal.rule()) {
-                    case PROPORTION ->
+                    case PROPORTIONAL ->
                         "%s x %d = %s, rounded up: %d."
                                 .formatted(
                                         ratio(last),
                                         proposal.multiplier(),
                                         ratio(last * proposal.multiplier()),
                                         proposal.replicas());
-                    case SHARED -> "The total divided by the target per pod, rounded up: " + proposal.replicas() + ".";
+                    case AVERAGE_VALUE ->
+                        "The total divided by the target per pod, rounded up: " + proposal.replicas() + ".";
                     case CAPPED -> "More replicas than partitions would be idle: " + proposal.replicas() + ".";
                     case TOLERANCE ->
                         "That is within the tolerance of %s to %s: no change."
                                 .formatted(ratio(1 - tolerances.down()), ratio(1 + tolerances.up()));
-                    case TURNED -> "Unready pods or missing metrics could reverse the scaling direction: no change.";
-                    case MISSING -> "Safe mode does not scale down while pods have no metrics: no change.";
-                    case UNSETTLED -> "Safe mode waits until a pod has been ready for a minute: no change.";
+                    case DIRECTION_REVERSED ->
+                        "Unready pods or missing metrics could reverse the scaling direction: no change.";
+                    case MISSING_METRICS -> "Safe mode does not scale down while pods have no metrics: no change.";
+                    case WARMING_UP -> "Safe mode waits until a pod has been ready for a minute: no change.";
                 });
     }
 
@@ -173,15 +175,15 @@ final class Explanation {
         return MetricFormat.ratio(ratio);
     }
 
-    private static String measure(String metric, Proposal proposal) {
+    private static String formatMeasurement(String metric, Proposal proposal) {
         return proposal.utilization() == null
-                ? MetricFormat.text(metric, proposal.milli())
+                ? MetricFormat.text(metric, proposal.milliValue())
                 : proposal.utilization() + " % of requests";
     }
 
     private static String formatTarget(String metric, MetricTarget target) {
         Quantity value = target.getAverageValue() == null ? target.getValue() : target.getAverageValue();
-        return value == null ? target.getAverageUtilization() + " %" : MetricFormat.text(metric, Sample.milli(value));
+        return value == null ? target.getAverageUtilization() + " %" : MetricFormat.text(metric, Sample.toMilli(value));
     }
 
     private void explainPods(MetricResult.Proposed proposed) {
@@ -194,8 +196,8 @@ final class Explanation {
         textTable.add(ofRequests ? List.of("POD", "USES", "REQUESTS", "") : List.of("POD", "USES", ""));
         new TreeMap<>(proposed.pods()).forEach((pod, classification) -> {
             Sample sample = proposed.samples().get(pod);
-            String uses = sample == null ? "?" : MetricFormat.text(metric, sample.milli());
-            String reason = reason(classification, proposed.proposal().assumptions(), pod, metric);
+            String uses = sample == null ? "?" : MetricFormat.text(metric, sample.milliValue());
+            String reason = reason(classification, proposed.proposal().assumedUsage(), pod, metric);
             textTable.add(
                     ofRequests
                             ? List.of(
@@ -206,26 +208,27 @@ final class Explanation {
                                     reason)
                             : List.of(pod, uses, reason));
         });
-        textTable.toString().lines().forEach(this::line);
+        textTable.toString().lines().forEach(this::appendLine);
         if (ofRequests) {
-            advise(metric, proposed.samples().values());
+            recommendRequest(metric, proposed.samples().values());
         }
     }
 
     /** Recommends a request, because wrong requests make utilization misleading. */
-    private void advise(String metric, Collection<Sample> used) {
+    private void recommendRequest(String metric, Collection<Sample> used) {
         Optional<RequestAdvice> advice = switch (metric) {
             case "cpu" -> RequestAdvice.cpu(used, 1);
             case "memory" -> RequestAdvice.memory(used, 1);
             default -> Optional.empty();
         };
-        advice.ifPresent(each -> line("Based on current usage, each pod should request about " + each.target() + "."));
+        advice.ifPresent(
+                each -> appendLine("Based on current usage, each pod should request about " + each.target() + "."));
     }
 
     private static String reason(
             PodClassification classification, Map<String, Long> assumptions, String pod, String metric) {
         Long assumed = assumptions.get(pod);
-        return classification == PodClassification.COUNTS
+        return classification == PodClassification.COUNTED
                 ? classification.reason()
                 : classification.reason()
                         + (assumed == null ? ": does not count" : ": counts as " + MetricFormat.text(metric, assumed));
@@ -237,20 +240,20 @@ final class Explanation {
             case LIMITS -> "Limits";
         };
         explainStep(
-                limited.applied()
-                        ? "%s: %d becomes %d.".formatted(description, limited.before(), limited.replicas())
+                limited.wasApplied()
+                        ? "%s: %d becomes %d.".formatted(description, limited.unlimitedReplicas(), limited.replicas())
                         : "%s: %d is unchanged.".formatted(description, limited.replicas()));
-        line(
+        appendLine(
                 isAutoscaler && limited.reason().equals("TooFewReplicas")
                         ? "Metrics do not scale below minReplicas, the replicas of an open schedule, or 1."
-                        : capital(limited.explanation()) + ".");
+                        : capitalize(limited.explanation()) + ".");
     }
 
-    private static String replicas(int replicas) {
+    private static String formatReplicas(int replicas) {
         return replicas == 1 ? "1 replica" : replicas + " replicas";
     }
 
-    private static String capital(String sentence) {
+    private static String capitalize(String sentence) {
         return sentence.isEmpty() ? "" : Character.toUpperCase(sentence.charAt(0)) + sentence.substring(1);
     }
 }

@@ -53,7 +53,7 @@ public final class BoundedHttpClient implements AutoCloseable {
     public static final BoundedHttpClient TRUSTED = new BoundedHttpClient(unused -> true, Integer.MAX_VALUE);
 
     private static final int MAX_BYTES = 2 << 20;
-    private static final int SMALL_BYTES = 32 << 10;
+    private static final int LARGE_RESPONSE_THRESHOLD = 32 << 10;
     private static final int MAX_LARGE_RESPONSES = 8;
 
     private final CloseableHttpClient client;
@@ -142,7 +142,8 @@ public final class BoundedHttpClient implements AutoCloseable {
         if (url.getRawUserInfo() != null) {
             String[] parts = url.getRawUserInfo().split(":", 2);
             request.setHeader(
-                    "Authorization", Endpoint.basic(decode(parts[0]), parts.length > 1 ? decode(parts[1]) : ""));
+                    "Authorization",
+                    Endpoint.basicAuthorization(decode(parts[0]), parts.length > 1 ? decode(parts[1]) : ""));
         }
         endpoint.headers().forEach(request::setHeader);
         if (form != null) {
@@ -163,8 +164,8 @@ public final class BoundedHttpClient implements AutoCloseable {
         }
         InputStream content = response.getEntity().getContent();
         ByteArrayOutputStream body = new ByteArrayOutputStream();
-        body.writeBytes(content.readNBytes(SMALL_BYTES));
-        if (body.size() == SMALL_BYTES) {
+        body.writeBytes(content.readNBytes(LARGE_RESPONSE_THRESHOLD));
+        if (body.size() == LARGE_RESPONSE_THRESHOLD) {
             try {
                 readLarge(content, body);
             } catch (IOException e) {
@@ -184,7 +185,7 @@ public final class BoundedHttpClient implements AutoCloseable {
             throw new IOException("interrupted", e);
         }
         try {
-            body.writeBytes(content.readNBytes(MAX_BYTES - SMALL_BYTES + 1));
+            body.writeBytes(content.readNBytes(MAX_BYTES - LARGE_RESPONSE_THRESHOLD + 1));
         } finally {
             largeResponses.release();
         }

@@ -86,7 +86,7 @@ public record Endpoint(URI url, Map<String, String> headers, Tls tls) {
     }
 
     /** Returns the value of an {@code Authorization} header for basic authentication (RFC 7617). */
-    public static String basic(String user, String password) {
+    public static String basicAuthorization(String user, String password) {
         return "Basic " + Base64.getEncoder().encodeToString(bytes(user + ":" + password));
     }
 

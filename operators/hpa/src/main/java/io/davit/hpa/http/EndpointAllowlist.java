@@ -26,7 +26,7 @@ public final class EndpointAllowlist {
     private static final int ANY_PORT = -1;
 
     /** Unspecified, loopback, link-local and multicast addresses, and the cloud metadata services outside of those. */
-    private static final List<Cidr> RESTRICTED = Stream.of(
+    private static final List<Cidr> RESTRICTED_NETWORKS = Stream.of(
                     "0.0.0.0/8",
                     "127.0.0.0/8",
                     "169.254.0.0/16",
@@ -131,7 +131,7 @@ public final class EndpointAllowlist {
     /** A restricted address is allowed only by a network within its range, not by one such as {@code 0.0.0.0/0}. */
     boolean allows(InetAddress address) {
         Ip ip = new Ip(address.getAddress());
-        int minLength = RESTRICTED.stream()
+        int minLength = RESTRICTED_NETWORKS.stream()
                 .filter(range -> range.contains(ip))
                 .mapToInt(Cidr::length)
                 .max()

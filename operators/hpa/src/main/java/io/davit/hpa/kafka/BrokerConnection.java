@@ -44,7 +44,7 @@ final class BrokerConnection implements AutoCloseable {
             connection.transport.setSoTimeout((int) timeout.toMillis());
             connection.transport.setTcpNoDelay(true);
             if (security.tls() != null) {
-                connection.encrypt(broker, security.tls());
+                connection.startTls(broker, security.tls());
             }
             if (security.mechanism() != null) {
                 connection.authenticate(security.mechanism(), security.username(), security.password());
@@ -56,7 +56,7 @@ final class BrokerConnection implements AutoCloseable {
         }
     }
 
-    private void encrypt(BrokerAddress broker, Endpoint.Tls tls) throws IOException {
+    private void startTls(BrokerAddress broker, Endpoint.Tls tls) throws IOException {
         try {
             SSLSocket encrypted = (SSLSocket)
                     tls.context().getSocketFactory().createSocket(transport, broker.host(), broker.port(), true);

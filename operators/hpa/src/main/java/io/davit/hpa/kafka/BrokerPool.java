@@ -18,11 +18,11 @@ public final class BrokerPool implements AutoCloseable {
 
     private record Route(BrokerAddress broker, KafkaSecurity security) {}
 
-    private record Idle(BrokerConnection connection, long since) {}
+    private record IdleConnection(BrokerConnection connection, long since) {}
 
     private final EndpointAllowlist allowlist;
     private final Duration timeout;
-    private final Map<Route, Idle> idle = new ConcurrentHashMap<>();
+    private final Map<Route, IdleConnection> idle = new ConcurrentHashMap<>();
 
     /**
      * @param timeout the time after which one broker counts as unavailable
@@ -45,7 +45,7 @@ public final class BrokerPool implements AutoCloseable {
     }
 
     private KafkaResponse send(Route route, KafkaRequest request) throws IOException {
-        Idle reusable = idle.remove(route);
+        IdleConnection reusable = idle.remove(route);
         IOException failure = null;
         if (reusable != null) {
             try {
@@ -69,7 +69,7 @@ public final class BrokerPool implements AutoCloseable {
         boolean isPooled = false;
         try {
             KafkaResponse response = connection.send(request);
-            Idle entry = new Idle(connection, System.nanoTime());
+            IdleConnection entry = new IdleConnection(connection, System.nanoTime());
             isPooled = idle.putIfAbsent(route, entry) == null;
             if (isPooled) {
                 CompletableFuture.delayedExecutor(IDLE_SECONDS, TimeUnit.SECONDS)
@@ -83,7 +83,7 @@ public final class BrokerPool implements AutoCloseable {
         }
     }
 
-    private void evict(Route route, Idle entry) {
+    private void evict(Route route, IdleConnection entry) {
         if (idle.remove(route, entry)) {
             entry.connection().close();
         }

@@ -32,7 +32,7 @@ public record ConsumerLag(
         KafkaOffsets kafka = new KafkaOffsets(brokers, namespace, security);
         BrokerAddress coordinator = coordinator(kafka, trigger);
         // These are read first, so that a valid offset is never beyond the end of its partition.
-        Map<Partition, Long> committed = kafka.committed(coordinator, trigger.consumerGroup());
+        Map<Partition, Long> committed = kafka.committedOffsets(coordinator, trigger.consumerGroup());
         Set<String> topics = trigger.topics() == null || trigger.topics().isEmpty()
                 ? committed.keySet().stream().map(Partition::topic).collect(Collectors.toSet())
                 : Set.copyOf(trigger.topics());
@@ -41,7 +41,7 @@ public record ConsumerLag(
                     "group %s has no committed offsets: set kafka.topics".formatted(trigger.consumerGroup()));
         }
         List<Callable<ConsumerLag>> reads = new ArrayList<>();
-        kafka.leaders(coordinator, topics)
+        kafka.partitionsByLeader(coordinator, topics)
                 .forEach((leader, partitions) ->
                         reads.add(() -> readLeader(kafka, leader, partitions, committed, trigger)));
         try (ExecutorService threads = Executors.newFixedThreadPool(
@@ -57,7 +57,7 @@ public record ConsumerLag(
         Set<String> failures = new LinkedHashSet<>();
         for (String server : trigger.bootstrapServers()) {
             try {
-                return kafka.coordinator(BrokerAddress.parse(server), trigger.consumerGroup());
+                return kafka.findCoordinator(BrokerAddress.parse(server), trigger.consumerGroup());
             } catch (IOException e) {
                 failures.add(e.getMessage());
             }
@@ -73,8 +73,8 @@ public record ConsumerLag(
             Trigger.Kafka trigger) {
         try {
             BrokerAddress broker = leader.orElseThrow(() -> new IOException("some partitions have no leader"));
-            Map<Partition, Long> starts = kafka.list(broker, partitions, KafkaOffsets.EARLIEST);
-            Map<Partition, Long> ends = kafka.list(broker, partitions, KafkaOffsets.LATEST);
+            Map<Partition, Long> starts = kafka.listOffsets(broker, partitions, KafkaOffsets.EARLIEST);
+            Map<Partition, Long> ends = kafka.listOffsets(broker, partitions, KafkaOffsets.LATEST);
             long records = 0;
             for (Partition partition : partitions) {
                 long start = starts.getOrDefault(partition, -1L);

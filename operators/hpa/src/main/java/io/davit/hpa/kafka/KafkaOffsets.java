@@ -17,7 +17,7 @@ record KafkaOffsets(BrokerPool brokers, String namespace, KafkaSecurity security
     static final long EARLIEST = -2;
 
     private static final int ALL_TOPICS = -1;
-    private static final int CONSUMER = -1;
+    private static final int CONSUMER_REPLICA_ID = -1;
     private static final int GROUP_KEY = 0;
     private static final int READ_UNCOMMITTED = 0;
     private static final int DO_NOT_CREATE_TOPICS = 0;
@@ -30,7 +30,7 @@ record KafkaOffsets(BrokerPool brokers, String namespace, KafkaSecurity security
         return response;
     }
 
-    BrokerAddress coordinator(BrokerAddress bootstrap, String group) throws IOException {
+    BrokerAddress findCoordinator(BrokerAddress bootstrap, String group) throws IOException {
         KafkaResponse response = send(
                 bootstrap, new KafkaRequest(Api.FIND_COORDINATOR).string(group).int8(GROUP_KEY));
         KafkaResponse.check(response.int16(), "group " + group);
@@ -39,7 +39,7 @@ record KafkaOffsets(BrokerPool brokers, String namespace, KafkaSecurity security
         return BrokerAddress.advertised(response.string(), response.int32());
     }
 
-    Map<Partition, Long> committed(BrokerAddress coordinator, String group) throws IOException {
+    Map<Partition, Long> committedOffsets(BrokerAddress coordinator, String group) throws IOException {
         KafkaResponse response = send(
                 coordinator, new KafkaRequest(Api.OFFSET_FETCH).string(group).int32(ALL_TOPICS));
         Map<Partition, Long> offsets = new HashMap<>();
@@ -56,7 +56,8 @@ record KafkaOffsets(BrokerPool brokers, String namespace, KafkaSecurity security
     }
 
     /** Returns the partitions of the topics by their leader, if they have one. */
-    Map<Optional<BrokerAddress>, List<Partition>> leaders(BrokerAddress broker, Set<String> names) throws IOException {
+    Map<Optional<BrokerAddress>, List<Partition>> partitionsByLeader(BrokerAddress broker, Set<String> names)
+            throws IOException {
         KafkaResponse response = send(
                 broker,
                 new KafkaRequest(Api.METADATA)
@@ -89,10 +90,10 @@ record KafkaOffsets(BrokerPool brokers, String namespace, KafkaSecurity security
     }
 
     /** Returns the {@link #EARLIEST} or {@link #LATEST} offsets of the partitions. */
-    Map<Partition, Long> list(BrokerAddress leader, List<Partition> desired, long position) throws IOException {
+    Map<Partition, Long> listOffsets(BrokerAddress leader, List<Partition> desired, long position) throws IOException {
         Map<String, List<Partition>> byTopic = desired.stream().collect(Collectors.groupingBy(Partition::topic));
         KafkaRequest request = new KafkaRequest(Api.LIST_OFFSETS)
-                .int32(CONSUMER)
+                .int32(CONSUMER_REPLICA_ID)
                 .int8(READ_UNCOMMITTED)
                 .int32(byTopic.size());
         byTopic.forEach((topic, partitions) -> request.string(topic)

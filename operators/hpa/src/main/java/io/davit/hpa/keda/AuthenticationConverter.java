@@ -19,8 +19,8 @@ final class AuthenticationConverter {
     private final ConversionContext context;
     private final Fields trigger;
     private final String secretNamespace;
-    private final Map<String, SecretKey> unused = new TreeMap<>();
-    private final Map<String, SecretKey> uses = new TreeMap<>();
+    private final Map<String, SecretKey> unmappedKeys = new TreeMap<>();
+    private final Map<String, SecretKey> mappedKeys = new TreeMap<>();
 
     AuthenticationConverter(ConversionContext context, Fields trigger) {
         this.context = context;
@@ -40,7 +40,7 @@ final class AuthenticationConverter {
 
     private void read(Fields spec) {
         for (Fields entry : spec.list("secretTargetRef")) {
-            unused.put(entry.required("parameter"), new SecretKey(entry.required("name"), entry.required("key")));
+            unmappedKeys.put(entry.required("parameter"), new SecretKey(entry.required("name"), entry.required("key")));
         }
         if (!spec.consume("podIdentity").path("provider").asText("none").equals("none")) {
             spec.error("podIdentity", "has no equivalent: use a proxy that authenticates with the cloud provider");
@@ -50,7 +50,7 @@ final class AuthenticationConverter {
 
     /** Returns a parameter that KEDA keeps in a Secret, but that is not a credential. */
     String setting(String parameter, String fallback) {
-        SecretKey source = unused.remove(parameter);
+        SecretKey source = unmappedKeys.remove(parameter);
         if (source == null) {
             return fallback;
         }
@@ -77,16 +77,16 @@ final class AuthenticationConverter {
     }
 
     void use(String parameter, String use) {
-        if (!unused.containsKey(parameter)) {
+        if (!unmappedKeys.containsKey(parameter)) {
             trigger.error(FIELD, "needs the parameter %s in a secretTargetRef".formatted(parameter));
         }
         useIfPresent(parameter, use);
     }
 
     void useIfPresent(String parameter, String use) {
-        SecretKey source = unused.remove(parameter);
+        SecretKey source = unmappedKeys.remove(parameter);
         if (source != null) {
-            uses.put(use, source);
+            mappedKeys.put(use, source);
         }
     }
 
@@ -102,18 +102,20 @@ final class AuthenticationConverter {
 
     /** References the existing Secret if it is the only one and in the same namespace, and otherwise a new one. */
     void addTo(ObjectNode converted, int number) {
-        if (unused.containsKey("keyPassword")) {
+        if (unmappedKeys.containsKey("keyPassword")) {
             trigger.error(FIELD, "keyPassword has no equivalent: store the key unencrypted");
         }
-        unused.keySet().forEach(parameter -> trigger.warn(FIELD, "the parameter %s is not used".formatted(parameter)));
+        unmappedKeys
+                .keySet()
+                .forEach(parameter -> trigger.warn(FIELD, "the parameter %s is not used".formatted(parameter)));
         List<String> secrets =
-                uses.values().stream().map(SecretKey::secret).distinct().toList();
+                mappedKeys.values().stream().map(SecretKey::secret).distinct().toList();
         if (secrets.isEmpty()) {
             return;
         }
         String name = secrets.getFirst();
         if (secrets.size() == 1 && secretNamespace.equals(context.namespace)) {
-            uses.forEach(
+            mappedKeys.forEach(
                     (use, source) -> converted.withObjectProperty("secretKeys").put(use, source.key()));
         } else {
             name = context.scaledObject.at("/metadata/name").asText() + "-trigger-" + number;
@@ -130,7 +132,7 @@ final class AuthenticationConverter {
     private String copyCommand(String name) {
         StringBuilder command =
                 new StringBuilder(kubectl(context.namespace) + " create secret generic " + shellWord(name));
-        uses.forEach((use, source) -> command.append(
+        mappedKeys.forEach((use, source) -> command.append(
                 " --from-file=%s=<(%s get secret %s -o go-template='{{index .data \"%s\" | base64decode}}')"
                         .formatted(
                                 shellWord(use),

@@ -17,7 +17,7 @@ final class Fields {
     private final JsonNode node;
     private final String path;
     private final ConversionContext context;
-    private final Set<String> read = new HashSet<>();
+    private final Set<String> consumedFields = new HashSet<>();
     private final List<Fields> children = new ArrayList<>();
 
     Fields(JsonNode node, String path, ConversionContext context) {
@@ -32,7 +32,7 @@ final class Fields {
     }
 
     JsonNode consume(String name) {
-        read.add(name);
+        consumedFields.add(name);
         return node.path(name);
     }
 
@@ -92,7 +92,7 @@ final class Fields {
         return pairs;
     }
 
-    int count(String name, int fallback) {
+    int nonNegativeInt(String name, int fallback) {
         String text = text(name, Integer.toString(fallback));
         if (!text.matches("\\d{1,9}")) {
             error(name, "must be a non-negative integer");
@@ -121,7 +121,7 @@ final class Fields {
     }
 
     void error(String name, String message) {
-        read.add(name);
+        consumedFields.add(name);
         context.errors.add(path + "." + name + ": " + message);
     }
 
@@ -138,13 +138,13 @@ final class Fields {
 
     /** Accepts all remaining fields, after an error that covers them. */
     void skipRest() {
-        node.fieldNames().forEachRemaining(read::add);
+        node.fieldNames().forEachRemaining(consumedFields::add);
         children.clear();
     }
 
     void rejectUnread() {
         node.fieldNames().forEachRemaining(name -> {
-            if (has(name) && !read.contains(name)) {
+            if (has(name) && !consumedFields.contains(name)) {
                 error(name, "has no equivalent");
             }
         });

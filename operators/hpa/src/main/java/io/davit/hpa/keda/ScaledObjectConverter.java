@@ -71,12 +71,12 @@ final class ScaledObjectConverter {
     }
 
     private void convertBounds() {
-        int min = source.count("minReplicaCount", 0);
-        int max = source.count("maxReplicaCount", 100);
+        int min = source.nonNegativeInt("minReplicaCount", 0);
+        int max = source.nonNegativeInt("maxReplicaCount", 100);
         if (max < Math.max(1, min)) {
             source.error("maxReplicaCount", "must be at least " + Math.max(1, min));
         }
-        int idle = source.count("idleReplicaCount", min);
+        int idle = source.nonNegativeInt("idleReplicaCount", min);
         if (idle < min && min > 1) {
             source.warn("idleReplicaCount", "is dropped: an inactive workload keeps %d replicas".formatted(min));
         } else {
@@ -87,10 +87,10 @@ final class ScaledObjectConverter {
     }
 
     private void convertTiming() {
-        spec.put("cooldownPeriod", source.count("cooldownPeriod", 300) + "s");
+        spec.put("cooldownPeriod", source.nonNegativeInt("cooldownPeriod", 300) + "s");
         source.drop("initialCooldownPeriod", "the first cooldown is as long as the others");
         if (source.has("pollingInterval")) {
-            int seconds = Math.clamp(source.count("pollingInterval", 0), 1, 3600);
+            int seconds = Math.clamp(source.nonNegativeInt("pollingInterval", 0), 1, 3600);
             spec.put("pollingInterval", seconds + "s");
             if (seconds > 2 * HPA_PERIOD_SECONDS) {
                 source.warn("pollingInterval", "now applies to all scaling, not only to scaling from zero");
@@ -99,8 +99,8 @@ final class ScaledObjectConverter {
     }
 
     private void convertFallback(Fields fallback) {
-        int replicas = fallback.count("replicas", 0);
-        long seconds = (long) fallback.count("failureThreshold", 3) * HPA_PERIOD_SECONDS;
+        int replicas = fallback.nonNegativeInt("replicas", 0);
+        long seconds = (long) fallback.nonNegativeInt("failureThreshold", 3) * HPA_PERIOD_SECONDS;
         String behavior = fallback.text("behavior", "static");
         if (replicas > 0 && !Set.of("currentReplicas", "currentReplicasIfLower").contains(behavior)) {
             spec.putObject("fallback").put("replicas", replicas).put("after", seconds + "s");
@@ -137,7 +137,8 @@ final class ScaledObjectConverter {
 
     private void convertAnnotations(Fields annotations) {
         if (annotations.has(ANNOTATION + "paused-replicas")) {
-            spec.put("paused", true).put("pausedReplicas", annotations.count(ANNOTATION + "paused-replicas", 0));
+            spec.put("paused", true)
+                    .put("pausedReplicas", annotations.nonNegativeInt(ANNOTATION + "paused-replicas", 0));
         } else if (annotations.flag(ANNOTATION + "paused", false)) {
             spec.put("paused", true);
         }

@@ -32,7 +32,7 @@ final class TriggerConverter {
         source.consume("useCachedMetrics"); // each trigger is read once per polling interval
         switch (type) {
             case "cpu", "memory" -> convertResource(type);
-            case "cron" -> schedule();
+            case "cron" -> convertSchedule();
             case "prometheus" -> convertTrigger(name, this::convertPrometheus);
             case "metrics-api" -> convertTrigger(name, this::convertHttp);
             case "kafka", "apache-kafka" -> convertTrigger(name, this::convertKafka);
@@ -63,16 +63,16 @@ final class TriggerConverter {
         String value = metadata.required("value");
         ObjectNode target = resource.put("name", name).putObject("target").put("type", type);
         switch (type) {
-            case "Utilization" -> target.put("averageUtilization", metadata.count("value", 1));
+            case "Utilization" -> target.put("averageUtilization", metadata.nonNegativeInt("value", 1));
             case "AverageValue" -> target.put("averageValue", value);
             default -> source.error("metricType", "must be Utilization or AverageValue");
         }
     }
 
-    private void schedule() {
+    private void convertSchedule() {
         metadata.required("desiredReplicas");
         source.consume("metricType");
-        int replicas = metadata.count("desiredReplicas", 1);
+        int replicas = metadata.nonNegativeInt("desiredReplicas", 1);
         if (replicas == 0) {
             metadata.error(
                     "desiredReplicas", "0 has no effect, because the highest replica count wins: remove the trigger");

@@ -39,8 +39,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MetricsApis implements Metrics {
 
-    private static final String CUSTOM = "/apis/custom.metrics.k8s.io/v1beta2/namespaces/";
-    private static final String EXTERNAL = "/apis/external.metrics.k8s.io/v1beta1/namespaces/";
+    private static final String CUSTOM_METRICS_PATH = "/apis/custom.metrics.k8s.io/v1beta2/namespaces/";
+    private static final String EXTERNAL_METRICS_PATH = "/apis/external.metrics.k8s.io/v1beta1/namespaces/";
 
     /** Just under one sync period, so that all HPAs share a single list of pod metrics. */
     private static final Duration CACHE_TTL = Duration.ofSeconds(14);
@@ -51,11 +51,11 @@ public final class MetricsApis implements Metrics {
     private final ClusterClient api;
     private final Supplier<Instant> clock;
     private final RestMapper restMapper;
-    private Map<String, List<JsonNode>> used = Map.of();
-    private Instant at = Instant.MIN;
+    private Map<String, List<JsonNode>> cachedPodMetrics = Map.of();
+    private Instant fetchedAt = Instant.MIN;
 
     /** The last error, cached for one period so that not every HPA waits for an unresponsive server. */
-    private @Nullable String problem;
+    private @Nullable String cachedError;
 
     /** Held during I/O, where a monitor would pin a virtual thread on Java 21. */
     private final Lock lock = new ReentrantLock();
@@ -67,12 +67,12 @@ public final class MetricsApis implements Metrics {
     }
 
     @Override
-    public Map<String, Sample> resource(
+    public Map<String, Sample> resourceMetric(
             String namespace, LabelSelector pods, String resource, @Nullable String container) throws MissingException {
         Map<String, Sample> samples = new HashMap<>();
         boolean any = false;
         String key = SelectorKeys.ofSelector(namespace, pods.getMatchLabels());
-        for (JsonNode pod : used().getOrDefault(key, List.of())) {
+        for (JsonNode pod : cachedPodMetrics().getOrDefault(key, List.of())) {
             if (LabelSelectors.matches(pods, labels(pod))) {
                 any = true;
                 Long sum = sum(pod.path("containers"), resource, container);
@@ -111,7 +111,7 @@ public final class MetricsApis implements Metrics {
                 if (usage.isMissingNode()) {
                     return null;
                 }
-                sum += Sample.milli(new Quantity(usage.asText()));
+                sum += Sample.toMilli(new Quantity(usage.asText()));
                 any = true;
             }
         }
@@ -119,42 +119,42 @@ public final class MetricsApis implements Metrics {
     }
 
     /** Returns the pod metrics, indexed by label. */
-    private Map<String, List<JsonNode>> used() throws MissingException {
+    private Map<String, List<JsonNode>> cachedPodMetrics() throws MissingException {
         lock.lock();
         try {
-            if (at.plus(CACHE_TTL).isBefore(clock.get())) {
+            if (fetchedAt.plus(CACHE_TTL).isBefore(clock.get())) {
                 try {
                     Map<String, List<JsonNode>> found = new HashMap<>();
-                    for (JsonNode pod : items("/apis/metrics.k8s.io/v1beta1/pods", "pods.metrics.k8s.io")) {
+                    for (JsonNode pod : fetchItems("/apis/metrics.k8s.io/v1beta1/pods", "pods.metrics.k8s.io")) {
                         String namespace =
                                 pod.path("metadata").path("namespace").asText();
                         SelectorKeys.ofLabels(namespace, labels(pod))
                                 .forEach(key -> found.computeIfAbsent(key, any -> new ArrayList<>())
                                         .add(pod));
                     }
-                    used = found;
-                    problem = null;
+                    cachedPodMetrics = found;
+                    cachedError = null;
                 } catch (MissingException e) {
-                    problem = "unable to fetch metrics from resource metrics API: " + e.getMessage();
+                    cachedError = "unable to fetch metrics from resource metrics API: " + e.getMessage();
                 }
-                at = clock.get();
+                fetchedAt = clock.get();
             }
-            if (problem != null) {
-                throw new MissingException(problem);
+            if (cachedError != null) {
+                throw new MissingException(cachedError);
             }
-            return used;
+            return cachedPodMetrics;
         } finally {
             lock.unlock();
         }
     }
 
     @Override
-    public Map<String, Sample> ofPods(String namespace, LabelSelector pods, MetricIdentifier metric)
+    public Map<String, Sample> podsMetric(String namespace, LabelSelector pods, MetricIdentifier metric)
             throws MissingException {
         Map<String, Sample> samples = new HashMap<>();
-        String path = CUSTOM + namespace + "/pods/*/" + segment(metric.getName())
+        String path = CUSTOM_METRICS_PATH + namespace + "/pods/*/" + encodePathSegment(metric.getName())
                 + query("labelSelector", pods, "metricLabelSelector", metric.getSelector());
-        for (JsonNode item : custom(path, "pods")) {
+        for (JsonNode item : fetchCustomMetrics(path, "pods")) {
             samples.put(item.path("describedObject").path("name").asText(), sample(item));
         }
         if (samples.isEmpty()) {
@@ -164,11 +164,11 @@ public final class MetricsApis implements Metrics {
     }
 
     @Override
-    public Sample ofObject(String namespace, CrossVersionObjectReference object, MetricIdentifier metric)
+    public Sample objectMetric(String namespace, CrossVersionObjectReference object, MetricIdentifier metric)
             throws MissingException {
-        String path = CUSTOM + namespace + "/" + describe(object) + "/" + segment(metric.getName())
-                + query("metricLabelSelector", metric.getSelector(), "", null);
-        List<JsonNode> items = custom(path, object.getKind().toLowerCase(Locale.ROOT));
+        String path = CUSTOM_METRICS_PATH + namespace + "/" + describe(object) + "/"
+                + encodePathSegment(metric.getName()) + query("metricLabelSelector", metric.getSelector(), "", null);
+        List<JsonNode> items = fetchCustomMetrics(path, object.getKind().toLowerCase(Locale.ROOT));
         if (items.isEmpty()) {
             throw new MissingException("no metrics returned from custom metrics API");
         }
@@ -181,26 +181,26 @@ public final class MetricsApis implements Metrics {
         }
         try {
             return restMapper.groupResource(Objects.requireNonNullElse(object.getApiVersion(), "v1"), object.getKind())
-                    + "/" + segment(object.getName());
+                    + "/" + encodePathSegment(object.getName());
         } catch (KubernetesClientException e) {
             throw new MissingException("unable to fetch metrics from custom metrics API: " + e.getMessage());
         }
     }
 
-    private List<JsonNode> custom(String path, String description) throws MissingException {
+    private List<JsonNode> fetchCustomMetrics(String path, String description) throws MissingException {
         try {
-            return items(path, description + ".custom.metrics.k8s.io");
+            return fetchItems(path, description + ".custom.metrics.k8s.io");
         } catch (MissingException e) {
             throw new MissingException("unable to fetch metrics from custom metrics API: " + e.getMessage());
         }
     }
 
     @Override
-    public List<Sample> external(String namespace, MetricIdentifier metric) throws MissingException {
+    public List<Sample> externalMetric(String namespace, MetricIdentifier metric) throws MissingException {
         List<JsonNode> items;
         try {
-            items = items(
-                    EXTERNAL + namespace + "/" + segment(metric.getName())
+            items = fetchItems(
+                    EXTERNAL_METRICS_PATH + namespace + "/" + encodePathSegment(metric.getName())
                             + query("labelSelector", metric.getSelector(), "", null),
                     metric.getName() + ".external.metrics.k8s.io");
         } catch (MissingException e) {
@@ -214,13 +214,13 @@ public final class MetricsApis implements Metrics {
 
     private static Sample sample(JsonNode item) {
         return new Sample(
-                Sample.milli(new Quantity(item.path("value").asText())),
+                Sample.toMilli(new Quantity(item.path("value").asText())),
                 Instant.parse(item.path("timestamp").asText()),
                 Duration.ofSeconds(item.path("windowSeconds").asInt(DEFAULT_WINDOW)));
     }
 
     /** Encodes a path segment, because metric names may contain any character. */
-    private static String segment(String name) {
+    private static String encodePathSegment(String name) {
         return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
@@ -239,7 +239,7 @@ public final class MetricsApis implements Metrics {
     /**
      * @param description the resource as client-go names it in error messages
      */
-    private List<JsonNode> items(String path, String description) throws MissingException {
+    private List<JsonNode> fetchItems(String path, String description) throws MissingException {
         try {
             return api.read(path, JsonNode.class).path("items").valueStream().toList();
         } catch (KubernetesClientException e) {

@@ -21,7 +21,7 @@ record AutoscalerDeletion(ClusterView cluster) {
     private static final String FINALIZER = "hpa.davit.io/restore-replicas";
 
     /** Keeps the finalizer only on Autoscalers that restore replicas, so that the others can be deleted without the operator. */
-    void prepare(Autoscaler autoscaler) {
+    void syncFinalizer(Autoscaler autoscaler) {
         setFinalizer(
                 autoscaler,
                 autoscaler.getSpec().replicasOnDeletion() != null
@@ -30,7 +30,7 @@ record AutoscalerDeletion(ClusterView cluster) {
 
     /** Restores the replicas, and then removes the finalizer. */
     void finish(Autoscaler autoscaler) {
-        if (autoscaler.hasFinalizer(FINALIZER) && wasInCharge(autoscaler)) {
+        if (autoscaler.hasFinalizer(FINALIZER) && ownedTarget(autoscaler)) {
             try {
                 target(autoscaler).ifPresent(target -> restore(autoscaler, target));
             } catch (KubernetesClientException e) {
@@ -57,7 +57,7 @@ record AutoscalerDeletion(ClusterView cluster) {
 
     void warnIfLeftAtZero(Autoscaler deleted) {
         try {
-            if (wasInCharge(deleted)) {
+            if (ownedTarget(deleted)) {
                 target(deleted)
                         .filter(target -> target.replicas() == 0)
                         .ifPresent(target -> cluster.events()
@@ -75,7 +75,7 @@ record AutoscalerDeletion(ClusterView cluster) {
         }
     }
 
-    private boolean wasInCharge(Autoscaler autoscaler) {
+    private boolean ownedTarget(Autoscaler autoscaler) {
         return ClusterClient.readError(autoscaler).isEmpty()
                 && !autoscaler.getSpec().recommendOnly()
                 && cluster.conflictingOwner(autoscaler).isEmpty();

@@ -31,7 +31,7 @@ record AutoscalerEvaluator(
         ClusterView cluster, AutoscalerDeletion deletion, TriggerReader triggers, HpaSettings settings) {
 
     /** The annotation that pauses any resource of a Davit operator. Unlike {@code spec.paused}, it makes it unready. */
-    private static final String PAUSED = "davit.io/paused";
+    private static final String PAUSED_ANNOTATION = "davit.io/paused";
 
     /**
      * @param before the result of the previous evaluation
@@ -40,30 +40,32 @@ record AutoscalerEvaluator(
         try {
             return checkAndScale(autoscaler, before, now);
         } catch (RuntimeException e) {
-            return unable(before, "FailedEvaluation", Messages.describe(e));
+            return unableToScale(before, "FailedEvaluation", Messages.describe(e));
         }
     }
 
     private Evaluation checkAndScale(Autoscaler autoscaler, Autoscaler.Status before, Instant now) {
         Optional<String> readError = ClusterClient.readError(autoscaler);
         if (readError.isPresent()) {
-            return unable(before, Evaluation.UNREADABLE, readError.get());
+            return unableToScale(before, Evaluation.UNREADABLE, readError.get());
         }
         List<String> errors = AutoscalerValidation.errors(autoscaler.getSpec());
         if (!errors.isEmpty()) {
-            return unable(before, Evaluation.INVALID_SPEC, String.join("; ", errors));
+            return unableToScale(before, Evaluation.INVALID_SPEC, String.join("; ", errors));
         }
         Map<String, String> annotations = autoscaler.getMetadata().getAnnotations();
-        if (annotations != null && "true".equals(annotations.get(PAUSED))) {
-            return unable(before, "Paused", "reconciliation is paused; remove the annotation " + PAUSED);
+        if (annotations != null && "true".equals(annotations.get(PAUSED_ANNOTATION))) {
+            return unableToScale(
+                    before, "Paused", "reconciliation is paused; remove the annotation " + PAUSED_ANNOTATION);
         }
         if (cluster.isForbidden(autoscaler)) {
-            return unable(before, "Forbidden", "the operator may not watch the HPAs and Autoscalers of this namespace");
+            return unableToScale(
+                    before, "Forbidden", "the operator may not watch the HPAs and Autoscalers of this namespace");
         }
         try {
-            deletion.prepare(autoscaler);
+            deletion.syncFinalizer(autoscaler);
         } catch (KubernetesClientException e) {
-            return unable(before, "FailedUpdateFinalizer", String.valueOf(e.getMessage()));
+            return unableToScale(before, "FailedUpdateFinalizer", String.valueOf(e.getMessage()));
         }
         return scale(autoscaler, before, now);
     }
@@ -72,7 +74,7 @@ record AutoscalerEvaluator(
         Autoscaler.Spec spec = autoscaler.getSpec();
         Optional<String> conflicting = cluster.conflictingOwner(autoscaler);
         if (conflicting.isPresent() && !spec.recommendOnly()) {
-            return unable(
+            return unableToScale(
                     before,
                     "TargetConflict",
                     "%s also scales %s %s: delete it, or set spec.recommendOnly"
@@ -88,10 +90,10 @@ record AutoscalerEvaluator(
                 : triggers.read(cluster.api(), autoscaler.getMetadata().getNamespace(), AutoscalerSpecs.triggers(spec));
         ScaleTarget target;
         try {
-            target = cluster.scaleRequests(autoscaler)
+            target = cluster.scaleLimiter(autoscaler)
                     .call(() -> ScaleTarget.read(cluster.api(), TargetOwnership.scalePath(autoscaler)));
         } catch (KubernetesClientException e) {
-            return unable(
+            return unableToScale(
                     before,
                     "FailedGetScale",
                     "cannot get %s: %s".formatted(TargetOwnership.scalePath(autoscaler), e.getMessage()));
@@ -106,12 +108,12 @@ record AutoscalerEvaluator(
                         settings,
                         now);
 
-        Condition ableToScale = decision.isChange()
-                ? cluster.scaleRequests(autoscaler).call(() -> applyDecision(autoscaler, before, target, decision))
+        Condition ableToScale = decision.changesReplicas()
+                ? cluster.scaleLimiter(autoscaler).call(() -> applyDecision(autoscaler, before, target, decision))
                 : applyDecision(autoscaler, before, target, decision);
         boolean hasScaled = ableToScale.getReason().equals("SucceededRescale");
         return new Evaluation(
-                AutoscalerStatuses.after(spec, before, decision, hasScaled, values, now),
+                AutoscalerStatuses.afterDecision(spec, before, decision, hasScaled, values, now),
                 Stream.concat(Stream.of(ableToScale), Evaluation.conditions(autoscaler, decision).stream())
                         .toList());
     }
@@ -121,12 +123,12 @@ record AutoscalerEvaluator(
             Autoscaler autoscaler, Autoscaler.Status before, ScaleTarget target, AutoscalerDecision decision) {
         String change = "New size: %d; reason: %s".formatted(decision.replicas(), decision.reason());
         if (autoscaler.getSpec().recommendOnly()) {
-            if (decision.isChange() && !Objects.equals(before.desiredReplicas(), decision.replicas())) {
+            if (decision.changesReplicas() && !Objects.equals(before.desiredReplicas(), decision.replicas())) {
                 cluster.events().normal(autoscaler, "RecommendedRescale", change);
             }
             return condition(ABLE_TO_SCALE, true, "RecommendOnly", "the desired replica count is only reported");
         }
-        if (!decision.isChange() || !cluster.canStillScale(autoscaler)) {
+        if (!decision.changesReplicas() || !cluster.canStillScale(autoscaler)) {
             return condition(ABLE_TO_SCALE, true, "ReadyForNewScale", "the target's scale can be read");
         }
         try {
@@ -138,8 +140,8 @@ record AutoscalerEvaluator(
         return condition(ABLE_TO_SCALE, true, "SucceededRescale", change);
     }
 
-    private static Evaluation unable(Autoscaler.Status before, String reason, String message) {
+    private static Evaluation unableToScale(Autoscaler.Status before, String reason, String message) {
         return new Evaluation(
-                AutoscalerStatuses.undecided(before), List.of(condition(ABLE_TO_SCALE, false, reason, message)));
+                AutoscalerStatuses.withoutDecision(before), List.of(condition(ABLE_TO_SCALE, false, reason, message)));
     }
 }

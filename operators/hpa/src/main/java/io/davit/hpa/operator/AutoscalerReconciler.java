@@ -28,26 +28,26 @@ final class AutoscalerReconciler implements Controller.Reconciler, AutoCloseable
     private static final Duration MAX_RETRY_DELAY = Duration.ofSeconds(15);
 
     /** Staggers the first evaluations, and with them all later ones, to avoid bursts of requests. */
-    private static final Duration STAGGER = Duration.ofMillis(7);
+    private static final Duration STAGGER_INTERVAL = Duration.ofMillis(7);
 
     private final Cluster cluster;
     private final ClusterView view;
     private final AutoscalerEvaluator evaluator;
     private final AutoscalerDeletion deletion;
-    private final Map<Key, Tracked> tracked = new ConcurrentHashMap<>();
+    private final Map<Key, TrackedAutoscaler> tracked = new ConcurrentHashMap<>();
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("autoscaler").factory());
     private Instant lastStart = Instant.EPOCH;
 
     /** The state of one Autoscaler. It belongs to the evaluation while one is running, and otherwise to the reconciler. */
-    private final class Tracked {
+    private final class TrackedAutoscaler {
         final StatusBuffer status = new StatusBuffer(view);
         final EvaluationMeters meters;
         Autoscaler autoscaler;
-        Instant due = staggeredStart();
+        Instant nextEvaluation = staggeredStart();
         volatile boolean isRunning;
 
-        Tracked(Autoscaler autoscaler) {
+        TrackedAutoscaler(Autoscaler autoscaler) {
             this.autoscaler = autoscaler;
             this.meters = new EvaluationMeters(cluster.meters(), cluster.meterTags(), Key.of(autoscaler));
         }
@@ -62,18 +62,18 @@ final class AutoscalerReconciler implements Controller.Reconciler, AutoCloseable
 
     private synchronized Instant staggeredStart() {
         Instant now = cluster.now();
-        lastStart = lastStart.plus(STAGGER).isAfter(now) ? lastStart.plus(STAGGER) : now;
+        lastStart = lastStart.plus(STAGGER_INTERVAL).isAfter(now) ? lastStart.plus(STAGGER_INTERVAL) : now;
         return lastStart;
     }
 
     @Override
     public Result reconcile(Key key) {
-        Tracked existing = tracked.get(key);
+        TrackedAutoscaler existing = tracked.get(key);
         if (existing != null && existing.isRunning) {
             return Result.done(); // the evaluation enqueues the key when it ends
         }
         Autoscaler autoscaler = view.autoscalers().getOrPlaceholder(key).orElse(null);
-        if (existing != null && (autoscaler == null || !ClusterView.isSame(existing.autoscaler, autoscaler))) {
+        if (existing != null && (autoscaler == null || !ClusterView.hasSameUid(existing.autoscaler, autoscaler))) {
             tracked.remove(key);
             existing.meters.close();
             deletion.warnIfLeftAtZero(existing.autoscaler);
@@ -81,7 +81,7 @@ final class AutoscalerReconciler implements Controller.Reconciler, AutoCloseable
         if (autoscaler == null) {
             return Result.done();
         }
-        Tracked state = tracked.computeIfAbsent(key, unused -> new Tracked(autoscaler));
+        TrackedAutoscaler state = tracked.computeIfAbsent(key, unused -> new TrackedAutoscaler(autoscaler));
         boolean isEdited = isEdited(state.autoscaler, autoscaler);
         state.autoscaler = autoscaler;
         if (autoscaler.isMarkedForDeletion()) {
@@ -90,9 +90,9 @@ final class AutoscalerReconciler implements Controller.Reconciler, AutoCloseable
         }
         Instant now = cluster.now();
         if (isEdited) {
-            state.status.expire();
-        } else if (now.isBefore(state.due)) {
-            return Result.requeueAfter(Duration.between(now, state.due));
+            state.status.forceNextWrite();
+        } else if (now.isBefore(state.nextEvaluation)) {
+            return Result.requeueAfter(Duration.between(now, state.nextEvaluation));
         }
         state.isRunning = true;
         threads.execute(() -> evaluate(key, state, now));
@@ -108,9 +108,9 @@ final class AutoscalerReconciler implements Controller.Reconciler, AutoCloseable
                         after.getMetadata().getAnnotations());
     }
 
-    private void evaluate(Key key, Tracked state, Instant now) {
+    private void evaluate(Key key, TrackedAutoscaler state, Instant now) {
         Autoscaler autoscaler = state.autoscaler;
-        state.due = now.plus(MAX_RETRY_DELAY);
+        state.nextEvaluation = now.plus(MAX_RETRY_DELAY);
         try {
             long startTime = System.nanoTime();
             Evaluation evaluation = evaluator.evaluate(autoscaler, state.status.latest(autoscaler), now);
@@ -118,7 +118,9 @@ final class AutoscalerReconciler implements Controller.Reconciler, AutoCloseable
             state.status.update(autoscaler, evaluation, now);
             if (!evaluation.isStalled()) {
                 Instant next = AutoscalerSpecs.nextEvaluation(autoscaler.getSpec(), now);
-                state.due = evaluation.problem().isEmpty() || next.isBefore(state.due) ? next : state.due;
+                state.nextEvaluation = evaluation.problem().isEmpty() || next.isBefore(state.nextEvaluation)
+                        ? next
+                        : state.nextEvaluation;
             }
         } catch (RuntimeException e) {
             if (cluster.isLeading() && !threads.isShutdown()) {

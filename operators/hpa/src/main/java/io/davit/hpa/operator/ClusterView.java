@@ -24,9 +24,9 @@ final class ClusterView {
     private static final String BY_TARGET = "scale-target";
 
     private final ClusterClient api;
-    private final RequestLimiter statusWrites = new RequestLimiter();
-    private final RequestLimiter builtInScales = new RequestLimiter();
-    private final RequestLimiter customScales = new RequestLimiter();
+    private final RequestLimiter statusWriteLimiter = new RequestLimiter();
+    private final RequestLimiter builtInScaleLimiter = new RequestLimiter();
+    private final RequestLimiter customScaleLimiter = new RequestLimiter();
     private final Events events;
     private final Metrics metrics;
     private final PodIndex pods;
@@ -53,13 +53,15 @@ final class ClusterView {
         return metrics;
     }
 
-    RequestLimiter statusWrites() {
-        return statusWrites;
+    RequestLimiter statusWriteLimiter() {
+        return statusWriteLimiter;
     }
 
     /** Other kinds have their own limit, because they may depend on a conversion webhook or a server that hangs. */
-    RequestLimiter scaleRequests(Autoscaler autoscaler) {
-        return autoscaler.getSpec().scaleTargetRef().apiVersion().equals("apps/v1") ? builtInScales : customScales;
+    RequestLimiter scaleLimiter(Autoscaler autoscaler) {
+        return autoscaler.getSpec().scaleTargetRef().apiVersion().equals("apps/v1")
+                ? builtInScaleLimiter
+                : customScaleLimiter;
     }
 
     Events events() {
@@ -76,12 +78,12 @@ final class ClusterView {
         return autoscalers.isForbidden(namespace) || hpas.isForbidden(namespace);
     }
 
-    static boolean isSame(Autoscaler one, Autoscaler other) {
+    static boolean hasSameUid(Autoscaler one, Autoscaler other) {
         return one.getMetadata().getUid().equals(other.getMetadata().getUid());
     }
 
     Optional<Autoscaler> latest(Autoscaler autoscaler) {
-        return autoscalers.getOrPlaceholder(Key.of(autoscaler)).filter(found -> isSame(found, autoscaler));
+        return autoscalers.getOrPlaceholder(Key.of(autoscaler)).filter(found -> hasSameUid(found, autoscaler));
     }
 
     Optional<String> conflictingOwner(Autoscaler autoscaler) {
@@ -102,6 +104,6 @@ final class ClusterView {
 
     Workload workload(ScaleTarget target) {
         return target.workload(
-                selector -> pods.selected(target.scale().getMetadata().getNamespace(), selector));
+                selector -> pods.select(target.scale().getMetadata().getNamespace(), selector));
     }
 }

@@ -42,15 +42,15 @@ record Evaluation(Autoscaler.Status status, List<Condition> conditions) {
                 failure == null
                         ? condition(SCALING_ACTIVE, true, "ValidMetricFound", "the replica count was calculated")
                         : condition(SCALING_ACTIVE, false, "FailedGetMetric", failure));
-        String activity = decision.activity();
+        String activity = decision.activeReason();
         if (activity != null) {
             conditions.add(condition("Active", true, "Activated", activity));
         } else if (decision.state().inactiveSince() != null) {
             conditions.add(condition(
                     "Active", false, "Inactive", "nothing is above its activation threshold, and no schedule is open"));
         }
-        if (decision.measured() != null && decision.replicas() > 0) {
-            decision.measured().conditions().stream()
+        if (decision.hpaDecision() != null && decision.replicas() > 0) {
+            decision.hpaDecision().conditions().stream()
                     .filter(each -> each.type().equals("ScalingLimited"))
                     .forEach(each ->
                             conditions.add(condition(each.type(), each.status(), each.reason(), each.message())));
@@ -79,7 +79,7 @@ record Evaluation(Autoscaler.Status status, List<Condition> conditions) {
     }
 
     /** Returns the cause for the {@code Ready} condition. */
-    Optional<RuntimeException> unready() {
+    Optional<RuntimeException> notReadyCause() {
         return problem()
                 .map(problem -> isStalled()
                         ? new Stalled(problem.getReason(), problem.getMessage())

@@ -54,30 +54,31 @@ final class EvaluationMeters implements AutoCloseable {
     }
 
     private void register() {
-        gauge(
+        registerGauge(
                 "davit.autoscaler.current.replicas",
                 "Replicas of an Autoscaler's workload",
                 tags,
                 () -> orNaN(status.currentReplicas()));
-        gauge(
+        registerGauge(
                 "davit.autoscaler.desired.replicas",
                 "Replicas that an Autoscaler has chosen or recommends",
                 tags,
                 () -> orNaN(status.desiredReplicas()));
-        gauge("davit.autoscaler.max.replicas", "The maxReplicas of an Autoscaler", tags, () -> orNaN(maxReplicas));
-        gauge(
+        registerGauge(
+                "davit.autoscaler.max.replicas", "The maxReplicas of an Autoscaler", tags, () -> orNaN(maxReplicas));
+        registerGauge(
                 "davit.autoscaler.ready",
                 "Whether an Autoscaler can read its metrics and scale its workload",
                 tags,
                 () -> isReady ? 1 : 0);
-        gauge(
+        registerGauge(
                 "davit.autoscaler.fallback",
                 "Whether the fallback of an Autoscaler applies",
                 tags,
                 () -> isFallback ? 1 : 0);
         for (String name : triggers) {
             Tags ofTrigger = tags.and("trigger", name);
-            gauge(
+            registerGauge(
                     "davit.autoscaler.trigger.value",
                     "Last value of a trigger; NaN if it is unavailable",
                     ofTrigger,
@@ -85,7 +86,7 @@ final class EvaluationMeters implements AutoCloseable {
                             .map(TriggerStatus::value)
                             .map(Double::valueOf)
                             .orElse(Double.NaN));
-            gauge(
+            registerGauge(
                     "davit.autoscaler.trigger.up",
                     "Whether the last value of a trigger was available and complete",
                     ofTrigger,
@@ -93,7 +94,7 @@ final class EvaluationMeters implements AutoCloseable {
         }
     }
 
-    private void gauge(String name, String description, Tags labels, Supplier<Number> value) {
+    private void registerGauge(String name, String description, Tags labels, Supplier<Number> value) {
         Gauge gauge =
                 Gauge.builder(name, value).description(description).tags(labels).register(registry);
         registered.add(gauge);

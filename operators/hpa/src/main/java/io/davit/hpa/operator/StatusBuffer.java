@@ -33,13 +33,13 @@ final class StatusBuffer {
         if (!statusOf(autoscaler).equals(stored)) {
             stored = statusOf(autoscaler);
             latest = stored;
-            expire();
+            forceNextWrite();
         }
         return latest;
     }
 
     /** Makes the next update write the status. */
-    void expire() {
+    void forceNextWrite() {
         storedAt = Instant.EPOCH;
     }
 
@@ -48,18 +48,18 @@ final class StatusBuffer {
         if (!isDue(autoscaler, evaluation, now)) {
             return;
         }
-        expire(); // in case the write fails
+        forceNextWrite(); // in case the write fails
         evaluation
                 .problem()
                 .ifPresent(problem -> cluster.events().warning(autoscaler, problem.getReason(), problem.getMessage()));
-        Optional<Autoscaler> written = cluster.statusWrites()
+        Optional<Autoscaler> written = cluster.statusWriteLimiter()
                 .call(() -> cluster.latest(autoscaler)
                         .flatMap(live -> cluster.api()
                                 .reportStatus(
                                         autoscaler,
                                         latest,
                                         evaluation.conditions(),
-                                        evaluation.unready().orElse(null),
+                                        evaluation.notReadyCause().orElse(null),
                                         AutoscalerController.NAME,
                                         now)));
         written.ifPresent(cluster.autoscalers()::wrote);
@@ -77,7 +77,7 @@ final class StatusBuffer {
             return false;
         }
         Autoscaler.Spec spec = autoscaler.getSpec();
-        return AutoscalerStatuses.mustStore(spec, stored, latest)
+        return AutoscalerStatuses.needsImmediateWrite(spec, stored, latest)
                 || (hasElapsed(SHORT_DELAY, autoscaler, now)
                         && (!evaluation.conditions().equals(storedConditions)
                                 || AutoscalerStatuses.recommendation(spec, latest)

@@ -21,30 +21,30 @@ record AnnotatedMetrics(
         Map<String, String> annotations,
         Collection<Pod> pods,
         @Nullable Prometheus prometheus,
-        PodScraper pages,
+        PodScraper scraper,
         Metrics apis)
         implements Metrics {
 
     @Override
-    public Map<String, Sample> resource(
+    public Map<String, Sample> resourceMetric(
             String namespace, LabelSelector selector, String resource, @Nullable String container)
             throws MissingException {
-        return apis.resource(namespace, selector, resource, container);
+        return apis.resourceMetric(namespace, selector, resource, container);
     }
 
     @Override
-    public Map<String, Sample> ofPods(String namespace, LabelSelector selector, MetricIdentifier metric)
+    public Map<String, Sample> podsMetric(String namespace, LabelSelector selector, MetricIdentifier metric)
             throws MissingException {
-        String query = annotations.get(DirectMetrics.QUERY + metric.getName());
+        String query = annotations.get(DirectMetrics.QUERY_ANNOTATION_PREFIX + metric.getName());
         if (query != null) {
             return byPod(namespace, runQuery(namespace, query, metric));
         }
-        String endpoint = annotations.get(DirectMetrics.SCRAPE);
+        String endpoint = annotations.get(DirectMetrics.SCRAPE_ANNOTATION);
         if (endpoint == null) {
-            return apis.ofPods(namespace, selector, metric);
+            return apis.podsMetric(namespace, selector, metric);
         }
         try {
-            return pages.read(autoscaler, endpoint, pods, metric);
+            return scraper.scrape(autoscaler, endpoint, pods, metric);
         } catch (MissingException e) {
             throw new MissingException("unable to fetch metrics from pods: " + e.getMessage());
         }
@@ -70,7 +70,7 @@ record AnnotatedMetrics(
                 throw new MissingException(
                         "the query returned multiple series for pod " + pod + "; aggregate them with sum(…) by (pod)");
             }
-            if (each.isNumber()) {
+            if (each.isFinite()) {
                 samples.put(pod, each.sample());
             } else {
                 gap = each.describeNonFinite();
@@ -85,11 +85,11 @@ record AnnotatedMetrics(
     }
 
     @Override
-    public Sample ofObject(String namespace, CrossVersionObjectReference object, MetricIdentifier metric)
+    public Sample objectMetric(String namespace, CrossVersionObjectReference object, MetricIdentifier metric)
             throws MissingException {
-        String query = annotations.get(DirectMetrics.QUERY + metric.getName());
+        String query = annotations.get(DirectMetrics.QUERY_ANNOTATION_PREFIX + metric.getName());
         if (query == null) {
-            return apis.ofObject(namespace, object, metric);
+            return apis.objectMetric(namespace, object, metric);
         }
         List<Sample> series = runQuery(namespace, query, metric).samples();
         if (series.size() > 1) {
@@ -100,10 +100,10 @@ record AnnotatedMetrics(
     }
 
     @Override
-    public List<Sample> external(String namespace, MetricIdentifier metric) throws MissingException {
-        String query = annotations.get(DirectMetrics.QUERY + metric.getName());
+    public List<Sample> externalMetric(String namespace, MetricIdentifier metric) throws MissingException {
+        String query = annotations.get(DirectMetrics.QUERY_ANNOTATION_PREFIX + metric.getName());
         return query == null
-                ? apis.external(namespace, metric)
+                ? apis.externalMetric(namespace, metric)
                 : runQuery(namespace, query, metric).samples();
     }
 

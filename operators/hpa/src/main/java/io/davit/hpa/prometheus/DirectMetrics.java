@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
 public final class DirectMetrics implements MetricsSource {
 
     /** The prefix of the annotation that holds a metric's PromQL query. The metric name follows it. */
-    public static final String QUERY = "query.hpa.davit.io/";
+    public static final String QUERY_ANNOTATION_PREFIX = "query.hpa.davit.io/";
 
     /** The annotation with the port and path of the pods' metrics endpoint. */
-    public static final String SCRAPE = "hpa.davit.io/scrape";
+    public static final String SCRAPE_ANNOTATION = "hpa.davit.io/scrape";
 
     private final @Nullable Prometheus prometheus;
-    private final PodScraper pages;
+    private final PodScraper scraper;
 
     /**
      * @param prometheus null if none is configured
@@ -32,15 +32,17 @@ public final class DirectMetrics implements MetricsSource {
      */
     public DirectMetrics(@Nullable Prometheus prometheus, Duration timeout, Supplier<Instant> clock) {
         this.prometheus = prometheus;
-        this.pages = new PodScraper(timeout, clock);
+        this.scraper = new PodScraper(timeout, clock);
     }
 
     @Override
     public Metrics of(HorizontalPodAutoscaler autoscaler, Collection<Pod> pods, Metrics apis) {
         Map<String, String> annotations = autoscaler.getMetadata().getAnnotations();
         return annotations == null
-                        || annotations.keySet().stream().noneMatch(key -> key.startsWith(QUERY) || key.equals(SCRAPE))
+                        || annotations.keySet().stream()
+                                .noneMatch(
+                                        key -> key.startsWith(QUERY_ANNOTATION_PREFIX) || key.equals(SCRAPE_ANNOTATION))
                 ? apis
-                : new AnnotatedMetrics(autoscaler.getMetadata().getUid(), annotations, pods, prometheus, pages, apis);
+                : new AnnotatedMetrics(autoscaler.getMetadata().getUid(), annotations, pods, prometheus, scraper, apis);
     }
 }

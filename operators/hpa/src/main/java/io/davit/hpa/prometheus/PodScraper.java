@@ -37,12 +37,13 @@ final class PodScraper {
 
     private final Duration timeout;
     private final Supplier<Instant> clock;
-    private final Map<String, Count> counts = new ConcurrentHashMap<>();
+    private final Map<String, CounterSample> counterSamples = new ConcurrentHashMap<>();
 
     /**
      * @param rate the rate since the previous scrape; null for the first
      */
-    private record Count(double value, Instant at, @Nullable Sample rate) {}
+    private record CounterSample(
+            double value, Instant timestamp, @Nullable Sample rate) {}
 
     PodScraper(Duration timeout, Supplier<Instant> clock) {
         this.timeout = timeout;
@@ -55,20 +56,25 @@ final class PodScraper {
      * @param reader identifies the caller, whose counter state is tracked separately
      * @param endpoint a port and a path, such as {@code 8080/actuator/prometheus}
      */
-    Map<String, Sample> read(String reader, String endpoint, Collection<Pod> pods, MetricIdentifier metric)
+    Map<String, Sample> scrape(String reader, String endpoint, Collection<Pod> pods, MetricIdentifier metric)
             throws MissingException {
-        counts.values().removeIf(each -> each.at().plus(SAMPLE_TTL).isBefore(clock.get()));
+        counterSamples
+                .values()
+                .removeIf(each -> each.timestamp().plus(SAMPLE_TTL).isBefore(clock.get()));
         Map<Pod, Future<BoundedHttpClient.Response>> pages = new LinkedHashMap<>();
         String problem = "no running pod has its own IP address";
         for (Pod pod : pods) {
             if (isSimulated(pod)) {
                 problem = "pod %s is simulated and has no metrics endpoint: scale on CPU or memory, or %s"
                         .formatted(pod.getMetadata().getName(), Simulation.USE_REAL_NODES);
-            } else if (isReadable(pod)) {
+            } else if (isScrapable(pod)) {
                 pages.put(
                         pod,
                         BoundedHttpClient.TRUSTED.sendAsync(
-                                new Endpoint(page(endpoint, pod), Map.of("Accept", "text/plain"), Endpoint.Tls.DEFAULT),
+                                new Endpoint(
+                                        metricsUrl(endpoint, pod),
+                                        Map.of("Accept", "text/plain"),
+                                        Endpoint.Tls.DEFAULT),
                                 null));
             }
         }
@@ -106,17 +112,17 @@ final class PodScraper {
     }
 
     /** Excludes host-network pods, whose IP address also reaches other processes on the node. */
-    private static boolean isReadable(Pod pod) {
+    private static boolean isScrapable(Pod pod) {
         return pod.getStatus() != null
                 && "Running".equals(pod.getStatus().getPhase())
                 && pod.getStatus().getPodIP() != null
                 && !Boolean.TRUE.equals(pod.getSpec().getHostNetwork());
     }
 
-    private static URI page(String endpoint, Pod pod) throws MissingException {
+    private static URI metricsUrl(String endpoint, Pod pod) throws MissingException {
         Matcher parts = ENDPOINT_PATTERN.matcher(endpoint);
         if (!parts.matches()) {
-            throw new MissingException("the annotation " + DirectMetrics.SCRAPE
+            throw new MissingException("the annotation " + DirectMetrics.SCRAPE_ANNOTATION
                     + " must be a port and a path, such as 8080/actuator/prometheus, not " + endpoint);
         }
         String address = pod.getStatus().getPodIP();
@@ -126,7 +132,7 @@ final class PodScraper {
                     .formatted(address.contains(":") ? "[" + address + "]" : address, parts.group(1), path));
         } catch (IllegalArgumentException e) {
             throw new MissingException(
-                    "the annotation " + DirectMetrics.SCRAPE + " has an invalid path: " + e.getMessage());
+                    "the annotation " + DirectMetrics.SCRAPE_ANNOTATION + " has an invalid path: " + e.getMessage());
         }
     }
 
@@ -156,23 +162,25 @@ final class PodScraper {
         boolean isComplete = chosen.size() == selected.size();
         String gap = "a sample of " + metric.getName() + " is not finite";
         if (!text.isCounter()) {
-            return Optional.of(new Sample(Sample.milli(sum), now, Duration.ZERO, isComplete ? null : gap));
+            return Optional.of(new Sample(Sample.toMilli(sum), now, Duration.ZERO, isComplete ? null : gap));
         }
         if (!isComplete) {
             throw new MissingException(gap); // a partial sum would look like a counter reset
         }
-        return Optional.ofNullable(
-                counts.merge(key, new Count(sum, now, null), PodScraper::next).rate());
+        return Optional.ofNullable(counterSamples
+                .merge(key, new CounterSample(sum, now, null), PodScraper::withRate)
+                .rate());
     }
 
-    private static Count next(Count before, Count now) {
-        Duration window = Duration.between(before.at(), now.at());
+    private static CounterSample withRate(CounterSample before, CounterSample now) {
+        Duration window = Duration.between(before.timestamp(), now.timestamp());
         if (window.compareTo(MIN_WINDOW) < 0) {
             return before;
         }
         // A decrease means that the counter was reset.
         double grown = now.value() < before.value() ? now.value() : now.value() - before.value();
         double speed = grown * 1000 / window.toMillis();
-        return new Count(now.value(), now.at(), new Sample(Sample.milli(speed), now.at(), window));
+        return new CounterSample(
+                now.value(), now.timestamp(), new Sample(Sample.toMilli(speed), now.timestamp(), window));
     }
 }

@@ -29,7 +29,7 @@ public record PrometheusApi(
         @Nullable Duration maxAge) {
 
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String FAILED = "unable to fetch metrics from Prometheus: ";
+    private static final String FAILURE_PREFIX = "unable to fetch metrics from Prometheus: ";
     private static final Duration DEFAULT_LOOKBACK = Duration.ofMinutes(5);
 
     /** Well below Prometheus' limit of 11,000, so that a response has room for dozens of series. */
@@ -39,25 +39,25 @@ public record PrometheusApi(
     public QueryResult query(String query) throws MissingException {
         try {
             if (maxAge == null) {
-                return instant(query, "");
+                return instantQuery(query, "");
             }
             // Managed services reject this parameter, so it is sent only if the configuration depends on it.
             return maxAge.compareTo(DEFAULT_LOOKBACK) > 0
-                    ? instant(query, "&lookback_delta=" + maxAge.toMillis() + "ms")
-                    : checkingAge(query, maxAge);
+                    ? instantQuery(query, "&lookback_delta=" + maxAge.toMillis() + "ms")
+                    : queryWithMaxAge(query, maxAge);
         } catch (MissingException e) {
-            throw new MissingException(FAILED + e.getMessage());
+            throw new MissingException(FAILURE_PREFIX + e.getMessage());
         }
     }
 
     /** Old samples mark the result as incomplete. Omitting them would make a full queue look empty. */
-    private QueryResult checkingAge(String query, Duration limit) throws MissingException {
-        QueryResult result = instant(query, "");
+    private QueryResult queryWithMaxAge(String query, Duration limit) throws MissingException {
+        QueryResult result = instantQuery(query, "");
         String recent = PromQl.withMaxAge(query, limit);
         if (result.series().isEmpty()
                 || recent.equals(query)
-                || result.agreesWith(
-                        instant(recent, "&time=" + result.series().getFirst().at()))) {
+                || result.approximatelyEquals(instantQuery(
+                        recent, "&time=" + result.series().getFirst().timestamp()))) {
             return result;
         }
         return new QueryResult(
@@ -77,7 +77,7 @@ public record PrometheusApi(
                         "query_range",
                         query,
                         "&start=" + start + "&end=" + (end.isAfter(to) ? to : end) + "&step=" + step.toSeconds() + "s");
-                String gap = gap(body);
+                String gap = partialResponseReason(body);
                 if (gap != null) {
                     throw new MissingException(gap);
                 }
@@ -88,7 +88,7 @@ public record PrometheusApi(
                 }
             }
         } catch (MissingException e) {
-            throw new MissingException(FAILED + e.getMessage());
+            throw new MissingException(FAILURE_PREFIX + e.getMessage());
         }
         return sums;
     }
@@ -121,7 +121,7 @@ public record PrometheusApi(
         return body;
     }
 
-    private QueryResult instant(String query, String parameters) throws MissingException {
+    private QueryResult instantQuery(String query, String parameters) throws MissingException {
         JsonNode body = send("query", query, parameters);
         JsonNode result = body.path("data").path("result");
         String type = body.path("data").path("resultType").asText();
@@ -133,14 +133,14 @@ public record PrometheusApi(
             case "scalar" -> List.of(series(JSON.createObjectNode(), result));
             default -> throw new MissingException("the query returned a " + type + " instead of one value per series");
         };
-        return new QueryResult(series, gap(body));
+        return new QueryResult(series, partialResponseReason(body));
     }
 
     /**
      * Detects a partial response: VictoriaMetrics flags it, and Thanos and remote read report it as a warning. Warnings
      * that start with "PromQL" concern the query instead.
      */
-    private static @Nullable String gap(JsonNode body) {
+    private static @Nullable String partialResponseReason(JsonNode body) {
         return body.path("warnings")
                 .valueStream()
                 .map(JsonNode::asText)

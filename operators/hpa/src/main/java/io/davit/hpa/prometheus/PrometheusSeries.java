@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** A Prometheus sample with its labels. */
-record PrometheusSeries(Map<String, String> labels, double value, Instant at) {
+record PrometheusSeries(Map<String, String> labels, double value, Instant timestamp) {
 
     private static final Duration WINDOW = Duration.ofMinutes(1);
 
     /** Returns whether the value is finite. */
-    boolean isNumber() {
+    boolean isFinite() {
         return Double.isFinite(value);
     }
 
@@ -21,6 +21,6 @@ record PrometheusSeries(Map<String, String> labels, double value, Instant at) {
     }
 
     Sample sample() {
-        return new Sample(Sample.milli(value), at, WINDOW);
+        return new Sample(Sample.toMilli(value), timestamp, WINDOW);
     }
 }

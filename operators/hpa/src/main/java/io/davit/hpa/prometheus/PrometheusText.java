@@ -15,7 +15,7 @@ import java.util.Set;
 record PrometheusText(boolean isCounter, List<Value> values) {
 
     private static final List<String> SUFFIXES = List.of("_total", "_count", "_sum", "_bucket");
-    private static final Set<String> GROWING = Set.of("counter", "histogram", "summary");
+    private static final Set<String> CUMULATIVE_TYPES = Set.of("counter", "histogram", "summary");
     private static final String TYPE = "# TYPE ";
 
     record Value(Map<String, String> labels, double number) {}
@@ -35,70 +35,71 @@ record PrometheusText(boolean isCounter, List<Value> values) {
                         && (typeFields[0].equals(metric) && typeFields[1].equals("counter")
                                 || !family.equals(metric)
                                         && typeFields[0].equals(family)
-                                        && GROWING.contains(typeFields[1]));
-            } else if (isOf(line, metric)) {
-                values.add(new Line(line, metric.length()).value());
+                                        && CUMULATIVE_TYPES.contains(typeFields[1]));
+            } else if (isSampleOf(line, metric)) {
+                values.add(new LineParser(line, metric.length()).value());
             }
         }
         return new PrometheusText(counter, values);
     }
 
-    private static boolean isOf(String line, String metric) {
+    private static boolean isSampleOf(String line, String metric) {
         return line.startsWith(metric)
                 && line.length() > metric.length()
                 && " \t{".indexOf(line.charAt(metric.length())) >= 0;
     }
 
     /** Parses the part of a line after the metric name. */
-    private static final class Line {
+    private static final class LineParser {
 
         private final String text;
-        private int at;
+        private int position;
 
-        Line(String text, int at) {
+        LineParser(String text, int position) {
             this.text = text;
-            this.at = at;
+            this.position = position;
         }
 
         Value value() {
             Map<String, String> labels = new HashMap<>();
-            if (text.charAt(at) == '{') {
-                at++;
-                while (at < text.length() && text.charAt(at) != '}') {
-                    label(labels);
+            if (text.charAt(position) == '{') {
+                position++;
+                while (position < text.length() && text.charAt(position) != '}') {
+                    parseLabel(labels);
                 }
-                at++;
+                position++;
             }
-            String[] rest = text.substring(Math.min(at, text.length())).strip().split("\\s+");
+            String[] rest =
+                    text.substring(Math.min(position, text.length())).strip().split("\\s+");
             return new Value(labels, PrometheusApi.number(rest[0]));
         }
 
         /** Parses {@code name="value"} and a trailing comma. */
-        private void label(Map<String, String> labels) {
-            int equals = text.indexOf('=', at);
+        private void parseLabel(Map<String, String> labels) {
+            int equals = text.indexOf('=', position);
             if (equals < 0) {
-                at = text.length();
+                position = text.length();
                 return;
             }
-            String name = text.substring(at, equals).strip();
+            String name = text.substring(position, equals).strip();
             int quote = text.indexOf('"', equals);
             if (quote < 0) {
-                at = text.length();
+                position = text.length();
                 return;
             }
-            at = quote + 1;
+            position = quote + 1;
             StringBuilder value = new StringBuilder();
-            while (at < text.length() && text.charAt(at) != '"') {
-                char next = text.charAt(at++);
-                if (next == '\\' && at < text.length()) {
-                    char escaped = text.charAt(at++);
+            while (position < text.length() && text.charAt(position) != '"') {
+                char next = text.charAt(position++);
+                if (next == '\\' && position < text.length()) {
+                    char escaped = text.charAt(position++);
                     next = escaped == 'n' ? '\n' : escaped;
                 }
                 value.append(next);
             }
-            at++;
-            while (at < text.length() && ", ".indexOf(text.charAt(at)) >= 0) {
-                at++;
+            position++;
+            while (position < text.length() && ", ".indexOf(text.charAt(position)) >= 0) {
+                position++;
             }
             labels.put(name, value.toString());
         }

@@ -45,7 +45,7 @@ public final class QueryResult {
         if (selected.isEmpty()) {
             throw new MissingException("the query returned no series that matches the metric's selector");
         }
-        if (selected.stream().noneMatch(PrometheusSeries::isNumber)) {
+        if (selected.stream().noneMatch(PrometheusSeries::isFinite)) {
             throw new MissingException("Prometheus returned a non-finite value: "
                     + selected.getFirst().value());
         }
@@ -55,12 +55,12 @@ public final class QueryResult {
     /** Returns the finite values. They have a {@linkplain Sample#gap gap} if another series is not finite. */
     public List<Sample> samples() {
         String missing = series.stream()
-                .filter(each -> !each.isNumber())
+                .filter(each -> !each.isFinite())
                 .map(PrometheusSeries::describeNonFinite)
                 .findFirst()
                 .orElse(gap);
         return series.stream()
-                .filter(PrometheusSeries::isNumber)
+                .filter(PrometheusSeries::isFinite)
                 .map(each -> each.sample().withGap(missing))
                 .toList();
     }
@@ -68,13 +68,13 @@ public final class QueryResult {
     /** Returns the sum of the finite values, without rounding them. */
     public double sum() {
         return series.stream()
-                .filter(PrometheusSeries::isNumber)
+                .filter(PrometheusSeries::isFinite)
                 .mapToDouble(PrometheusSeries::value)
                 .sum();
     }
 
     /** Ignores the rounding errors that depend on the order in which a server aggregates. */
-    boolean agreesWith(QueryResult other) {
+    boolean approximatelyEquals(QueryResult other) {
         return series.size() == other.series.size() && Math.abs(sum() - other.sum()) <= 1e-9 * Math.abs(sum());
     }
 }

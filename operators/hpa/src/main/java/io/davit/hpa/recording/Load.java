@@ -30,9 +30,9 @@ public record Load(long request, List<Point> points) {
     }
 
     /**
-     * @param milli the value in milli-units
+     * @param milliValue the value in milli-units
      */
-    public record Point(Instant at, long milli) {}
+    public record Point(Instant timestamp, long milliValue) {}
 
     /** Returns the key that identifies a metric in a recording. */
     public static String id(MetricSpec spec) {
@@ -60,29 +60,33 @@ public record Load(long request, List<Point> points) {
     }
 
     /** Returns a copy with the metric's latest value. */
-    public Load with(MetricResult.Proposed response, int replicas, Instant now) {
+    public Load append(MetricResult.Proposed response, int replicas, Instant now) {
         long requested =
                 response.requests().values().stream().mapToLong(Long::longValue).sum();
         long each = response.requests().isEmpty()
                 ? 0
                 : requested / response.requests().size();
-        return new Load(each, with(new Point(now, total(response, replicas))));
+        return new Load(each, append(new Point(now, total(response, replicas))));
     }
 
     private static long total(MetricResult.Proposed response, int replicas) {
         if (response.total() != null && target(response.spec()).getAverageValue() != null) {
-            return response.total().milli();
+            return response.total().milliValue();
         }
         return response.samples().isEmpty()
-                ? response.proposal().milli() * Math.max(1, replicas)
-                : response.samples().values().stream().mapToLong(Sample::milli).sum();
+                ? response.proposal().milliValue() * Math.max(1, replicas)
+                : response.samples().values().stream()
+                        .mapToLong(Sample::milliValue)
+                        .sum();
     }
 
-    private List<Point> with(Point next) {
+    private List<Point> append(Point next) {
         if (!points.isEmpty()) {
             Point last = points.getLast();
-            boolean isTooSoon = next.at().isBefore(last.at().plus(MIN_INTERVAL));
-            if (isTooSoon || Math.abs(next.milli() - last.milli()) <= last.milli() / CHANGE_THRESHOLD_DIVISOR) {
+            boolean isTooSoon = next.timestamp().isBefore(last.timestamp().plus(MIN_INTERVAL));
+            if (isTooSoon
+                    || Math.abs(next.milliValue() - last.milliValue())
+                            <= last.milliValue() / CHANGE_THRESHOLD_DIVISOR) {
                 return points;
             }
         }

@@ -31,13 +31,13 @@ public record Recording(ScalingHistory history, Map<String, Load> load) {
      * If {@code "true"}, enables safe mode, in which neither a rollout nor a missing metric causes scaling. Implies
      * recording.
      */
-    public static final String SAFE = "hpa.davit.io/safe";
+    public static final String SAFE_ANNOTATION = "hpa.davit.io/safe";
 
     /** If {@code "true"}, the history is recorded. */
-    public static final String RECORD = "hpa.davit.io/record";
+    public static final String RECORD_ANNOTATION = "hpa.davit.io/record";
 
     /** The annotation that holds the history. */
-    public static final String HISTORY = "hpa.davit.io/history";
+    public static final String HISTORY_ANNOTATION = "hpa.davit.io/history";
 
     public static final Recording NONE = new Recording(ScalingHistory.NONE, Map.of());
 
@@ -57,12 +57,12 @@ public record Recording(ScalingHistory history, Map<String, Load> load) {
     private record WrittenLoad(long request, List<long[]> points) {}
 
     public static Mode mode(HorizontalPodAutoscaler autoscaler) {
-        return isTrue(autoscaler, SAFE) ? Mode.SAFE : Mode.USUAL;
+        return isTrue(autoscaler, SAFE_ANNOTATION) ? Mode.SAFE : Mode.STANDARD;
     }
 
     /** Returns whether recording is enabled for the HPA. */
     public static boolean isEnabled(HorizontalPodAutoscaler autoscaler) {
-        return isTrue(autoscaler, SAFE) || isTrue(autoscaler, RECORD);
+        return isTrue(autoscaler, SAFE_ANNOTATION) || isTrue(autoscaler, RECORD_ANNOTATION);
     }
 
     private static boolean isTrue(HorizontalPodAutoscaler autoscaler, String name) {
@@ -75,10 +75,10 @@ public record Recording(ScalingHistory history, Map<String, Load> load) {
 
     /** Reads the HPA's recording; empty if it cannot be parsed. */
     public static Recording of(HorizontalPodAutoscaler autoscaler, Instant now) {
-        return isEnabled(autoscaler) ? parse(annotations(autoscaler).get(HISTORY), now) : NONE;
+        return isEnabled(autoscaler) ? parse(annotations(autoscaler).get(HISTORY_ANNOTATION), now) : NONE;
     }
 
-    /** Parses the result of {@link #text}; empty if that is not possible. */
+    /** Parses the result of {@link #serialize}; empty if that is not possible. */
     public static Recording parse(@Nullable String text, Instant now) {
         if (text == null) {
             return NONE;
@@ -120,7 +120,7 @@ public record Recording(ScalingHistory history, Map<String, Load> load) {
     }
 
     /** Returns a copy with the decision added. */
-    public Recording with(DesiredReplicas decision, Instant now) {
+    public Recording withDecision(DesiredReplicas decision, Instant now) {
         Map<String, Load> all = new HashMap<>();
         for (MetricResult metricResult : decision.metricResults()) {
             String id = Load.id(metricResult.spec());
@@ -128,18 +128,18 @@ public record Recording(ScalingHistory history, Map<String, Load> load) {
             all.put(
                     id,
                     metricResult instanceof MetricResult.Proposed proposed
-                            ? before.with(proposed, decision.current(), now)
+                            ? before.append(proposed, decision.currentReplicas(), now)
                             : before);
         }
         return new Recording(decision.history(), decision.metricResults().isEmpty() ? load : all);
     }
 
-    public Recording with(ScalingHistory changed) {
+    public Recording withDecision(ScalingHistory changed) {
         return new Recording(changed, load);
     }
 
     /** Returns the value of the annotation. */
-    public String text() {
+    public String serialize() {
         List<long[]> recommendations = new ArrayList<>();
         history.recommendations()
                 .forEach(each -> recommendations.add(new long[] {each.at().getEpochSecond(), each.replicas()}));
@@ -152,7 +152,7 @@ public record Recording(ScalingHistory history, Map<String, Load> load) {
                 new WrittenLoad(
                         each.request(),
                         each.points().stream()
-                                .map(point -> new long[] {point.at().getEpochSecond(), point.milli()})
+                                .map(point -> new long[] {point.timestamp().getEpochSecond(), point.milliValue()})
                                 .toList())));
         try {
             return JSON.writeValueAsString(new Written(

@@ -27,7 +27,7 @@ final class Capacity {
             Quantity value = target.getAverageValue() == null ? target.getValue() : target.getAverageValue();
             long capacity = value == null
                     ? requests.getOrDefault(id, 0L) * target.getAverageUtilization() / 100
-                    : Sample.milli(value);
+                    : Sample.toMilli(value);
             capacities.put(id, Math.max(1, capacity));
         }
         return capacities;

@@ -20,35 +20,35 @@ public record Comparison(Curve current, @Nullable Curve changed) {
     private static final int HEIGHT = 14;
 
     /** Summarizes the effect of the change in one sentence. */
-    public String sentence() {
+    public String summary() {
         if (changed == null) {
             return String.format(
                     Locale.ROOT,
                     "The autoscaler would reverse %s, peak at %d replicas, use %.1f replica-hours, and be short of capacity for %s.",
-                    times(current.flaps(), "scaling action"),
+                    pluralize(current.flapCount(), "scaling action"),
                     current.peak(),
                     current.replicaHours(),
-                    time(current.shortOfCapacity()));
+                    formatDuration(current.underprovisionedTime()));
         }
         return String.format(
                 Locale.ROOT,
                 "With the change, the autoscaler would reverse %s instead of %d, peak at %d replicas instead of %d, use %.1f replica-hours instead of %.1f (%+.0f %%), and be short of capacity for %s instead of %s.",
-                times(changed.flaps(), "scaling action"),
-                current.flaps(),
+                pluralize(changed.flapCount(), "scaling action"),
+                current.flapCount(),
                 changed.peak(),
                 current.peak(),
                 changed.replicaHours(),
                 current.replicaHours(),
                 100 * (changed.replicaHours() / Math.max(0.01, current.replicaHours()) - 1),
-                time(changed.shortOfCapacity()),
-                time(current.shortOfCapacity()));
+                formatDuration(changed.underprovisionedTime()),
+                formatDuration(current.underprovisionedTime()));
     }
 
-    private static String times(int count, String description) {
+    private static String pluralize(int count, String description) {
         return count + " " + description + (count == 1 ? "" : "s");
     }
 
-    private static String time(Duration time) {
+    private static String formatDuration(Duration time) {
         if (time.toHours() >= 48) {
             return time.toHours() + " h";
         }
@@ -72,7 +72,7 @@ public record Comparison(Curve current, @Nullable Curve changed) {
                     .append(new String(cells[row]).stripTrailing())
                     .append('\n');
         }
-        String end = time(current.length());
+        String end = formatDuration(current.duration());
         return text.append("       +")
                 .append("-".repeat(WIDTH))
                 .append("\n        0")
@@ -129,7 +129,7 @@ public record Comparison(Curve current, @Nullable Curve changed) {
             lines.add(path(changed, CurvePoint::replicas, max, "#d62728", "stroke-width=\"2\""));
         }
         lines.add("<text x=\"50\" y=\"380\">0</text><text x=\"980\" y=\"380\" text-anchor=\"end\">%s</text>"
-                .formatted(time(current.length())));
+                .formatted(formatDuration(current.duration())));
         lines.add("<text x=\"50\" y=\"405\" fill=\"#666\">replicas needed for the load</text>");
         lines.add("<text x=\"300\" y=\"405\" fill=\"#1f77b4\">with the current spec</text>");
         if (changed != null) {

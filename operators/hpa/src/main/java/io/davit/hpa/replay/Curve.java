@@ -11,7 +11,7 @@ public record Curve(List<CurvePoint> points) {
     private static final Duration FLAP_WINDOW = Duration.ofMinutes(5);
 
     /** The factor by which a workload can briefly exceed its target. */
-    private static final double RESERVE = 1.1;
+    private static final double BURST_FACTOR = 1.1;
 
     public Curve {
         points = List.copyOf(points);
@@ -21,14 +21,15 @@ public record Curve(List<CurvePoint> points) {
      * @param load the number of replicas that would meet the target exactly
      * @param ready the number of ready replicas
      */
-    public record CurvePoint(Instant at, double load, int ready, int replicas) {}
+    public record CurvePoint(Instant timestamp, double load, int ready, int replicas) {}
 
-    Duration length() {
-        return Duration.between(points.getFirst().at(), points.getLast().at().plus(Simulation.PERIOD));
+    Duration duration() {
+        return Duration.between(
+                points.getFirst().timestamp(), points.getLast().timestamp().plus(Simulation.PERIOD));
     }
 
     /** Counts the changes that were reverted within five minutes. */
-    public int flaps() {
+    public int flapCount() {
         int flaps = 0;
         int direction = 0;
         Instant changed = Instant.MIN;
@@ -36,11 +37,11 @@ public record Curve(List<CurvePoint> points) {
             CurvePoint point = points.get(i);
             int by = Integer.signum(point.replicas() - points.get(i - 1).replicas());
             if (by != 0) {
-                if (by == -direction && point.at().isBefore(changed.plus(FLAP_WINDOW))) {
+                if (by == -direction && point.timestamp().isBefore(changed.plus(FLAP_WINDOW))) {
                     flaps++;
                 }
                 direction = by;
-                changed = point.at();
+                changed = point.timestamp();
             }
         }
         return flaps;
@@ -55,9 +56,9 @@ public record Curve(List<CurvePoint> points) {
     }
 
     /** Returns the total time during which too few replicas were ready. */
-    public Duration shortOfCapacity() {
+    public Duration underprovisionedTime() {
         long moments = this.points.stream()
-                .filter(each -> each.load() > each.ready() * RESERVE)
+                .filter(each -> each.load() > each.ready() * BURST_FACTOR)
                 .count();
         return Simulation.PERIOD.multipliedBy(moments);
     }

@@ -159,7 +159,7 @@ final class LoadFile {
         }
         checkLength(loads.values().stream()
                 .flatMap(load -> load.points().stream())
-                .map(Point::at)
+                .map(Point::timestamp)
                 .sorted()
                 .toList());
         return loads;
@@ -202,7 +202,7 @@ final class LoadFile {
         if (points.isEmpty()) {
             throw new ReplayException("the load has no value for " + metric);
         }
-        points.sort(Comparator.comparing(Point::at));
+        points.sort(Comparator.comparing(Point::timestamp));
         return points;
     }
 

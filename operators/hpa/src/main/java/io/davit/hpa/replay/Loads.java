@@ -19,7 +19,7 @@ final class Loads {
     private static final Instant START = Instant.parse("2000-01-03T00:00:00Z");
 
     private static final Duration STEP = Duration.ofSeconds(15);
-    private static final double MINUTES_OF_DAY = 1440;
+    private static final double MINUTES_PER_DAY = 1440;
 
     private Loads() {}
 
@@ -33,13 +33,13 @@ final class Loads {
         double min = Objects.requireNonNullElse(spec.getMinReplicas(), 1);
         double range = 0.9 * spec.getMaxReplicas() - min;
         return switch (kind) {
-            case "steps" -> every(120, minute -> min + range * step(minute), spec, requests);
+            case "steps" -> sample(120, minute -> min + range * step(minute), spec, requests);
             case "spike" ->
-                every(120, minute -> min + range * (minute % 20 >= 10 && minute % 20 < 12 ? 1 : 0.2), spec, requests);
+                sample(120, minute -> min + range * (minute % 20 >= 10 && minute % 20 < 12 ? 1 : 0.2), spec, requests);
             case "daily" ->
-                every(
-                        MINUTES_OF_DAY,
-                        minute -> min + range * (1 - Math.cos(2 * Math.PI * minute / MINUTES_OF_DAY)) / 2,
+                sample(
+                        MINUTES_PER_DAY,
+                        minute -> min + range * (1 - Math.cos(2 * Math.PI * minute / MINUTES_PER_DAY)) / 2,
                         spec,
                         requests);
             default -> throw new IllegalArgumentException(kind);
@@ -51,7 +51,7 @@ final class Loads {
     }
 
     /** Samples a load function, adding 5% deterministic noise. */
-    private static Map<String, Load> every(
+    private static Map<String, Load> sample(
             double minutes,
             DoubleUnaryOperator replicas,
             HorizontalPodAutoscalerSpec spec,

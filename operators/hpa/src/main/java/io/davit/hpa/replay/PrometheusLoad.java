@@ -119,7 +119,7 @@ public record PrometheusLoad(Prometheus server, Instant from, Instant to, Map<St
         for (Instant time = from; !time.isAfter(to); time = time.plus(Simulation.PERIOD)) {
             double value = values.getOrDefault(time, Double.NaN);
             points.add(new Load.Point(
-                    time, Double.isFinite(value) && value >= 0 ? Sample.milli(value) : Simulation.UNAVAILABLE));
+                    time, Double.isFinite(value) && value >= 0 ? Sample.toMilli(value) : Simulation.UNAVAILABLE));
         }
         return points;
     }

@@ -57,15 +57,15 @@ public final class Replay {
                 ? recordedLoads(
                         autoscaler,
                         Recording.of(autoscaler, now),
-                        ", or start recording with the annotation %s=true".formatted(Recording.RECORD))
+                        ", or start recording with the annotation %s=true".formatted(Recording.RECORD_ANNOTATION))
                 : resolveLoads(load, autoscaler.getSpec(), new DecisionDryRun(api, settings, now).requests(autoscaler));
         return new Comparison(run(autoscaler, loads), changed == null ? null : run(changed, loads));
     }
 
     /** Compares the current spec of an Autoscaler with the changed one. */
     public Comparison compare(Autoscaler autoscaler, List<SpecChange> changes, @Nullable String load) {
-        Autoscaler existing = valid(autoscaler);
-        Autoscaler changed = changes.isEmpty() ? null : valid(withChanges(autoscaler, changes));
+        Autoscaler existing = requireValid(autoscaler);
+        Autoscaler changed = changes.isEmpty() ? null : requireValid(withChanges(autoscaler, changes));
         Map<String, Load> loads = load == null
                 ? recordedLoads(autoscaler, AutoscalerState.recording(autoscaler.getStatus(), now), "")
                 : resolveLoads(
@@ -87,9 +87,9 @@ public final class Replay {
 
     /** Compares the specs of an Autoscaler under a past load. A change may also concern a query. */
     public Comparison compareOnHistory(Autoscaler autoscaler, List<SpecChange> changes, PrometheusLoad load) {
-        Autoscaler changed = changes.isEmpty() ? null : valid(withChanges(autoscaler, changes));
+        Autoscaler changed = changes.isEmpty() ? null : requireValid(withChanges(autoscaler, changes));
         return new Comparison(
-                runOnHistory(valid(autoscaler), load), changed == null ? null : runOnHistory(changed, load));
+                runOnHistory(requireValid(autoscaler), load), changed == null ? null : runOnHistory(changed, load));
     }
 
     private Curve runOnHistory(Autoscaler autoscaler, PrometheusLoad load) {
@@ -99,7 +99,7 @@ public final class Replay {
                 load.read(autoscaler, new AutoscalerDryRun(api, settings, now).requests(autoscaler)));
     }
 
-    private static Autoscaler valid(Autoscaler autoscaler) {
+    private static Autoscaler requireValid(Autoscaler autoscaler) {
         List<String> errors = AutoscalerValidation.errors(autoscaler.getSpec());
         if (!errors.isEmpty()) {
             throw new ReplayException(String.join("; ", errors));
@@ -140,7 +140,7 @@ public final class Replay {
         recording.load().forEach((metric, load) -> {
             if (!load.points().isEmpty()) {
                 List<Point> points = new ArrayList<>(load.points());
-                points.add(new Point(now, points.getLast().milli()));
+                points.add(new Point(now, points.getLast().milliValue()));
                 loads.put(metric, new Load(load.request(), points));
             }
         });

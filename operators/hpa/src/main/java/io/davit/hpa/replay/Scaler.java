@@ -27,9 +27,10 @@ interface Scaler {
             public int scale(Workload workload, Metrics metrics, Instant now) {
                 DesiredReplicas decision = DesiredReplicas.of(
                         spec, workload, metrics, history, settings, mode, workload.specReplicas() == 0, now);
-                history = decision.isChange()
+                history = decision.changesReplicas()
                         ? decision.history()
-                                .withScaleEvent(decision.replicas() - decision.current(), now, spec.getBehavior())
+                                .withScaleEvent(
+                                        decision.replicas() - decision.currentReplicas(), now, spec.getBehavior())
                         : decision.history();
                 return decision.replicas();
             }
@@ -40,16 +41,16 @@ interface Scaler {
     static Scaler of(Autoscaler.Spec spec, HpaSettings settings) {
         return new Scaler() {
             private AutoscalerState state = AutoscalerState.NONE;
-            private Instant due = Instant.MIN;
+            private Instant nextEvaluation = Instant.MIN;
 
             @Override
             public int scale(Workload workload, Metrics metrics, Instant now) {
-                if (now.isBefore(due)) {
+                if (now.isBefore(nextEvaluation)) {
                     return workload.specReplicas();
                 }
-                due = AutoscalerSpecs.nextEvaluation(spec, now);
+                nextEvaluation = AutoscalerSpecs.nextEvaluation(spec, now);
                 AutoscalerDecision decision = AutoscalerDecision.of(spec, workload, metrics, state, settings, now);
-                state = decision.isChange() ? decision.stateAfterScaling(spec, now) : decision.state();
+                state = decision.changesReplicas() ? decision.stateAfterScaling(spec, now) : decision.state();
                 return decision.replicas();
             }
         };

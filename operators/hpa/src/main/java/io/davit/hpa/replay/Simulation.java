@@ -64,14 +64,14 @@ final class Simulation {
     }
 
     /** A simulated pod, in its starting and ready states. */
-    private record Replica(String name, Instant ready, Pod starting, Pod running) {
+    private record Replica(String name, Instant readyAt, Pod starting, Pod running) {
 
         Pod pod(Instant now) {
             return isReady(now) ? running : starting;
         }
 
         boolean isReady(Instant now) {
-            return !now.isBefore(ready);
+            return !now.isBefore(readyAt);
         }
     }
 
@@ -101,7 +101,7 @@ final class Simulation {
         List<Instant> times = loads.values().stream()
                 .map(Load::points)
                 .flatMap(Collection::stream)
-                .map(Point::at)
+                .map(Point::timestamp)
                 .sorted()
                 .toList();
         if (times.isEmpty()) {
@@ -129,7 +129,7 @@ final class Simulation {
                 current,
                 new LabelSelector(),
                 replicas.stream().map(each -> each.pod(now)).toList());
-        return scaler.scale(workload, new Measured(now), now);
+        return scaler.scale(workload, new SimulatedMetrics(now), now);
     }
 
     private int ready(Instant now) {
@@ -150,13 +150,13 @@ final class Simulation {
         int high = points.size();
         while (low < high) {
             int middle = (low + high) / 2;
-            if (points.get(middle).at().isAfter(now)) {
+            if (points.get(middle).timestamp().isAfter(now)) {
                 high = middle;
             } else {
                 low = middle + 1;
             }
         }
-        return points.isEmpty() ? 0 : points.get(Math.max(0, low - 1)).milli();
+        return points.isEmpty() ? 0 : points.get(Math.max(0, low - 1)).milliValue();
     }
 
     /** Scales the workload, removing the newest pods first. */
@@ -214,16 +214,16 @@ final class Simulation {
     }
 
     /** The metrics at one instant, with the load divided among the ready pods. */
-    private final class Measured implements Metrics {
+    private final class SimulatedMetrics implements Metrics {
 
         private final Instant now;
 
-        Measured(Instant now) {
+        SimulatedMetrics(Instant now) {
             this.now = now;
         }
 
         @Override
-        public Map<String, Sample> resource(
+        public Map<String, Sample> resourceMetric(
                 String namespace, LabelSelector pods, String resource, @Nullable String container)
                 throws MissingException {
             return ofPods(
@@ -231,13 +231,13 @@ final class Simulation {
         }
 
         @Override
-        public Map<String, Sample> ofPods(String namespace, LabelSelector pods, MetricIdentifier metric)
+        public Map<String, Sample> podsMetric(String namespace, LabelSelector pods, MetricIdentifier metric)
                 throws MissingException {
             return ofPods("Pods/" + metric.getName());
         }
 
         private Map<String, Sample> ofPods(String metric) throws MissingException {
-            long total = available(metric);
+            long total = requireAvailable(metric);
             int ready = ready(now);
             Map<String, Sample> samples = new HashMap<>();
             replicas.forEach(each -> samples.put(each.name(), sample(each.isReady(now) ? total / ready : 0)));
@@ -245,24 +245,24 @@ final class Simulation {
         }
 
         @Override
-        public Sample ofObject(String namespace, CrossVersionObjectReference object, MetricIdentifier metric)
+        public Sample objectMetric(String namespace, CrossVersionObjectReference object, MetricIdentifier metric)
                 throws MissingException {
-            return shared("Object/" + metric.getName());
+            return totalSample("Object/" + metric.getName());
         }
 
         @Override
-        public List<Sample> external(String namespace, MetricIdentifier metric) throws MissingException {
-            return List.of(shared("External/" + metric.getName()));
+        public List<Sample> externalMetric(String namespace, MetricIdentifier metric) throws MissingException {
+            return List.of(totalSample("External/" + metric.getName()));
         }
 
-        private Sample shared(String metric) throws MissingException {
+        private Sample totalSample(String metric) throws MissingException {
             boolean isTotalValue = spec.getMetrics().stream()
                     .anyMatch(each -> Load.id(each).equals(metric) && Capacity.isTotalValue(each));
-            long milli = Math.ceilDiv(available(metric), isTotalValue ? Math.max(1, ready(now)) : 1);
+            long milli = Math.ceilDiv(requireAvailable(metric), isTotalValue ? Math.max(1, ready(now)) : 1);
             return new Sample(milli, now, PERIOD, null, null, maxReplicas.get(metric));
         }
 
-        private long available(String metric) throws MissingException {
+        private long requireAvailable(String metric) throws MissingException {
             long total = total(metric, now);
             if (total == UNAVAILABLE) {
                 throw new MissingException("the load has no value");

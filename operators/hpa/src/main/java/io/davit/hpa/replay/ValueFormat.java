@@ -65,7 +65,7 @@ final class ValueFormat {
                 : digits.replaceAll("[^0-9,]", "").replace(',', '.');
         String amount = new BigDecimal(plain + Objects.toString(value.group("exponent"), "")).toPlainString();
         String suffix = Objects.toString(value.group("suffix"), "");
-        return OptionalLong.of(Sample.milli(new Quantity(amount, suffix.equals("K") ? "k" : suffix)));
+        return OptionalLong.of(Sample.toMilli(new Quantity(amount, suffix.equals("K") ? "k" : suffix)));
     }
 
     private char separator(String digits) {

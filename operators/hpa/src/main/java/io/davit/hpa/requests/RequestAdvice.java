@@ -16,19 +16,19 @@ import java.util.stream.Collectors;
  * A recommended resource request: the 90th percentile of a container's usage plus a margin, with older samples weighted
  * less.
  *
- * @param lower the bound below which a request is too low
+ * @param lowerBound the bound below which a request is too low
  * @param target the recommended request
- * @param upper the bound above which a request is wasteful
+ * @param upperBound the bound above which a request is wasteful
  * @see <a
  *     href="https://github.com/kubernetes/autoscaler/blob/master/vertical-pod-autoscaler/docs/components.md">Vertical
  *     Pod Autoscaler's recommender</a>
  */
-public record RequestAdvice(Quantity lower, Quantity target, Quantity upper) {
+public record RequestAdvice(Quantity lowerBound, Quantity target, Quantity upperBound) {
 
     private static final double MARGIN = 1.15;
     private static final Duration HALF_LIFE = Duration.ofDays(1);
     private static final Duration DAY = Duration.ofDays(1);
-    private static final double SAMPLES_OF_A_DAY = 1440;
+    private static final double SAMPLES_PER_DAY = 1440;
     private static final long MEBI = 1024 * 1024;
 
     /** The minimum recommendations per pod, in millicores and bytes. */
@@ -45,22 +45,23 @@ public record RequestAdvice(Quantity lower, Quantity target, Quantity upper) {
      */
     public static Optional<RequestAdvice> cpu(Collection<Sample> used, int containers) {
         return of(used, used, (double) MIN_CPU / containers)
-                .map(bounds -> new RequestAdvice(cpu(bounds.lower()), cpu(bounds.target()), cpu(bounds.upper())));
+                .map(bounds ->
+                        new RequestAdvice(cpu(bounds.lowerBound()), cpu(bounds.target()), cpu(bounds.upperBound())));
     }
 
     /** Recommends a memory request, based on daily peak usage. */
     public static Optional<RequestAdvice> memory(Collection<Sample> used, int containers) {
         Map<Long, Sample> peaks = used.stream()
                 .collect(Collectors.toMap(
-                        each -> each.at().toEpochMilli() / DAY.toMillis(),
+                        each -> each.timestamp().toEpochMilli() / DAY.toMillis(),
                         each -> each,
-                        (one, other) -> one.milli() >= other.milli() ? one : other));
+                        (one, other) -> one.milliValue() >= other.milliValue() ? one : other));
         return of(used, peaks.values(), 1000.0 * MIN_MEMORY / containers)
-                .map(bounds ->
-                        new RequestAdvice(memory(bounds.lower()), memory(bounds.target()), memory(bounds.upper())));
+                .map(bounds -> new RequestAdvice(
+                        memory(bounds.lowerBound()), memory(bounds.target()), memory(bounds.upperBound())));
     }
 
-    private record Bounds(double lower, double target, double upper) {}
+    private record Bounds(double lowerBound, double target, double upperBound) {}
 
     private static Optional<Bounds> of(Collection<Sample> all, Collection<Sample> counted, double min) {
         if (all.isEmpty()) {
@@ -75,32 +76,35 @@ public record RequestAdvice(Quantity lower, Quantity target, Quantity upper) {
 
     /** Returns the amount of data in days, at one sample per minute. */
     private static double confidence(Collection<Sample> all) {
-        List<Instant> times = all.stream().map(Sample::at).sorted().toList();
+        List<Instant> times = all.stream().map(Sample::timestamp).sorted().toList();
         double days =
                 (double) Duration.between(times.getFirst(), times.getLast()).toMillis() / DAY.toMillis();
-        return Math.max(1 / SAMPLES_OF_A_DAY, Math.min(days, all.size() / SAMPLES_OF_A_DAY));
+        return Math.max(1 / SAMPLES_PER_DAY, Math.min(days, all.size() / SAMPLES_PER_DAY));
     }
 
     /** Returns the weighted percentile of the samples. */
     private static double percentile(Collection<Sample> samples, double part) {
-        Instant last =
-                samples.stream().map(Sample::at).max(Comparator.naturalOrder()).orElseThrow();
-        List<Sample> sorted =
-                samples.stream().sorted(Comparator.comparing(Sample::milli)).toList();
+        Instant last = samples.stream()
+                .map(Sample::timestamp)
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+        List<Sample> sorted = samples.stream()
+                .sorted(Comparator.comparing(Sample::milliValue))
+                .toList();
         double desired =
                 part * sorted.stream().mapToDouble(each -> weight(each, last)).sum();
         double sum = 0;
         for (Sample each : sorted) {
             sum += weight(each, last);
             if (sum >= desired) {
-                return each.milli();
+                return each.milliValue();
             }
         }
-        return sorted.getLast().milli();
+        return sorted.getLast().milliValue();
     }
 
     private static double weight(Sample sample, Instant last) {
-        return Math.pow(2, -(double) Duration.between(sample.at(), last).toMillis() / HALF_LIFE.toMillis());
+        return Math.pow(2, -(double) Duration.between(sample.timestamp(), last).toMillis() / HALF_LIFE.toMillis());
     }
 
     private static Quantity cpu(double milli) {

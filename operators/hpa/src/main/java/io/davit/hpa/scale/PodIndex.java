@@ -12,16 +12,16 @@ import java.util.List;
 public final class PodIndex {
 
     /** The name of the pod label index, which is shared with other controllers. */
-    private static final String LABELS = "labels";
+    private static final String LABEL_INDEX = "labels";
 
     private final Cache<Pod> pods;
 
     public PodIndex(Cluster cluster) {
-        this.pods = cluster.indexed(Pod.class, LABELS, SelectorKeys.INDEX);
+        this.pods = cluster.indexed(Pod.class, LABEL_INDEX, SelectorKeys.INDEX);
     }
 
-    public List<Pod> selected(String namespace, LabelSelector selector) {
-        return pods.find(LABELS, SelectorKeys.ofSelector(namespace, selector.getMatchLabels())).stream()
+    public List<Pod> select(String namespace, LabelSelector selector) {
+        return pods.find(LABEL_INDEX, SelectorKeys.ofSelector(namespace, selector.getMatchLabels())).stream()
                 .filter(pod ->
                         LabelSelectors.matches(selector, pod.getMetadata().getLabels()))
                 .toList();

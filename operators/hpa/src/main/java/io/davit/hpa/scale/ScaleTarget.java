@@ -28,9 +28,9 @@ public record ScaleTarget(String path, Scale scale) {
     private static final String JSON = "application/json";
 
     /** Finds pods and the HPAs that select them. */
-    public interface Pods {
+    public interface PodFinder {
 
-        List<Pod> selected(LabelSelector selector);
+        List<Pod> select(LabelSelector selector);
 
         /** Returns the HPAs that select these pods, as {@code namespace/name}. */
         default List<String> autoscalers(List<Pod> pods) {
@@ -76,25 +76,25 @@ public record ScaleTarget(String path, Scale scale) {
                 : Objects.requireNonNullElse(scale.getStatus().getSelector(), "");
     }
 
-    public Workload workload(Pods pods) {
+    public Workload workload(PodFinder pods) {
         String text = selector();
         if (text.isEmpty()) {
-            return without(Workload.Problem.missing());
+            return withoutPods(Workload.SelectorProblem.missing());
         }
         LabelSelector selector;
         try {
             selector = LabelSelectors.parse(text);
         } catch (IllegalArgumentException e) {
-            return without(Workload.Problem.unreadable(String.valueOf(e.getMessage())));
+            return withoutPods(Workload.SelectorProblem.invalid(String.valueOf(e.getMessage())));
         }
-        List<Pod> selected = pods.selected(selector);
+        List<Pod> selected = pods.select(selector);
         List<String> autoscalers = pods.autoscalers(selected);
         return autoscalers.size() > 1
-                ? without(Workload.Problem.shared(text, autoscalers))
+                ? withoutPods(Workload.SelectorProblem.ambiguous(text, autoscalers))
                 : new Workload(namespace(), replicas(), statusReplicas(), selector, selected);
     }
 
-    private Workload without(Workload.Problem problem) {
+    private Workload withoutPods(Workload.SelectorProblem problem) {
         return new Workload(namespace(), replicas(), statusReplicas(), new LabelSelector(), List.of(), problem);
     }
 

@@ -126,7 +126,7 @@ final class TriggerCredentials {
         } else if (token != null) {
             headers.put("Authorization", "Bearer " + token.strip());
         } else if (user != null) {
-            headers.put("Authorization", Endpoint.basic(user.strip(), password()));
+            headers.put("Authorization", Endpoint.basicAuthorization(user.strip(), password()));
         }
         try {
             headers.forEach(Endpoint::checkHeader);

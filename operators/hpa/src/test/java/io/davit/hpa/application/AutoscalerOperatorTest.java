@@ -94,8 +94,8 @@ class AutoscalerOperatorTest {
     private static final Map<String, Integer> COUNTS = new ConcurrentHashMap<>();
     private static DavitServer server;
     private static KubernetesClient client;
-    private static HttpServer plain;
-    private static HttpsServer mutual;
+    private static HttpServer httpServer;
+    private static HttpsServer mutualTlsServer;
     private static ConfigurableApplicationContext application;
 
     private String name = "";
@@ -118,10 +118,10 @@ class AutoscalerOperatorTest {
     static void start() throws IOException {
         store = MemoryStore.create();
         InetSocketAddress loopback = new InetSocketAddress("127.0.0.1", 0);
-        plain = HttpServer.create(loopback, 0, "/", AutoscalerOperatorTest::respond);
-        plain.start();
-        mutual = HttpsServer.create(loopback, 0, "/", AutoscalerOperatorTest::respond);
-        mutual.setHttpsConfigurator(new HttpsConfigurator(serverTls()) {
+        httpServer = HttpServer.create(loopback, 0, "/", AutoscalerOperatorTest::respond);
+        httpServer.start();
+        mutualTlsServer = HttpsServer.create(loopback, 0, "/", AutoscalerOperatorTest::respond);
+        mutualTlsServer.setHttpsConfigurator(new HttpsConfigurator(serverTls()) {
             @Override
             public void configure(HttpsParameters parameters) {
                 SSLParameters required = getSSLContext().getDefaultSSLParameters();
@@ -129,7 +129,7 @@ class AutoscalerOperatorTest {
                 parameters.setSSLParameters(required);
             }
         });
-        mutual.start();
+        mutualTlsServer.start();
         server = DavitServer.start(DavitServerOptions.of(store, KEYRING)
                 .withTokens(List.of(
                         new StaticToken("admin", Caller.of("admin", "system:masters")),
@@ -199,8 +199,8 @@ class AutoscalerOperatorTest {
         client.close();
         server.close();
         store.close();
-        plain.stop(0);
-        mutual.stop(0);
+        httpServer.stop(0);
+        mutualTlsServer.stop(0);
     }
 
     @BeforeEach
@@ -236,11 +236,11 @@ class AutoscalerOperatorTest {
     }
 
     private static String url(String path) {
-        return "http://127.0.0.1:" + plain.getAddress().getPort() + path;
+        return "http://127.0.0.1:" + httpServer.getAddress().getPort() + path;
     }
 
     private static String secureUrl() {
-        return "https://127.0.0.1:" + mutual.getAddress().getPort() + "/secure";
+        return "https://127.0.0.1:" + mutualTlsServer.getAddress().getPort() + "/secure";
     }
 
     private static String vector(int value) {
@@ -283,7 +283,7 @@ class AutoscalerOperatorTest {
                 .formatted(url, more);
     }
 
-    private void secret(Map<String, String> data, String label) {
+    private void createSecret(Map<String, String> data, String label) {
         client.resource(new SecretBuilder()
                         .withNewMetadata()
                         .withName(name)
@@ -357,17 +357,18 @@ class AutoscalerOperatorTest {
     @Test
     void sendsCredentialsOnlyFromALabeledSecret() {
         BODIES.put("/allowed/login", "{\"queue\": {\"length\": \"30\"}}");
-        secret(Map.of("token", "abc\n"), "false");
+        createSecret(Map.of("token", "abc\n"), "false");
         autoscale(http(url("/allowed/login"), "secretRef: {name: %s}, headers: {X-Scope-OrgID: a}".formatted(name)));
         awaitNotReady(name, "FailedGetMetric", "lacks the label hpa.davit.io/credentials=true");
         assertThat(REQUESTS).doesNotContainKey("/allowed/login");
 
-        secret(Map.of("token", "abc\n"), "true");
+        createSecret(Map.of("token", "abc\n"), "true");
         eventually(() -> assertThat(replicas()).isEqualTo(3));
         assertThat(REQUESTS).containsEntry("/allowed/login", "Bearer abc, a");
 
-        secret(Map.of("username", "me", "password", "secret", "header.x-scope-orgid", "b"), "true");
-        eventually(() -> assertThat(REQUESTS).containsEntry("/allowed/login", Endpoint.basic("me", "secret") + ", b"));
+        createSecret(Map.of("username", "me", "password", "secret", "header.x-scope-orgid", "b"), "true");
+        eventually(() -> assertThat(REQUESTS)
+                .containsEntry("/allowed/login", Endpoint.basicAuthorization("me", "secret") + ", b"));
     }
 
     @Test
@@ -375,16 +376,16 @@ class AutoscalerOperatorTest {
         BODIES.put("/secure/api/v1/query", vector(20));
         String authority = Pem.certificates(List.of(KEYRING.authority()));
         Credential user = KEYRING.client("tenant", List.of());
-        secret(Map.of("ca.crt", authority, "tls.crt", user.certificatePem(), "tls.key", user.keyPem()), "true");
+        createSecret(Map.of("ca.crt", authority, "tls.crt", user.certificatePem(), "tls.key", user.keyPem()), "true");
         autoscale(
                 "triggers: [{name: queue, url: '%s', secretRef: {name: %s}, prometheus: {query: jobs}, target: {averageValue: 10}}]"
                         .formatted(secureUrl(), name));
         eventually(() -> assertThat(replicas()).isEqualTo(2));
         assertThat(REQUESTS).as("the default server's header").containsEntry("/secure/api/v1/query", "null, null");
 
-        secret(Map.of("ca.crt", authority), "true");
+        createSecret(Map.of("ca.crt", authority), "true");
         awaitNotReady(name, "FailedGetMetric", "unable to fetch metrics from Prometheus");
-        secret(Map.of("token", "abc"), "true");
+        createSecret(Map.of("token", "abc"), "true");
         awaitNotReady(name, "FailedGetMetric", "unable to find valid certification path");
         assertThat(replicas()).isEqualTo(2);
     }
@@ -426,7 +427,7 @@ class AutoscalerOperatorTest {
     }
 
     @Test
-    void onlyRecommendsNextToAnHpa() {
+    void onlyRecommendsIfAnHpaHasTheSameTarget() {
         BODIES.put("/allowed/shared", "{\"queue\": {\"length\": 30}}");
         String hpa = """
                 apiVersion: autoscaling/v2
@@ -516,7 +517,7 @@ class AutoscalerOperatorTest {
     }
 
     @Test
-    void exportsEveryValueButRarelyWritesIt() {
+    void exportsEveryValueAsAMetricButThrottlesStatusWrites() {
         autoscale("pollingInterval: 1s, " + queue(21));
         eventually(() -> assertThat(status(name).toString()).contains("ReadyForNewScale"));
         Set<String> versions = new HashSet<>();
@@ -607,7 +608,7 @@ class AutoscalerOperatorTest {
     void scalesOnKafkaLagUpToThePartitionCount(@TempDir Path directory) throws Exception {
         try (KafkaBroker broker = new KafkaBroker(directory, KEYRING, null)) {
             broker.fill("orders", 20, 1, 1, 1);
-            secret(
+            createSecret(
                     Map.of(
                             "ca",
                             Pem.certificates(List.of(KEYRING.authority())),

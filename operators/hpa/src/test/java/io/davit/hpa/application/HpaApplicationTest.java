@@ -78,7 +78,7 @@ class HpaApplicationTest {
     private static final Duration PERIOD = Duration.ofSeconds(16);
 
     /** More than the application needs to start, however busy the machine is. */
-    private static final Duration START = Duration.ofHours(1);
+    private static final Duration STARTUP_ALLOWANCE = Duration.ofHours(1);
 
     private static final String OBJECTS = """
             apiVersion: rbac.authorization.k8s.io/v1
@@ -172,10 +172,10 @@ class HpaApplicationTest {
                         .toList();
         client.load(new ByteArrayInputStream(OBJECTS.formatted(text).getBytes(StandardCharsets.UTF_8)))
                 .create();
-        touch(new HorizontalPodAutoscalerStatusBuilder()
+        overwriteCanaryStatus(new HorizontalPodAutoscalerStatusBuilder()
                 .withDesiredReplicas(0)
                 .withLastScaleTime(Instant.now()
-                        .plus(START)
+                        .plus(STARTUP_ALLOWANCE)
                         .truncatedTo(ChronoUnit.SECONDS)
                         .toString())
                 .build());
@@ -212,7 +212,7 @@ class HpaApplicationTest {
     }
 
     /** Lets the operator look at everything again. */
-    private static void pass(Duration time) throws Exception {
+    private static void advanceClock(Duration time) throws Exception {
         operators.advance(time);
         await("quiet", operators::isIdle);
     }
@@ -221,7 +221,7 @@ class HpaApplicationTest {
         return client.apps().deployments().withName(deployment).get().getSpec().getReplicas();
     }
 
-    private static HorizontalPodAutoscalerCondition active(String autoscaler) {
+    private static HorizontalPodAutoscalerCondition scalingActiveCondition(String autoscaler) {
         return client
                 .autoscaling()
                 .v2()
@@ -248,11 +248,11 @@ class HpaApplicationTest {
                 .matches(each ->
                         each.getType().equals("AbleToScale") && each.getStatus().equals("True"));
 
-        pass(START.plusMinutes(1));
-        pass(PERIOD);
+        advanceClock(STARTUP_ALLOWANCE.plusMinutes(1));
+        advanceClock(PERIOD);
 
         assertThat(replicas("web")).isEqualTo(3);
-        assertThat(active("api").getReason()).isEqualTo("FailedGetResourceMetric");
+        assertThat(scalingActiveCondition("api").getReason()).isEqualTo("FailedGetResourceMetric");
         assertThat(application.getBean(PrometheusMeterRegistry.class).scrape())
                 .contains(
                         "horizontal_pod_autoscaler_controller_reconciliations_total{action=\"scale_down\",error=\"none\"} 1.0",
@@ -267,13 +267,13 @@ class HpaApplicationTest {
     void leavesAPausedWorkloadAlone() throws Exception {
         annotate("web", "true");
         client.apps().deployments().withName("web").scale(4);
-        pass(PERIOD);
+        advanceClock(PERIOD);
 
         assertThat(replicas("web")).isEqualTo(4);
-        assertThat(active("web").getReason()).isEqualTo("ScalingPaused");
+        assertThat(scalingActiveCondition("web").getReason()).isEqualTo("ScalingPaused");
 
         annotate("web", "false");
-        pass(PERIOD);
+        advanceClock(PERIOD);
         assertThat(replicas("web")).isEqualTo(3);
         assertThat(client.apps()
                         .deployments()
@@ -299,12 +299,12 @@ class HpaApplicationTest {
     }
 
     /** A use of a right, as the server has written it down. */
-    private record Use(String group, String resource, String verb, int code) {
+    private record AuditedRequest(String group, String resource, String verb, int code) {
 
-        static Use of(JsonNode event) {
+        static AuditedRequest of(JsonNode event) {
             JsonNode object = event.path("objectRef");
             String sub = object.path("subresource").asText();
-            return new Use(
+            return new AuditedRequest(
                     object.path("apiGroup").asText(),
                     object.path("resource").asText() + (sub.isEmpty() ? "" : "/" + sub),
                     event.path("verb").asText(),
@@ -320,14 +320,14 @@ class HpaApplicationTest {
         }
     }
 
-    private static List<Use> uses() throws IOException {
-        List<Use> uses = new ArrayList<>();
+    private static List<AuditedRequest> auditedRequests() throws IOException {
+        List<AuditedRequest> uses = new ArrayList<>();
         String log = Files.readString(folder.resolve("audit.log"));
         for (String line :
                 log.substring(0, Math.max(0, log.lastIndexOf('\n'))).lines().toList()) {
             JsonNode event = new ObjectMapper().readTree(line);
             if (event.has("objectRef")) {
-                uses.add(Use.of(event));
+                uses.add(AuditedRequest.of(event));
             }
         }
         return uses;
@@ -336,11 +336,13 @@ class HpaApplicationTest {
     @Test
     @Order(3)
     void usesExactlyTheChartsPermissions() throws Exception {
-        pass(PERIOD);
-        await("an Event that is repeated", () -> uses().stream().anyMatch(use -> use.needs("", "events", "patch")));
+        advanceClock(PERIOD);
+        await(
+                "an Event that is repeated",
+                () -> auditedRequests().stream().anyMatch(use -> use.needs("", "events", "patch")));
 
-        assertThat(uses()).extracting(Use::code).doesNotContain(403);
-        List<Use> uses = uses();
+        assertThat(auditedRequests()).extracting(AuditedRequest::code).doesNotContain(403);
+        List<AuditedRequest> uses = auditedRequests();
         rules.forEach(rule -> rule.getApiGroups()
                 .forEach(group -> rule.getResources()
                         .forEach(resource -> rule.getVerbs()
@@ -352,22 +354,22 @@ class HpaApplicationTest {
     @Test
     @Order(4)
     void stopsWhenAnotherControllerScales() throws Exception {
-        touch(new HorizontalPodAutoscalerStatusBuilder()
+        overwriteCanaryStatus(new HorizontalPodAutoscalerStatusBuilder()
                 .withDesiredReplicas(0)
                 .withConditions(new HorizontalPodAutoscalerCondition(
                         null, "able to get the scale", null, "SucceededGetScale", "True", "AbleToScale"))
                 .build());
-        pass(PERIOD);
+        advanceClock(PERIOD);
         client.apps().deployments().withName("web").scale(5);
-        pass(PERIOD);
+        advanceClock(PERIOD);
         assertThat(replicas("web")).isEqualTo(5);
         await(
                 "an Event about the pause annotation",
                 () -> client.v1().events().list().getItems().stream()
                         .anyMatch(event -> event.getReason().equals("AnnotationIgnored")));
 
-        pass(Duration.ofMinutes(1)); // without a sign of the other one
-        pass(PERIOD);
+        advanceClock(Duration.ofMinutes(1)); // without a sign of the other one
+        advanceClock(PERIOD);
         assertThat(replicas("web")).isEqualTo(3);
     }
 
@@ -388,15 +390,17 @@ class HpaApplicationTest {
     @Test
     @Order(6)
     void stopsWithoutItsCanaryAndDoesNotTryToCreateIt(CapturedOutput log) throws Exception {
-        long denied = uses().stream().filter(use -> use.code() == 403).count();
+        long denied =
+                auditedRequests().stream().filter(use -> use.code() == 403).count();
         client.resource(canary()).delete();
-        pass(PERIOD);
+        advanceClock(PERIOD);
         client.apps().deployments().withName("web").scale(5);
-        pass(PERIOD);
+        advanceClock(PERIOD);
 
         assertThat(replicas("web")).isEqualTo(5);
         assertThat(log).containsOnlyOnce("Run helm upgrade to restore it");
-        assertThat(uses().stream().filter(use -> use.code() == 403).count()).isEqualTo(denied);
+        assertThat(auditedRequests().stream().filter(use -> use.code() == 403).count())
+                .isEqualTo(denied);
     }
 
     @Test
@@ -410,7 +414,7 @@ class HpaApplicationTest {
                 subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: hpa}]
                 """).create();
         await("the canary", () -> {
-            pass(PERIOD);
+            advanceClock(PERIOD);
             return !client.autoscaling()
                     .v2()
                     .horizontalPodAutoscalers()
@@ -445,7 +449,7 @@ class HpaApplicationTest {
     }
 
     /** Writes what another controller would. */
-    private static void touch(HorizontalPodAutoscalerStatus status) {
+    private static void overwriteCanaryStatus(HorizontalPodAutoscalerStatus status) {
         client.resource(new HorizontalPodAutoscalerBuilder(canary())
                         .withStatus(status)
                         .build())

@@ -33,31 +33,31 @@ class AutoscalerDecisionTest {
     private static final String OFFICE_HOURS =
             "schedules: [{start: '0 8 * * 1-5', end: '0 18 * * *', timeZone: Europe/Berlin, replicas: 3}]\n";
 
-    private static final String SLOWLY =
+    private static final String SLOW_SCALE_DOWN =
             "behavior: {scaleDown: {stabilizationWindowSeconds: 900, policies: [{type: Pods, value: 1, periodSeconds: 120}]}}";
 
     static final Metrics APIS = new Metrics() {
         @Override
-        public Map<String, Sample> resource(
+        public Map<String, Sample> resourceMetric(
                 String namespace, LabelSelector pods, String resource, @Nullable String container)
                 throws MissingException {
             throw new MissingException("no metrics-server");
         }
 
         @Override
-        public Map<String, Sample> ofPods(String namespace, LabelSelector pods, MetricIdentifier metric)
+        public Map<String, Sample> podsMetric(String namespace, LabelSelector pods, MetricIdentifier metric)
                 throws MissingException {
             throw new MissingException("no adapter");
         }
 
         @Override
-        public Sample ofObject(String namespace, CrossVersionObjectReference object, MetricIdentifier metric)
+        public Sample objectMetric(String namespace, CrossVersionObjectReference object, MetricIdentifier metric)
                 throws MissingException {
             throw new MissingException("no adapter");
         }
 
         @Override
-        public List<Sample> external(String namespace, MetricIdentifier metric) {
+        public List<Sample> externalMetric(String namespace, MetricIdentifier metric) {
             return List.of(new Sample(30_000, Instant.EPOCH, Duration.ZERO));
         }
     };
@@ -79,7 +79,7 @@ class AutoscalerDecisionTest {
     }
 
     /** Evaluates once after the given time, with the state stored as in the status. A null value is a failure. */
-    private int after(Duration time, @Nullable String value, @Nullable String gap) {
+    private int evaluateAfter(Duration time, @Nullable String value, @Nullable String gap) {
         now = now.plus(time);
         AutoscalerDecision decision = AutoscalerDecision.of(
                 spec,
@@ -92,117 +92,118 @@ class AutoscalerDecisionTest {
                 state,
                 HpaSettings.DEFAULT,
                 now);
-        state = decision.isChange() ? decision.stateAfterScaling(spec, now) : decision.state();
+        state = decision.changesReplicas() ? decision.stateAfterScaling(spec, now) : decision.state();
         replicas = decision.replicas();
         return replicas;
     }
 
-    private int after(int minutes, @Nullable String value) {
-        return after(Duration.ofMinutes(minutes), value, null);
+    private int evaluateAfter(int minutes, @Nullable String value) {
+        return evaluateAfter(Duration.ofMinutes(minutes), value, null);
     }
 
     @Test
     void scalesFromZeroAboveTheThresholdAndBackAfterTheCooldown() {
-        assertThat(after(1, "2")).isZero();
-        assertThat(after(1, "2.5")).isEqualTo(1);
-        assertThat(after(1, "80")).as("four pods per step").isEqualTo(5);
-        assertThat(after(1, "80")).isEqualTo(8);
-        assertThat(after(1, "0")).as("the stabilization window").isEqualTo(8);
-        assertThat(after(9, "0")).isEqualTo(1);
-        assertThat(after(1, "0")).isZero();
+        assertThat(evaluateAfter(1, "2")).isZero();
+        assertThat(evaluateAfter(1, "2.5")).isEqualTo(1);
+        assertThat(evaluateAfter(1, "80")).as("four pods per step").isEqualTo(5);
+        assertThat(evaluateAfter(1, "80")).isEqualTo(8);
+        assertThat(evaluateAfter(1, "0")).as("the stabilization window").isEqualTo(8);
+        assertThat(evaluateAfter(9, "0")).isEqualTo(1);
+        assertThat(evaluateAfter(1, "0")).isZero();
     }
 
     @Test
     void activityFailuresAndGapsRestartTheCooldown() {
         replicas = 1;
-        assertThat(after(1, "0")).isEqualTo(1);
-        assertThat(after(10, "3")).isEqualTo(1);
-        assertThat(after(1, "0")).isEqualTo(1);
-        assertThat(after(10, null)).isEqualTo(1);
-        assertThat(after(1, "0")).isEqualTo(1);
-        assertThat(after(Duration.ofMinutes(10), "1", "a series is NaN")).isEqualTo(1);
-        assertThat(after(1, "0")).isEqualTo(1);
-        assertThat(after(10, "0")).isZero();
+        assertThat(evaluateAfter(1, "0")).isEqualTo(1);
+        assertThat(evaluateAfter(10, "3")).isEqualTo(1);
+        assertThat(evaluateAfter(1, "0")).isEqualTo(1);
+        assertThat(evaluateAfter(10, null)).isEqualTo(1);
+        assertThat(evaluateAfter(1, "0")).isEqualTo(1);
+        assertThat(evaluateAfter(Duration.ofMinutes(10), "1", "a series is NaN"))
+                .isEqualTo(1);
+        assertThat(evaluateAfter(1, "0")).isEqualTo(1);
+        assertThat(evaluateAfter(10, "0")).isZero();
     }
 
     @Test
-    void fallsBackUpwardOnly() {
+    void fallbackOnlyScalesUp() {
         spec = spec(QUEUE + "fallback: {replicas: 3, after: 2m}");
-        assertThat(after(1, null)).isZero();
-        assertThat(after(1, null)).isZero();
-        assertThat(after(1, null)).isEqualTo(3);
-        assertThat(after(1, "60")).isEqualTo(6);
-        assertThat(after(1, null)).isEqualTo(6);
-        assertThat(after(60, null)).isEqualTo(6);
+        assertThat(evaluateAfter(1, null)).isZero();
+        assertThat(evaluateAfter(1, null)).isZero();
+        assertThat(evaluateAfter(1, null)).isEqualTo(3);
+        assertThat(evaluateAfter(1, "60")).isEqualTo(6);
+        assertThat(evaluateAfter(1, null)).isEqualTo(6);
+        assertThat(evaluateAfter(60, null)).isEqualTo(6);
     }
 
     @Test
     void scalesUpButNotDownWhileAnotherMetricFails() {
         spec = spec(QUEUE + "metrics: [{type: Resource, resource: {name: cpu, target: {averageUtilization: 80}}}]");
-        assertThat(after(1, "0")).isZero();
-        assertThat(after(1, "30")).isEqualTo(3);
-        assertThat(after(1, "0")).isEqualTo(3);
-        assertThat(after(60, "0")).isEqualTo(3);
+        assertThat(evaluateAfter(1, "0")).isZero();
+        assertThat(evaluateAfter(1, "30")).isEqualTo(3);
+        assertThat(evaluateAfter(1, "0")).isEqualTo(3);
+        assertThat(evaluateAfter(60, "0")).isEqualTo(3);
     }
 
     @Test
     void externalMetricsActivateAWorkload() {
         spec = spec("metrics: [{type: External, external: {metric: {name: jobs}, target: {averageValue: 10}}}]");
-        assertThat(after(1, "0")).isEqualTo(3);
+        assertThat(evaluateAfter(1, "0")).isEqualTo(3);
     }
 
     @Test
     void keepsTheMinimumWhileMetricsFail() {
         spec = spec(QUEUE + "minReplicas: 2");
-        assertThat(after(1, null)).isEqualTo(2);
+        assertThat(evaluateAfter(1, null)).isEqualTo(2);
     }
 
     @Test
     void followsAScheduleInItsTimeZoneAcrossDaylightSavingTime() {
         spec = spec(OFFICE_HOURS);
-        assertThat(at("2026-03-27T06:59:59Z")).isZero();
-        assertThat(at("2026-03-27T07:00:00Z")).isEqualTo(3);
-        assertThat(at("2026-03-27T17:00:00Z")).as("the cooldown").isEqualTo(1);
-        assertThat(at("2026-03-28T12:00:00Z")).as("Saturday").isZero();
-        assertThat(at("2026-03-30T06:00:00Z")).isEqualTo(3);
+        assertThat(evaluateAt("2026-03-27T06:59:59Z")).isZero();
+        assertThat(evaluateAt("2026-03-27T07:00:00Z")).isEqualTo(3);
+        assertThat(evaluateAt("2026-03-27T17:00:00Z")).as("the cooldown").isEqualTo(1);
+        assertThat(evaluateAt("2026-03-28T12:00:00Z")).as("Saturday").isZero();
+        assertThat(evaluateAt("2026-03-30T06:00:00Z")).isEqualTo(3);
     }
 
-    private int at(String time) {
-        return after(Duration.between(now, Instant.parse(time)), "0", null);
+    private int evaluateAt(String time) {
+        return evaluateAfter(Duration.between(now, Instant.parse(time)), "0", null);
     }
 
     @Test
     void metricsScaleAboveASchedule() {
         spec = spec(QUEUE + OFFICE_HOURS);
-        assertThat(at("2026-03-27T08:00:00Z")).isEqualTo(3);
-        assertThat(after(1, "50")).isEqualTo(5);
-        assertThat(after(10, "0")).isEqualTo(3);
+        assertThat(evaluateAt("2026-03-27T08:00:00Z")).isEqualTo(3);
+        assertThat(evaluateAfter(1, "50")).isEqualTo(5);
+        assertThat(evaluateAfter(10, "0")).isEqualTo(3);
     }
 
     @Test
     void keepsAnExplicitScaleDownBehaviorWhenAQueueEmpties() {
-        spec = spec(QUEUE + SLOWLY);
-        assertThat(after(1, "30")).isEqualTo(3);
-        assertThat(IntStream.of(1, 13, 2, 1, 1, 1, 1).map(minutes -> after(minutes, "1")))
+        spec = spec(QUEUE + SLOW_SCALE_DOWN);
+        assertThat(evaluateAfter(1, "30")).isEqualTo(3);
+        assertThat(IntStream.of(1, 13, 2, 1, 1, 1, 1).map(minutes -> evaluateAfter(minutes, "1")))
                 .containsExactly(3, 3, 2, 2, 1, 1, 0);
     }
 
     @Test
     void keepsAnExplicitScaleDownBehaviorWhenAScheduleEnds() {
-        spec = spec(OFFICE_HOURS + SLOWLY);
-        assertThat(at("2026-03-27T16:59:00Z")).isEqualTo(3);
-        assertThat(IntStream.of(1, 13, 2, 1, 1, 1, 1).map(minutes -> after(minutes, "0")))
+        spec = spec(OFFICE_HOURS + SLOW_SCALE_DOWN);
+        assertThat(evaluateAt("2026-03-27T16:59:00Z")).isEqualTo(3);
+        assertThat(IntStream.of(1, 13, 2, 1, 1, 1, 1).map(minutes -> evaluateAfter(minutes, "0")))
                 .containsExactly(3, 3, 2, 2, 1, 1, 0);
     }
 
     @Test
-    void givesAManualWakeUpItsStabilizationWindowAndCooldown() {
+    void appliesStabilizationAndCooldownAfterAManualScaleFromZero() {
         for (String fields : List.of(QUEUE, OFFICE_HOURS)) {
             spec = spec(fields);
-            assertThat(after(1, "0")).isZero();
-            assertThat(after(60, "0")).isZero();
+            assertThat(evaluateAfter(1, "0")).isZero();
+            assertThat(evaluateAfter(60, "0")).isZero();
             replicas = 2;
-            assertThat(IntStream.of(1, 4, 5, 1).map(minutes -> after(minutes, "0")))
+            assertThat(IntStream.of(1, 4, 5, 1).map(minutes -> evaluateAfter(minutes, "0")))
                     .containsExactly(2, 2, 1, 0);
         }
     }
@@ -210,16 +211,16 @@ class AutoscalerDecisionTest {
     @Test
     void comparesValuesBelowOneThousandthExactly() {
         spec = spec("triggers: [{name: queue, target: {averageValue: 100u}, activationThreshold: '0.0002'}]");
-        assertThat(after(1, "0.00019")).isZero();
-        assertThat(after(1, "0.000277778")).isEqualTo(3);
+        assertThat(evaluateAfter(1, "0.00019")).isZero();
+        assertThat(evaluateAfter(1, "0.000277778")).isEqualTo(3);
     }
 
     @Test
     void recommendsNoMoreReplicasThanPartitions() {
         partitions = 3;
-        assertThat(after(1, "1000")).isEqualTo(3);
+        assertThat(evaluateAfter(1, "1000")).isEqualTo(3);
         partitions = 4;
-        assertThat(after(1, "1000")).isEqualTo(4);
+        assertThat(evaluateAfter(1, "1000")).isEqualTo(4);
     }
 
     @Test
@@ -233,8 +234,8 @@ class AutoscalerDecisionTest {
                 .endStatus()
                 .build());
         replicas = 5;
-        assertThat(after(1, "2")).isEqualTo(5);
-        assertThat(after(60, "2")).isEqualTo(5);
+        assertThat(evaluateAfter(1, "2")).isEqualTo(5);
+        assertThat(evaluateAfter(60, "2")).isEqualTo(5);
     }
 
     @Test
@@ -261,7 +262,7 @@ class AutoscalerDecisionTest {
             triggers: [{name: a, kafka: {bootstrapServers: [kafka]}, target: {averageValue: 1}}]      | kafka.bootstrapServers[0]: a broker's address
             behavior: {scaleUp: {policies: [{type: Pods}]}}                                           | spec.behavior.scaleUp.policies[0]: needs
             """)
-    void namesTheInvalidField(String fields, String error) {
+    void reportsTheInvalidField(String fields, String error) {
         assertThat(AutoscalerValidation.errors(spec(fields)))
                 .singleElement()
                 .asString()

@@ -161,7 +161,8 @@ class AutoscalerInvariantsTest {
             // The recorded load affects no decision, and would take most of the time.
             Autoscaler.Status withoutLoad =
                     new Autoscaler.Status(null, null, inMemory.lastScaleTime(), null, null, null, null, null);
-            inMemory = AutoscalerStatuses.after(spec, withoutLoad, decision, decision.isChange(), values, now);
+            inMemory = AutoscalerStatuses.afterDecision(
+                    spec, withoutLoad, decision, decision.changesReplicas(), values, now);
             storeOrCrash();
         }
 
@@ -172,7 +173,7 @@ class AutoscalerInvariantsTest {
                 observations.add(
                         new Observation(now, 0, observations.removeLast().fewest(), true));
                 failingSince = null;
-            } else if (AutoscalerStatuses.mustStore(spec, stored, inMemory)) {
+            } else if (AutoscalerStatuses.needsImmediateWrite(spec, stored, inMemory)) {
                 stored = inMemory;
             }
             if (fault < 3) {
@@ -198,7 +199,9 @@ class AutoscalerInvariantsTest {
                     before,
                     isIdle));
 
-            require(AutoscalerSpecs.openSchedule(spec, now).isPresent() == isOpen, "a schedule follows the wall clock");
+            require(
+                    AutoscalerSpecs.activeSchedule(spec, now).isPresent() == isOpen,
+                    "a schedule follows the wall clock");
             require(after >= floor && after <= MAX, "the bounds, the schedule and the fallback hold");
             require(!isActive || after > 0, "an active workload runs");
             require(before >= Math.min(MAX, measured) || after > before, "a shortage causes a scale-up");

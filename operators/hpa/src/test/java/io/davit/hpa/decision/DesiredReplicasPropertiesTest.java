@@ -102,7 +102,7 @@ class DesiredReplicasPropertiesTest {
             ScalingHistory history =
                     ScalingHistory.NONE.withRecommendation(replicas, Pods.NOW.minusSeconds(900), Duration.ofHours(1));
             if (decide(spec, Pods.of(replicas, replicas + "*" + each), history, Mode.SAFE)
-                    .isChange()) {
+                    .changesReplicas()) {
                 continue; // it was not right before
             }
             rollouts++;

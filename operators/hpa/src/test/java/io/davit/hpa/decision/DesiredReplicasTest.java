@@ -31,7 +31,7 @@ class DesiredReplicasTest {
     }
 
     private static DesiredReplicas decide(String spec, Pods pods) {
-        return decide(spec(spec), pods, ScalingHistory.NONE, Mode.USUAL);
+        return decide(spec(spec), pods, ScalingHistory.NONE, Mode.STANDARD);
     }
 
     @Test
@@ -57,7 +57,7 @@ class DesiredReplicasTest {
 
         DesiredReplicas decision = decide(CPU.formatted(80), Pods.of(3, "3*?"));
 
-        assertThat(decision.isChange()).isFalse();
+        assertThat(decision.changesReplicas()).isFalse();
         assertThat(decision.conditions())
                 .containsExactly(new Condition(
                         "ScalingActive",
@@ -75,7 +75,7 @@ class DesiredReplicasTest {
 
     @Test
     void warnsOfPodsSelectedBySeveralAutoscalers() {
-        Workload.Problem shared = Workload.Problem.shared("app=web", List.of("shop/a", "shop/b"));
+        Workload.SelectorProblem shared = Workload.SelectorProblem.ambiguous("app=web", List.of("shop/a", "shop/b"));
         Workload workload = new Workload("shop", 3, 3, new LabelSelector(), List.of(), shared);
         String message = "pods by selector app=web are controlled by multiple HPAs: [shop/a shop/b]";
 
@@ -85,11 +85,11 @@ class DesiredReplicasTest {
                 Pods.of(3, "3*9000"),
                 ScalingHistory.NONE,
                 HpaSettings.DEFAULT,
-                Mode.USUAL,
+                Mode.STANDARD,
                 false,
                 Pods.NOW);
 
-        assertThat(decision.isChange()).isFalse();
+        assertThat(decision.changesReplicas()).isFalse();
         assertThat(decision.conditions())
                 .containsExactly(new Condition("ScalingActive", false, "AmbiguousSelector", message));
         assertThat(decision.warnings())

@@ -21,9 +21,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A workload whose pods each request one core, with what they use. Every metric of pods gives the same values.
  *
- * @param shared the values of metrics that are not of pods, by name
+ * @param nonPodMetrics the values of metrics that are not of pods, by name
  */
-public record Pods(Workload workload, Map<String, Sample> samples, Map<String, List<Long>> shared) implements Metrics {
+public record Pods(Workload workload, Map<String, Sample> samples, Map<String, List<Long>> nonPodMetrics)
+        implements Metrics {
 
     public static final Instant NOW = Instant.parse("2026-03-01T12:00:00Z");
 
@@ -64,10 +65,11 @@ public record Pods(Workload workload, Map<String, Sample> samples, Map<String, L
     /**
      * Where a pod is in its life.
      *
-     * @param started seconds ago
-     * @param changed how many seconds ago it became ready, or ceased to be
+     * @param startedSecondsAgo seconds ago
+     * @param transitionSecondsAgo how many seconds ago it became ready, or ceased to be
      */
-    private record PodState(String phase, @Nullable Boolean ready, int started, int changed, boolean deleted) {
+    private record PodState(
+            String phase, @Nullable Boolean ready, int startedSecondsAgo, int transitionSecondsAgo, boolean deleted) {
 
         private static final int HOUR = 3600;
 
@@ -111,15 +113,15 @@ public record Pods(Workload workload, Map<String, Sample> samples, Map<String, L
                 .endSpec()
                 .withNewStatus()
                 .withPhase(state.phase())
-                .withStartTime(NOW.minusSeconds(state.started()).toString())
+                .withStartTime(NOW.minusSeconds(state.startedSecondsAgo()).toString())
                 .endStatus();
         if (state.ready() != null) {
             pod.editStatus()
                     .withConditions(new PodConditionBuilder()
                             .withType("Ready")
                             .withStatus(state.ready() ? "True" : "False")
-                            .withLastTransitionTime(
-                                    NOW.minusSeconds(state.changed()).toString())
+                            .withLastTransitionTime(NOW.minusSeconds(state.transitionSecondsAgo())
+                                    .toString())
                             .build())
                     .endStatus();
         }
@@ -127,7 +129,7 @@ public record Pods(Workload workload, Map<String, Sample> samples, Map<String, L
     }
 
     @Override
-    public Map<String, Sample> resource(
+    public Map<String, Sample> resourceMetric(
             String namespace, LabelSelector pods, String resource, @Nullable String container) throws MissingException {
         if (samples.isEmpty()) {
             throw new MissingException("no metrics returned from resource metrics API");
@@ -136,7 +138,7 @@ public record Pods(Workload workload, Map<String, Sample> samples, Map<String, L
     }
 
     @Override
-    public Map<String, Sample> ofPods(String namespace, LabelSelector pods, MetricIdentifier metric)
+    public Map<String, Sample> podsMetric(String namespace, LabelSelector pods, MetricIdentifier metric)
             throws MissingException {
         if (samples.isEmpty()) {
             throw new MissingException("no metrics returned from custom metrics API");
@@ -145,14 +147,14 @@ public record Pods(Workload workload, Map<String, Sample> samples, Map<String, L
     }
 
     @Override
-    public Sample ofObject(String namespace, CrossVersionObjectReference object, MetricIdentifier metric)
+    public Sample objectMetric(String namespace, CrossVersionObjectReference object, MetricIdentifier metric)
             throws MissingException {
-        return external(namespace, metric).getFirst();
+        return externalMetric(namespace, metric).getFirst();
     }
 
     @Override
-    public List<Sample> external(String namespace, MetricIdentifier metric) throws MissingException {
-        List<Long> values = shared.getOrDefault(metric.getName(), List.of());
+    public List<Sample> externalMetric(String namespace, MetricIdentifier metric) throws MissingException {
+        List<Long> values = nonPodMetrics.getOrDefault(metric.getName(), List.of());
         if (values.isEmpty()) {
             throw new MissingException("no metrics returned from external metrics API");
         }

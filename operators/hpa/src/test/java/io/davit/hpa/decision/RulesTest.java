@@ -99,7 +99,7 @@ class RulesTest {
             spec.setMaxReplicas(Integer.parseInt(bounds[1]));
             for (String metric : metrics.split(";")) {
                 String name = "metric-" + spec.getMetrics().size();
-                spec.getMetrics().add(metric(metric.split(" "), name, measured.shared()));
+                spec.getMetrics().add(metric(metric.split(" "), name, measured.nonPodMetrics()));
             }
             spec.setBehavior(behavior.isEmpty() ? null : rules());
             return DesiredReplicas.of(
@@ -108,7 +108,7 @@ class RulesTest {
                     measured,
                     history(current),
                     HpaSettings.DEFAULT,
-                    options.contains("safe") ? Mode.SAFE : Mode.USUAL,
+                    options.contains("safe") ? Mode.SAFE : Mode.STANDARD,
                     options.contains("zero"),
                     Pods.NOW);
         }

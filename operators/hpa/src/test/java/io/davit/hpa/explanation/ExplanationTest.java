@@ -17,7 +17,14 @@ class ExplanationTest {
     private static String explain(String spec, Pods pods) {
         HorizontalPodAutoscalerSpec parsed = Serialization.unmarshal(spec, HorizontalPodAutoscalerSpec.class);
         DesiredReplicas decision = DesiredReplicas.of(
-                parsed, pods.workload(), pods, ScalingHistory.NONE, HpaSettings.DEFAULT, Mode.USUAL, false, Pods.NOW);
+                parsed,
+                pods.workload(),
+                pods,
+                ScalingHistory.NONE,
+                HpaSettings.DEFAULT,
+                Mode.STANDARD,
+                false,
+                Pods.NOW);
         return Explanation.of(decision, Tolerances.of(parsed.getBehavior(), HpaSettings.DEFAULT));
     }
 

@@ -66,7 +66,7 @@ class ConsumerLagTest {
         return ConsumerLag.read(pool, "shop", trigger, PLAINTEXT);
     }
 
-    private static ConsumerLag orders(KafkaSecurity security, String... servers) throws Exception {
+    private static ConsumerLag ordersLag(KafkaSecurity security, String... servers) throws Exception {
         return ConsumerLag.read(
                 pool,
                 "shop",
@@ -104,9 +104,9 @@ class ConsumerLagTest {
     @ParameterizedTest
     @CsvSource({"PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"})
     void authenticatesWithSaslAndDoesNotShareTheSession(String mechanism) throws Exception {
-        assertThat(orders(new KafkaSecurity(TLS, mechanism, KafkaBroker.USER, KafkaBroker.PASSWORD), broker.sasl))
+        assertThat(ordersLag(new KafkaSecurity(TLS, mechanism, KafkaBroker.USER, KafkaBroker.PASSWORD), broker.sasl))
                 .isEqualTo(ORDERS);
-        assertThatThrownBy(() -> orders(new KafkaSecurity(TLS, mechanism, KafkaBroker.USER, "other"), broker.sasl))
+        assertThatThrownBy(() -> ordersLag(new KafkaSecurity(TLS, mechanism, KafkaBroker.USER, "other"), broker.sasl))
                 .hasMessageEndingWith("the username or password is wrong");
     }
 
@@ -114,14 +114,14 @@ class ConsumerLagTest {
     void authenticatesWithACertificate() throws Exception {
         Credential user = KEYRING.client("scaler", List.of());
 
-        assertThat(orders(
-                        encrypt(new Endpoint.Tls(TLS.authorities(), user.certificatePem(), user.keyPem())),
+        assertThat(ordersLag(
+                        withTls(new Endpoint.Tls(TLS.authorities(), user.certificatePem(), user.keyPem())),
                         broker.mutualTls))
                 .isEqualTo(ORDERS);
-        assertThatThrownBy(() -> orders(encrypt(TLS), broker.mutualTls)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> ordersLag(withTls(TLS), broker.mutualTls)).isInstanceOf(IOException.class);
     }
 
-    private static KafkaSecurity encrypt(Endpoint.Tls tls) {
+    private static KafkaSecurity withTls(Endpoint.Tls tls) {
         return new KafkaSecurity(tls, null, "", "");
     }
 
@@ -130,18 +130,18 @@ class ConsumerLagTest {
         BrokerAddress otherName = new BrokerAddress(
                 "other.invalid", BrokerAddress.parse(broker.sasl).port());
 
-        assertThatThrownBy(() -> orders(encrypt(Endpoint.Tls.DEFAULT), broker.sasl))
+        assertThatThrownBy(() -> ordersLag(withTls(Endpoint.Tls.DEFAULT), broker.sasl))
                 .hasMessageContaining("unable to find valid certification path");
         assertThatThrownBy(() -> BrokerConnection.open(
-                        otherName, InetAddress.getLoopbackAddress(), encrypt(TLS), Duration.ofSeconds(30)))
+                        otherName, InetAddress.getLoopbackAddress(), withTls(TLS), Duration.ofSeconds(30)))
                 .hasMessageContaining("matching other.invalid");
     }
 
     @Test
-    void namesTheSettingThatDoesNotMatchTheListener() {
-        assertThatThrownBy(() -> orders(PLAINTEXT, broker.sasl)).hasMessageContaining("kafka.tls");
-        assertThatThrownBy(() -> orders(encrypt(TLS), broker.plaintext)).hasMessageContaining("kafka.tls");
-        assertThatThrownBy(() -> orders(encrypt(TLS), broker.sasl)).hasMessageContaining("kafka.sasl");
+    void reportsTheSettingThatDoesNotMatchTheListener() {
+        assertThatThrownBy(() -> ordersLag(PLAINTEXT, broker.sasl)).hasMessageContaining("kafka.tls");
+        assertThatThrownBy(() -> ordersLag(withTls(TLS), broker.plaintext)).hasMessageContaining("kafka.tls");
+        assertThatThrownBy(() -> ordersLag(withTls(TLS), broker.sasl)).hasMessageContaining("kafka.sasl");
     }
 
     @Test
@@ -161,7 +161,7 @@ class ConsumerLagTest {
                 .returns(5L, ConsumerLag::records)
                 .returns(2, ConsumerLag::partitions)
                 .doesNotReturn(null, ConsumerLag::gap);
-        assertThat(orders(PLAINTEXT, stopped, broker.plaintext)).isEqualTo(ORDERS);
+        assertThat(ordersLag(PLAINTEXT, stopped, broker.plaintext)).isEqualTo(ORDERS);
     }
 
     @Test

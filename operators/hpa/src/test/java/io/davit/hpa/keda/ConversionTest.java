@@ -125,7 +125,7 @@ class ConversionTest {
         triggers: [{type: kafka, authenticationRef: {name: hidden}}]        | of Secret absent, which is missing
         triggers: [{type: prometheus, authenticationRef: {name: odd}}]      | has an invalid name
         """)
-    void namesWhatItCannotConvertAndOmitsTheAutoscaler(String fields, String error) {
+    void reportsUnconvertibleFieldsAndOmitsTheAutoscaler(String fields, String error) {
         Conversion conversion = convert(fields);
 
         assertThat(conversion.errors()).anySatisfy(each -> assertThat(each).contains(error));

@@ -82,16 +82,16 @@ class DirectMetricsTest {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
-    private Metrics scraped(String path) {
-        return Scaled.with(
+    private Metrics scrapedMetrics(String path) {
+        return HpaMetricsFixture.metrics(
                 new DirectMetrics(null, timeout, () -> now),
-                Map.of(DirectMetrics.SCRAPE, server.getAddress().getPort() + path));
+                Map.of(DirectMetrics.SCRAPE_ANNOTATION, server.getAddress().getPort() + path));
     }
 
     private static long value(Metrics metrics, MetricIdentifier metric) throws MissingException {
-        Map<String, Sample> samples = metrics.ofPods("default", ALL, metric);
+        Map<String, Sample> samples = metrics.podsMetric("default", ALL, metric);
         assertThat(samples).containsOnlyKeys("web-0");
-        return samples.values().iterator().next().milli();
+        return samples.values().iterator().next().milliValue();
     }
 
     @Test
@@ -102,7 +102,7 @@ class DirectMetricsTest {
                 jobs_waiting{queue="other"} 4 1767225600000
                 jobs_waiting_longest 99
                 """;
-        Metrics metrics = scraped("/actuator/prometheus");
+        Metrics metrics = scrapedMetrics("/actuator/prometheus");
 
         assertThat(value(metrics, new MetricIdentifier("jobs_waiting", null))).isEqualTo(6500);
         assertThat(value(
@@ -125,7 +125,7 @@ class DirectMetricsTest {
                 # TYPE http_server_requests_seconds summary
                 http_server_requests_seconds_count{uri="/"} %d
                 """;
-        Metrics metrics = scraped("");
+        Metrics metrics = scrapedMetrics("");
         page = format.formatted(1000);
         assertThatThrownBy(() -> value(metrics, requests)).hasMessageContaining("needs two scrapes");
 
@@ -145,9 +145,9 @@ class DirectMetricsTest {
             requests.incrementAndGet();
             exchange.close();
         });
-        Metrics metrics = Scaled.with(
+        Metrics metrics = HpaMetricsFixture.metrics(
                 new DirectMetrics(null, timeout, () -> now),
-                Map.of(DirectMetrics.SCRAPE, server.getAddress().getPort() + "/counted"),
+                Map.of(DirectMetrics.SCRAPE_ANNOTATION, server.getAddress().getPort() + "/counted"),
                 "simulated://1");
 
         assertThatThrownBy(() -> value(metrics, new MetricIdentifier("jobs", null)))
@@ -159,28 +159,28 @@ class DirectMetricsTest {
     void reportsWhyPodsHaveNoMetrics() {
         MetricIdentifier jobs = new MetricIdentifier("jobs", null);
         status = 404;
-        assertThatThrownBy(() -> value(scraped("/"), jobs)).hasMessageContaining("HTTP status 404");
-        assertThatThrownBy(() -> value(scraped(" metrics"), jobs))
+        assertThatThrownBy(() -> value(scrapedMetrics("/"), jobs)).hasMessageContaining("HTTP status 404");
+        assertThatThrownBy(() -> value(scrapedMetrics(" metrics"), jobs))
                 .hasMessageContaining("must be a port and a path, such as 8080/actuator/prometheus, not ");
         timeout = Duration.ofMillis(500);
-        assertThatThrownBy(() -> value(scraped("/silent"), jobs)).hasMessageContaining("timed out after");
+        assertThatThrownBy(() -> value(scrapedMetrics("/silent"), jobs)).hasMessageContaining("timed out after");
     }
 
     @Test
     void reportsWhyAPrometheusQueryFailed() {
-        assertThatThrownBy(() -> jobs("http://127.0.0.1:" + FreePort.next()))
+        assertThatThrownBy(() -> queryJobs("http://127.0.0.1:" + FreePort.next()))
                 .hasMessage("unable to fetch metrics from Prometheus: connection refused");
         page = "<html>";
         status = 502;
-        assertThatThrownBy(() -> jobs(url()))
+        assertThatThrownBy(() -> queryJobs(url()))
                 .hasMessage("unable to fetch metrics from Prometheus: not a Prometheus API response: HTTP status 502");
-        assertThatThrownBy(() -> Scaled.with(
+        assertThatThrownBy(() -> HpaMetricsFixture.metrics(
                                 new DirectMetrics(null, timeout, () -> now),
-                                Map.of(DirectMetrics.QUERY + "jobs", "jobs"))
-                        .external("default", new MetricIdentifier("jobs", null)))
+                                Map.of(DirectMetrics.QUERY_ANNOTATION_PREFIX + "jobs", "jobs"))
+                        .externalMetric("default", new MetricIdentifier("jobs", null)))
                 .hasMessage("no Prometheus is configured: set davit.hpa.prometheus.url");
         timeout = Duration.ofMillis(500);
-        assertThatThrownBy(() -> jobs(url() + "/silent"))
+        assertThatThrownBy(() -> queryJobs(url() + "/silent"))
                 .hasMessage("unable to fetch metrics from Prometheus: timed out after 500 ms");
     }
 
@@ -207,10 +207,10 @@ class DirectMetricsTest {
         DesiredReplicas decision = DesiredReplicas.of(
                 spec,
                 new Workload("default", 4, 4, ALL, List.of()),
-                queried(url()),
+                prometheusMetrics(url()),
                 ScalingHistory.NONE,
                 HpaSettings.DEFAULT,
-                Mode.USUAL,
+                Mode.STANDARD,
                 false,
                 now);
 
@@ -226,18 +226,19 @@ class DirectMetricsTest {
             exchange.close();
         });
 
-        assertThatThrownBy(() -> jobs(url().replace("//", "//me:a%40b+c@") + "/protected"))
+        assertThatThrownBy(() -> queryJobs(url().replace("//", "//me:a%40b+c@") + "/protected"))
                 .hasMessageEndingWith("HTTP status 401");
-        assertThat(received).containsExactly(Endpoint.basic("me", "a@b+c"));
+        assertThat(received).containsExactly(Endpoint.basicAuthorization("me", "a@b+c"));
     }
 
-    private void jobs(String url) throws MissingException {
-        queried(url).external("default", new MetricIdentifier("jobs", null));
+    private void queryJobs(String url) throws MissingException {
+        prometheusMetrics(url).externalMetric("default", new MetricIdentifier("jobs", null));
     }
 
-    private Metrics queried(String url) {
+    private Metrics prometheusMetrics(String url) {
         Prometheus prometheus = new Prometheus(url, timeout, null, null, null, Map.of());
-        return Scaled.with(
-                new DirectMetrics(prometheus, timeout, () -> now), Map.of(DirectMetrics.QUERY + "jobs", "jobs"));
+        return HpaMetricsFixture.metrics(
+                new DirectMetrics(prometheus, timeout, () -> now),
+                Map.of(DirectMetrics.QUERY_ANNOTATION_PREFIX + "jobs", "jobs"));
     }
 }

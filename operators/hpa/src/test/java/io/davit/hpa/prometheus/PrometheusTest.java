@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("e2e")
 class PrometheusTest {
 
-    private static final String PAGE =
+    private static final String METRICS_TEXT =
             """
             requests{pod="web-0",namespace="default"} 30
             requests{pod="web-1",namespace="default"} 50
@@ -58,7 +58,7 @@ class PrometheusTest {
     static void start() throws Exception {
         pods = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         pods.createContext("/metrics", exchange -> {
-            byte[] page = PAGE.getBytes(StandardCharsets.UTF_8);
+            byte[] page = METRICS_TEXT.getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(200, page.length);
             exchange.getResponseBody().write(page);
             exchange.close();
@@ -107,68 +107,69 @@ class PrometheusTest {
         }
     }
 
-    private static Metrics with(String query) {
-        return Scaled.with(
+    private static Metrics metricsFor(String query) {
+        return HpaMetricsFixture.metrics(
                 new DirectMetrics(client, Duration.ofSeconds(1), Instant::now),
-                Map.of(DirectMetrics.QUERY + "load", query));
+                Map.of(DirectMetrics.QUERY_ANNOTATION_PREFIX + "load", query));
     }
 
-    private static Map<String, Sample> ofPods(String query) throws MissingException {
-        return with(query).ofPods("default", new LabelSelector(), new MetricIdentifier("load", null));
+    private static Map<String, Sample> podsMetric(String query) throws MissingException {
+        return metricsFor(query).podsMetric("default", new LabelSelector(), new MetricIdentifier("load", null));
     }
 
-    private static Sample ofObject(String query) throws MissingException {
-        return with(query)
-                .ofObject(
+    private static Sample objectMetric(String query) throws MissingException {
+        return metricsFor(query)
+                .objectMetric(
                         "default",
                         new CrossVersionObjectReference("v1", "Service", "web"),
                         new MetricIdentifier("load", null));
     }
 
-    private static List<Sample> external(String query) throws MissingException {
-        return with(query).external("default", new MetricIdentifier("load", null));
+    private static List<Sample> externalMetric(String query) throws MissingException {
+        return metricsFor(query).externalMetric("default", new MetricIdentifier("load", null));
     }
 
     @Test
     void returnsAValuePerPod() throws MissingException {
-        Map<String, Sample> samples = ofPods("sum(requests / 4) by (pod, namespace)");
+        Map<String, Sample> samples = podsMetric("sum(requests / 4) by (pod, namespace)");
 
         assertThat(samples).containsOnlyKeys("web-0", "web-1");
-        assertThat(samples.values()).extracting(Sample::milli).containsExactlyInAnyOrder(7500L, 12_500L);
+        assertThat(samples.values()).extracting(Sample::milliValue).containsExactlyInAnyOrder(7500L, 12_500L);
         assertThat(samples.values())
-                .allSatisfy(sample -> assertThat(sample.at()).isCloseTo(Instant.now(), within(60, ChronoUnit.SECONDS)));
+                .allSatisfy(sample ->
+                        assertThat(sample.timestamp()).isCloseTo(Instant.now(), within(60, ChronoUnit.SECONDS)));
     }
 
     @Test
     void returnsOneObjectValueAndSeveralExternalValues() throws MissingException {
-        assertThat(ofObject("sum(requests{pod=~\"web-.*\",namespace=\"default\"})")
-                        .milli())
+        assertThat(objectMetric("sum(requests{pod=~\"web-.*\",namespace=\"default\"})")
+                        .milliValue())
                 .isEqualTo(80_000);
-        assertThat(ofObject("scalar(vector(3))").milli()).isEqualTo(3000);
-        assertThat(external("requests{namespace=\"default\"}")).hasSize(3);
+        assertThat(objectMetric("scalar(vector(3))").milliValue()).isEqualTo(3000);
+        assertThat(externalMetric("requests{namespace=\"default\"}")).hasSize(3);
     }
 
     @Test
     void reportsAnInvalidQuery() {
-        assertThatThrownBy(() -> ofPods("sum(requests"))
+        assertThatThrownBy(() -> podsMetric("sum(requests"))
                 .hasMessageStartingWith("unable to fetch metrics from Prometheus: bad_data: ")
                 .hasMessageContaining("parse error");
-        assertThatThrownBy(() -> ofPods("sum(requests)")).hasMessageContaining("end it with by (pod)");
-        assertThatThrownBy(() -> ofPods("requests or label_replace(requests, \"a\", \"b\", \"\", \"\")"))
+        assertThatThrownBy(() -> podsMetric("sum(requests)")).hasMessageContaining("end it with by (pod)");
+        assertThatThrownBy(() -> podsMetric("requests or label_replace(requests, \"a\", \"b\", \"\", \"\")"))
                 .hasMessageContaining("multiple series for pod web-");
-        assertThatThrownBy(() -> ofObject("requests")).hasMessageContaining("returned 4 series instead of one");
-        assertThatThrownBy(() -> external("requests[1m]"))
+        assertThatThrownBy(() -> objectMetric("requests")).hasMessageContaining("returned 4 series instead of one");
+        assertThatThrownBy(() -> externalMetric("requests[1m]"))
                 .hasMessageContaining("returned a matrix instead of one value");
-        assertThatThrownBy(() -> external("nothing")).hasMessage("no metrics returned from Prometheus");
-        assertThatThrownBy(() -> external("broken")).hasMessage("Prometheus returned a non-finite value: NaN");
+        assertThatThrownBy(() -> externalMetric("nothing")).hasMessage("no metrics returned from Prometheus");
+        assertThatThrownBy(() -> externalMetric("broken")).hasMessage("Prometheus returned a non-finite value: NaN");
     }
 
     @Test
     void readsRarelyScrapedSeriesAndSmallRates() throws MissingException {
-        assertThat(ofObject("sum(old) or vector(0)"))
-                .returns(7000L, Sample::milli)
+        assertThat(objectMetric("sum(old) or vector(0)"))
+                .returns(7000L, Sample::milliValue)
                 .returns(null, Sample::gap);
-        assertThat(ofObject("vector(1 / 3600)").milli()).isEqualTo(1);
+        assertThat(objectMetric("vector(1 / 3600)").milliValue()).isEqualTo(1);
     }
 
     @Test
@@ -176,7 +177,7 @@ class PrometheusTest {
         Prometheus strict = new Prometheus(client.url(), client.timeout(), Duration.ofMinutes(1), null, null, Map.of());
         Sample old = strict.query("default", "sum(old) or vector(0)").samples().getFirst();
 
-        assertThat(old.milli()).isEqualTo(7000);
+        assertThat(old.milliValue()).isEqualTo(7000);
         assertThat(old.gap()).contains("older than 60 s");
         assertThat(strict.query("default", "lag + time()").samples().getFirst().gap())
                 .isNull();
@@ -194,12 +195,12 @@ class PrometheusTest {
 
     @Test
     void acceptsOffsetsAndSeveralMetricNames() throws MissingException {
-        assertThat(ofObject("old offset 2m").milli()).isEqualTo(7000);
-        assertThat(external("{__name__=~\"lag|backlog\"}"))
-                .extracting(Sample::milli)
+        assertThat(objectMetric("old offset 2m").milliValue()).isEqualTo(7000);
+        assertThat(externalMetric("{__name__=~\"lag|backlog\"}"))
+                .extracting(Sample::milliValue)
                 .containsExactlyInAnyOrder(10_000L, 20_000L);
-        assertThat(ofObject("max_over_time((lag + on (job) group_left backlog)[1m:100ms] @ end())")
-                        .milli())
+        assertThat(objectMetric("max_over_time((lag + on (job) group_left backlog)[1m:100ms] @ end())")
+                        .milliValue())
                 .isEqualTo(30_000);
     }
 }

@@ -24,7 +24,7 @@ class RecordingTest {
               metrics: [{type: Resource, resource: {name: cpu, target: {type: Utilization, averageUtilization: 100}}}]
             """, HorizontalPodAutoscaler.class);
 
-    private Recording with(Recording before, String pods, Instant now) {
+    private Recording withDecision(Recording before, String pods, Instant now) {
         Pods measured = Pods.of(3, pods);
         DesiredReplicas decision = DesiredReplicas.of(
                 autoscaler.getSpec(),
@@ -32,26 +32,27 @@ class RecordingTest {
                 measured,
                 before.history(),
                 HpaSettings.DEFAULT,
-                Mode.USUAL,
+                Mode.STANDARD,
                 false,
                 now);
-        return before.with(decision, now);
+        return before.withDecision(decision, now);
     }
 
     private Recording readLater(String text) {
-        autoscaler.getMetadata().getAnnotations().put(Recording.HISTORY, text);
+        autoscaler.getMetadata().getAnnotations().put(Recording.HISTORY_ANNOTATION, text);
         return Recording.of(autoscaler, LATER);
     }
 
     @Test
     void survivesARestart() {
-        Recording written = with(with(Recording.NONE, "3*2000", Pods.NOW), "3*1000", Pods.NOW.plusSeconds(60));
+        Recording written =
+                withDecision(withDecision(Recording.NONE, "3*2000", Pods.NOW), "3*1000", Pods.NOW.plusSeconds(60));
 
-        Recording read = readLater(written.text());
+        Recording read = readLater(written.serialize());
 
         assertThat(read.load()).isEqualTo(written.load());
         assertThat(read.load().getOrDefault("Resource/cpu", Load.NONE).points())
-                .extracting(Load.Point::milli)
+                .extracting(Load.Point::milliValue)
                 .containsExactly(6000L, 3000L);
         assertThat(read.history().recommendations())
                 .as("the last was asked for until the end")
@@ -60,28 +61,28 @@ class RecordingTest {
 
     @Test
     void isStableWhileNothingChanges() {
-        Recording first = with(Recording.NONE, "3*1000", Pods.NOW);
+        Recording first = withDecision(Recording.NONE, "3*1000", Pods.NOW);
 
-        assertThat(with(first, "3*1000", LATER).text()).isEqualTo(first.text());
+        assertThat(withDecision(first, "3*1000", LATER).serialize()).isEqualTo(first.serialize());
     }
 
     @Test
-    void staysSmallWhateverTheLoadDoes() {
+    void sizeIsBoundedUnderAnyLoad() {
         Recording recording = Recording.NONE;
         for (int period = 0; period < 500; period++) {
-            recording = with(recording, "3*" + (1000 + period % 7 * 300), Pods.NOW.plusSeconds(15L * period));
+            recording = withDecision(recording, "3*" + (1000 + period % 7 * 300), Pods.NOW.plusSeconds(15L * period));
         }
 
-        assertThat(recording.text()).hasSizeLessThan(6_000);
+        assertThat(recording.serialize()).hasSizeLessThan(6_000);
     }
 
     @Test
     void isEmptyIfDisabledOrUnreadable() {
-        String text = with(Recording.NONE, "3*1000", Pods.NOW).text();
+        String text = withDecision(Recording.NONE, "3*1000", Pods.NOW).serialize();
 
         assertThat(readLater("{\"asked\":[[1]],\"changed\":[],\"load\":{}}")).isEqualTo(Recording.NONE);
         assertThat(readLater("no JSON")).isEqualTo(Recording.NONE);
-        autoscaler.getMetadata().setAnnotations(Map.of(Recording.HISTORY, text));
+        autoscaler.getMetadata().setAnnotations(Map.of(Recording.HISTORY_ANNOTATION, text));
         assertThat(Recording.of(autoscaler, LATER)).isEqualTo(Recording.NONE);
     }
 }

@@ -24,8 +24,8 @@ class LoadFileTest {
                 .getOrDefault("External/queue", Load.NONE)
                 .points();
         return points.stream()
-                .map(point ->
-                        Duration.between(points.getFirst().at(), point.at()).toSeconds() + "=" + point.milli())
+                .map(point -> Duration.between(points.getFirst().timestamp(), point.timestamp())
+                                .toSeconds() + "=" + point.milliValue())
                 .collect(Collectors.joining(" "));
     }
 

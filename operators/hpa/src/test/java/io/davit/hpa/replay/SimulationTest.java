@@ -33,28 +33,28 @@ class SimulationTest {
     }
 
     private static Curve run(HorizontalPodAutoscalerSpec spec, String load) {
-        return Simulation.run(spec, Mode.USUAL, HpaSettings.DEFAULT, Loads.generate(load, DEFAULT_SPEC, REQUESTS));
+        return Simulation.run(spec, Mode.STANDARD, HpaSettings.DEFAULT, Loads.generate(load, DEFAULT_SPEC, REQUESTS));
     }
 
     @Test
     void followsTheLoad() {
         Curve curve = run(DEFAULT_SPEC, "steps");
 
-        assertThat(curve.length()).isEqualTo(Duration.ofHours(2));
+        assertThat(curve.duration()).isEqualTo(Duration.ofHours(2));
         assertThat(curve.peak()).isBetween(9, 10);
         assertThat(curve.points().getLast().replicas()).isBetween(2, 3);
-        assertThat(curve.flaps()).isZero();
-        assertThat(curve.shortOfCapacity()).isBetween(Duration.ofSeconds(30), Duration.ofMinutes(5));
+        assertThat(curve.flapCount()).isZero();
+        assertThat(curve.underprovisionedTime()).isBetween(Duration.ofSeconds(30), Duration.ofMinutes(5));
     }
 
     @Test
-    void showsWhatAShorterWindowCosts() {
+    void reportsTheEffectOfAShorterStabilizationWindow() {
         Curve hasty = run(spec(SPEC + "behavior: {scaleDown: {stabilizationWindowSeconds: 0}}"), "spike");
         Comparison comparison = new Comparison(run(DEFAULT_SPEC, "spike"), hasty);
 
-        assertThat(hasty.flaps()).isGreaterThan(comparison.current().flaps());
+        assertThat(hasty.flapCount()).isGreaterThan(comparison.current().flapCount());
         assertThat(hasty.replicaHours()).isLessThan(comparison.current().replicaHours());
-        assertThat(comparison.sentence())
+        assertThat(comparison.summary())
                 .matches(
                         "With the change, the autoscaler would reverse \\d+ scaling actions instead of 0, peak at .* replica-hours instead of .*");
         assertThat(comparison.text().lines()).hasSizeBetween(15, 20).allMatch(line -> line.length() <= 105);
@@ -70,22 +70,23 @@ class SimulationTest {
                 "{type: Object, object: {describedObject: {kind: Service, name: web}, metric: {name: hits}, target: {value: 100}}}",
                 "{type: External, external: {metric: {name: queue}, target: {averageValue: 30}}}"
             })
-    void knowsEachKindOfMetric(String metric) {
+    void supportsEachMetricType(String metric) {
         HorizontalPodAutoscalerSpec spec = spec("minReplicas: 1\nmaxReplicas: 10\nmetrics: [%s]".formatted(metric));
         Map<String, Load> load = Loads.generate("steps", spec, Map.of("ContainerResource/app/cpu", 500L));
 
-        assertThat(Simulation.run(spec, Mode.USUAL, HpaSettings.DEFAULT, load).peak())
+        assertThat(Simulation.run(spec, Mode.STANDARD, HpaSettings.DEFAULT, load)
+                        .peak())
                 .isBetween(8, 10);
     }
 
     @Test
-    void readsALoadFromATable() {
+    void readsALoadFromCsv() {
         Map<String, Load> load = LoadFile.read(
                 "seconds,cpu\n0,320m\n600,1\n1200,1".getBytes(StandardCharsets.UTF_8),
                 List.of("Resource/cpu"),
                 REQUESTS);
 
-        assertThat(Simulation.run(DEFAULT_SPEC, Mode.USUAL, HpaSettings.DEFAULT, load)
+        assertThat(Simulation.run(DEFAULT_SPEC, Mode.STANDARD, HpaSettings.DEFAULT, load)
                         .peak())
                 .as("1000m / (80 % of 200m)")
                 .isEqualTo(7);

@@ -15,7 +15,7 @@ class RequestAdviceTest {
     private static final Instant START = Instant.parse("2026-03-01T00:00:00Z");
 
     /** One a minute. */
-    private static List<Sample> used(int minutes, LongUnaryOperator milli) {
+    private static List<Sample> usageSamples(int minutes, LongUnaryOperator milli) {
         return LongStream.range(0, minutes)
                 .mapToObj(minute -> new Sample(
                         milli.applyAsLong(minute), START.plus(Duration.ofMinutes(minute)), Duration.ofMinutes(1)))
@@ -24,26 +24,28 @@ class RequestAdviceTest {
 
     @Test
     void recommendsThe90thPercentilePlusAMargin() {
-        RequestAdvice advice =
-                RequestAdvice.cpu(used(1000, minute -> minute % 100 + 1), 1).orElseThrow();
+        RequestAdvice advice = RequestAdvice.cpu(usageSamples(1000, minute -> minute % 100 + 1), 1)
+                .orElseThrow();
 
         assertThat(advice.target()).hasToString("105m"); // 91 and 15 %: later values count a little more
-        assertThat(advice.lower()).hasToString("59m"); // 51 and 15 %
+        assertThat(advice.lowerBound()).hasToString("59m"); // 51 and 15 %
     }
 
     @Test
     void confidenceGrowsWithMoreSamples() {
-        assertThat(RequestAdvice.cpu(used(1441, unused -> 100), 1).orElseThrow().upper())
-                .hasToString("230m"); // a day doubles it
-        assertThat(RequestAdvice.cpu(used(7 * 1440 + 1, unused -> 100), 1)
+        assertThat(RequestAdvice.cpu(usageSamples(1441, unused -> 100), 1)
                         .orElseThrow()
-                        .upper())
+                        .upperBound())
+                .hasToString("230m"); // a day doubles it
+        assertThat(RequestAdvice.cpu(usageSamples(7 * 1440 + 1, unused -> 100), 1)
+                        .orElseThrow()
+                        .upperBound())
                 .hasToString("132m"); // a week adds a seventh
     }
 
     @Test
     void oldSamplesDecay() {
-        List<Sample> quieter = used(8 * 1440, minute -> minute < 4 * 1440 ? 1000 : 100);
+        List<Sample> quieter = usageSamples(8 * 1440, minute -> minute < 4 * 1440 ? 1000 : 100);
 
         assertThat(RequestAdvice.cpu(quieter, 1).orElseThrow().target()).hasToString("115m");
     }
@@ -52,7 +54,7 @@ class RequestAdviceTest {
     void usesDailyPeaksForMemory() {
         long mebi = 1000L * 1024 * 1024;
 
-        assertThat(RequestAdvice.memory(used(1440, minute -> (minute == 7 ? 1000 : 300) * mebi), 1)
+        assertThat(RequestAdvice.memory(usageSamples(1440, minute -> (minute == 7 ? 1000 : 300) * mebi), 1)
                         .orElseThrow()
                         .target())
                 .hasToString("1150Mi");
@@ -60,9 +62,13 @@ class RequestAdviceTest {
 
     @Test
     void dividesThePodMinimumAmongContainers() {
-        assertThat(RequestAdvice.cpu(used(10, unused -> 0), 1).orElseThrow().target())
+        assertThat(RequestAdvice.cpu(usageSamples(10, unused -> 0), 1)
+                        .orElseThrow()
+                        .target())
                 .hasToString("25m");
-        assertThat(RequestAdvice.memory(used(10, unused -> 0), 2).orElseThrow().target())
+        assertThat(RequestAdvice.memory(usageSamples(10, unused -> 0), 2)
+                        .orElseThrow()
+                        .target())
                 .hasToString("125Mi");
         assertThat(RequestAdvice.cpu(List.of(), 1)).isEmpty();
     }

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The controller that manages the HorizontalPodAutoscalers of a cluster. */
-public enum ControllerInCharge {
+public enum ActiveHpaController {
     OPERATOR("the Davit HPA operator"),
     CONTROL_PLANE("the HPA controller of Davit's control plane"),
     OTHER("the cluster's own HPA controller (kube-controller-manager)"),
@@ -18,7 +18,7 @@ public enum ControllerInCharge {
 
     private final String description;
 
-    ControllerInCharge(String description) {
+    ActiveHpaController(String description) {
         this.description = description;
     }
 
@@ -27,11 +27,11 @@ public enum ControllerInCharge {
     }
 
     /** Determines the controller from the operator's canary, if there is one, and from the API server's version. */
-    public static ControllerInCharge detect(ClusterClient api, Instant now) {
+    public static ActiveHpaController detect(ClusterClient api, Instant now) {
         Set<OwnershipCheck.Finding> findings;
         try {
             findings = api.list(HorizontalPodAutoscaler.class, null)
-                    .filter(Canary::is)
+                    .filter(Canary::isCanary)
                     .map(canary -> OwnershipCheck.finding(canary, now))
                     .collect(Collectors.toSet());
         } catch (KubernetesClientException e) {
@@ -40,10 +40,10 @@ public enum ControllerInCharge {
             }
             throw e;
         }
-        if (findings.equals(Set.of(OwnershipCheck.Finding.ALONE))) {
+        if (findings.equals(Set.of(OwnershipCheck.Finding.SOLE_CONTROLLER))) {
             return OPERATOR;
         }
-        if (findings.equals(Set.of(OwnershipCheck.Finding.EARLY))) {
+        if (findings.equals(Set.of(OwnershipCheck.Finding.UNDETERMINED))) {
             return DETECTING;
         }
         boolean isDavit =

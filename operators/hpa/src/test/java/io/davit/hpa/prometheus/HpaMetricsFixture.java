@@ -14,38 +14,38 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** An autoscaler of the pods {@code web-0} and {@code web-1}, of which the first one runs here. */
-final class Scaled {
+final class HpaMetricsFixture {
 
     private static final Metrics NONE = new Metrics() {
         @Override
-        public Map<String, Sample> resource(
+        public Map<String, Sample> resourceMetric(
                 String namespace, LabelSelector pods, String resource, @Nullable String container) {
             throw new IllegalStateException("the cluster was asked");
         }
 
         @Override
-        public Map<String, Sample> ofPods(String namespace, LabelSelector pods, MetricIdentifier metric) {
+        public Map<String, Sample> podsMetric(String namespace, LabelSelector pods, MetricIdentifier metric) {
             throw new IllegalStateException("the cluster was asked");
         }
 
         @Override
-        public Sample ofObject(String namespace, CrossVersionObjectReference object, MetricIdentifier metric) {
+        public Sample objectMetric(String namespace, CrossVersionObjectReference object, MetricIdentifier metric) {
             throw new IllegalStateException("the cluster was asked");
         }
 
         @Override
-        public List<Sample> external(String namespace, MetricIdentifier metric) {
+        public List<Sample> externalMetric(String namespace, MetricIdentifier metric) {
             throw new IllegalStateException("the cluster was asked");
         }
     };
 
-    private Scaled() {}
+    private HpaMetricsFixture() {}
 
-    static Metrics with(MetricsSource source, Map<String, String> annotations) {
-        return with(source, annotations, "containerd://1");
+    static Metrics metrics(MetricsSource source, Map<String, String> annotations) {
+        return metrics(source, annotations, "containerd://1");
     }
 
-    static Metrics with(MetricsSource source, Map<String, String> annotations, String containerId) {
+    static Metrics metrics(MetricsSource source, Map<String, String> annotations, String containerId) {
         return source.of(
                 new HorizontalPodAutoscalerBuilder()
                         .withNewMetadata()
