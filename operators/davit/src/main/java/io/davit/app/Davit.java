@@ -86,10 +86,10 @@ public final class Davit implements Runnable {
             HelpCommand.class);
 
     /** The commands that start a server immediately. */
-    private static final Set<String> SERVERS = Set.of("up", "kube-apiserver", "train");
+    private static final Set<String> SERVER_COMMANDS = Set.of("up", "kube-apiserver", "train");
 
     /** The commands that describe the other commands. */
-    private static final Set<String> DESCRIBING = Set.of("help", "completion");
+    private static final Set<String> HELP_COMMANDS = Set.of("help", "completion");
 
     private static final int MIN_THREADS = 4;
 
@@ -97,7 +97,7 @@ public final class Davit implements Runnable {
     private CommandSpec spec;
 
     public static void main(String... arguments) {
-        shareProcessors();
+        ensureMinCarrierThreads();
         try {
             DefaultTrustStore.extendFromEnvironment();
         } catch (IllegalArgumentException e) {
@@ -106,7 +106,7 @@ public final class Davit implements Runnable {
         }
         // Otherwise picocli searches all jars for Groovy.
         System.setProperty("picocli.disable.closures", "true");
-        if (arguments.length > 0 && SERVERS.contains(arguments[0])) {
+        if (arguments.length > 0 && SERVER_COMMANDS.contains(arguments[0])) {
             Preload.start();
         }
         IdleGc.start();
@@ -117,7 +117,7 @@ public final class Davit implements Runnable {
      * Adds carrier threads on machines with few processors, where one long computation in a virtual thread would
      * otherwise delay requests. With more carriers, the operating system time-slices between them.
      */
-    private static void shareProcessors() {
+    private static void ensureMinCarrierThreads() {
         String threads = "jdk.virtualThreadScheduler.parallelism";
         if (System.getProperty(threads) == null) {
             System.setProperty(
@@ -138,12 +138,12 @@ public final class Davit implements Runnable {
         CommandLine davit = new CommandLine(new Davit());
         List<Class<?>> matching = COMMANDS.stream()
                 .filter(each -> args.length > 0
-                        && !DESCRIBING.contains(args[0])
+                        && !HELP_COMMANDS.contains(args[0])
                         && each.getAnnotation(Command.class).name().equals(args[0]))
                 .toList();
         (matching.isEmpty() ? COMMANDS : matching).forEach(each -> davit.addSubcommand(new CommandLine(each)));
         return davit.setCaseInsensitiveEnumValuesAllowed(true)
-                .setParameterExceptionHandler((problem, arguments) -> usageError(problem))
+                .setParameterExceptionHandler((problem, arguments) -> handleUsageError(problem))
                 .setExecutionExceptionHandler((problem, command, parsed) -> handleFailure(problem, command));
     }
 
@@ -159,7 +159,7 @@ public final class Davit implements Runnable {
                                 .collect(Collectors.joining(", ")));
     }
 
-    private static int usageError(ParameterException problem) {
+    private static int handleUsageError(ParameterException problem) {
         String command = problem.getCommandLine().getCommandSpec().qualifiedName();
         PrintWriter err = problem.getCommandLine().getErr();
         err.println(command + ": " + oneLine(Suggestions.describe(problem)) + " (try " + command + " --help)");
@@ -170,7 +170,7 @@ public final class Davit implements Runnable {
     private static int handleFailure(Exception problem, CommandLine command) {
         PrintWriter err = command.getErr();
         err.println(command.getCommandSpec().qualifiedName() + ": " + oneLine(CommandException.describe(problem)));
-        if (Logging.verbose()) {
+        if (Logging.isVerbose()) {
             problem.printStackTrace(err);
         }
         err.flush();

@@ -70,7 +70,7 @@ final class Browser implements AutoCloseable {
                     + send("POST", sessions, capabilities()).path("sessionId").asString();
             resize(1360, 850, 1);
         } catch (RuntimeException e) {
-            end();
+            stopDriver();
             throw e;
         }
     }
@@ -178,7 +178,7 @@ final class Browser implements AutoCloseable {
     }
 
     /** Saves a picture in {@code target/screenshots}, and has axe check the page. */
-    void inspect(String name) {
+    void checkAccessibility(String name) {
         screenshot(name);
         if (!run("return 'axe' in window").asBoolean()) {
             run(axe());
@@ -222,11 +222,11 @@ final class Browser implements AutoCloseable {
         try {
             send("DELETE", session, "");
         } finally {
-            end();
+            stopDriver();
         }
     }
 
-    private void end() {
+    private void stopDriver() {
         driver.descendants().forEach(ProcessHandle::destroy);
         driver.destroy();
         http.close();

@@ -63,7 +63,7 @@ class ChartsTest {
 
     @BeforeAll
     static void start() {
-        host = RunningServer.of(new RunningServer.Plan(
+        host = RunningServer.of(new RunningServer.StartupConfig(
                 null,
                 true,
                 0,
@@ -73,7 +73,7 @@ class ChartsTest {
                         ControllerNames.available(), KubeletController.defaultNodes(2), ScaleDownTimes.DEFAULT),
                 null,
                 false,
-                ServerAddresses.THIS_MACHINE,
+                ServerAddresses.LOOPBACK,
                 DavitServerOptions::withServiceAccounts,
                 null));
         client = new KubernetesClientBuilder()
@@ -159,7 +159,7 @@ class ChartsTest {
     }
 
     @Test
-    void needNoSymbolicLinksAndCarryTheLicense() throws Exception {
+    void chartsHaveNoSymlinksAndIncludeTheLicense() throws Exception {
         try (Stream<Path> files = Files.walk(Path.of("../../charts"))) {
             assertThat(files).noneMatch(Files::isSymbolicLink);
         }
@@ -327,7 +327,7 @@ class ChartsTest {
                 .get("kubeconfig");
         try (RawApiClient reader = new RawApiClient(ClientConfig.read(
                 Files.write(temp.resolve("stored"), Base64.getDecoder().decode(stored))))) {
-            assertThat(reader.get("/api/v1/namespaces").ok()).isTrue();
+            assertThat(reader.get("/api/v1/namespaces").isOk()).isTrue();
         }
         assertThat(KubeconfigSecret.text(host.kubeconfig(), URI.create("https://blue.strict.svc:443")))
                 .contains("server: https://blue.strict.svc:443");

@@ -32,7 +32,7 @@ import tools.jackson.databind.node.ObjectNode;
 @Timeout(400)
 class ClusterTest {
 
-    private static final String MAPS = "/api/v1/namespaces/default/configmaps/";
+    private static final String CONFIG_MAPS_PATH = "/api/v1/namespaces/default/configmaps/";
 
     @TempDir
     Path scratch;
@@ -47,7 +47,7 @@ class ClusterTest {
     @Test
     void aRestartNeitherPrintsNorReplacesTheJoinCredential() throws Exception {
         up("a", "--cluster");
-        assertThat(server("a").invitation()).contains("--token");
+        assertThat(server("a").joinArguments()).contains("--token");
         ObjectNode before = joinSecret();
         server("a").stop();
 
@@ -61,13 +61,13 @@ class ClusterTest {
     @Test
     void growsRestartsAndReplacesALostMember() throws Exception {
         up("a", "--cluster");
-        List<String> invitation = server("a").invitation();
+        List<String> invitation = server("a").joinArguments();
         up("b", invitation.toArray(String[]::new));
         up("c", invitation.toArray(String[]::new));
         assertThat(members("a")).filteredOn(line -> line.contains("running")).hasSize(3);
 
         write("a", "first");
-        assertThat(has("c", "first")).isTrue();
+        assertThat(hasConfigMap("c", "first")).isTrue();
 
         // all are killed, and come back in another order
         List<ProcessHandle> left = new ArrayList<>();
@@ -82,7 +82,7 @@ class ClusterTest {
         initCluster("b");
         server("c").awaitReady();
         server("b").awaitReady();
-        assertThat(has("b", "first")).isTrue();
+        assertThat(hasConfigMap("b", "first")).isTrue();
 
         // a is lost with its data
         delete(scratch.resolve("a"));
@@ -91,14 +91,14 @@ class ClusterTest {
                 .map(line -> line.split(" ", 2)[0])
                 .findFirst()
                 .orElseThrow();
-        List<String> replacing = new ArrayList<>(UpProcess.invitation(run("member", "add", "--data", data("b"))));
+        List<String> replacing = new ArrayList<>(UpProcess.joinArguments(run("member", "add", "--data", data("b"))));
         replacing.addAll(List.of("--replace", lost));
         up("d", replacing.toArray(String[]::new));
         assertThat(members("d"))
                 .hasSize(4)
                 .filteredOn(line -> line.contains("running"))
                 .hasSize(3);
-        assertThat(has("d", "first")).isTrue();
+        assertThat(hasConfigMap("d", "first")).isTrue();
     }
 
     @Test
@@ -108,10 +108,10 @@ class ClusterTest {
         server("a").stop();
 
         up("a", "--cluster");
-        assertThat(has("a", "before")).isTrue();
+        assertThat(hasConfigMap("a", "before")).isTrue();
         server("a").stop();
         up("a");
-        assertThat(has("a", "before")).isTrue();
+        assertThat(hasConfigMap("a", "before")).isTrue();
         assertThat(members("a")).hasSize(2);
     }
 
@@ -119,7 +119,7 @@ class ClusterTest {
         try (RawApiClient api = api("a")) {
             RawApiClient.ApiResponse response =
                     api.get("/api/v1/namespaces/kube-system/secrets/bootstrap-token-davit0");
-            assertThat(response.ok()).isTrue();
+            assertThat(response.isOk()).isTrue();
             return response.body();
         }
     }
@@ -155,13 +155,13 @@ class ClusterTest {
         ObjectNode object = Json.object().put("apiVersion", "v1").put("kind", "ConfigMap");
         object.putObject("metadata").put("name", map);
         try (RawApiClient api = api(name)) {
-            assertThat(api.apply(MAPS + map, object).code()).isLessThan(300);
+            assertThat(api.apply(CONFIG_MAPS_PATH + map, object).code()).isLessThan(300);
         }
     }
 
-    private boolean has(String name, String map) {
+    private boolean hasConfigMap(String name, String map) {
         try (RawApiClient api = api(name)) {
-            return api.get(MAPS + map).ok();
+            return api.get(CONFIG_MAPS_PATH + map).isOk();
         }
     }
 

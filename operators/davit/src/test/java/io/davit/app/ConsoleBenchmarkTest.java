@@ -30,12 +30,12 @@ import tools.jackson.databind.node.ObjectNode;
 class ConsoleBenchmarkTest {
 
     private static final int OBJECTS = Integer.getInteger("davit.console.objects", 0);
-    private static final int CHANGES_A_SECOND = 500;
+    private static final int CHANGES_PER_SECOND = 500;
     private static final int SECONDS = 20;
     private static final int WRITERS = 16;
 
     /** Notes when a page has drawn its first row, and when it has all of them. */
-    private static final String STOPWATCH = """
+    private static final String TIMING_SCRIPT = """
             new MutationObserver(() => {
               if (document.querySelector('.table tbody a')) requestAnimationFrame(() => setTimeout(() => window.first ??= performance.now()));
               if (/^[\\d,]{3,}$/.test(document.querySelector('h1 + .note')?.textContent)) window.all ??= performance.now();
@@ -44,7 +44,7 @@ class ConsoleBenchmarkTest {
               `median ${Math.round(values[values.length >> 1])}, p99 ${Math.round(values[Math.floor(values.length * 0.99)])}, most ${Math.round(values.at(-1))} ms`;
             """;
 
-    private static final String SCROLL = """
+    private static final String SCROLL_SCRIPT = """
             const box = document.querySelector('.table');
             const frames = [];
             return new Promise(resolve => requestAnimationFrame(function frame(now, last) {
@@ -56,7 +56,7 @@ class ConsoleBenchmarkTest {
             """;
 
     /** The first row shows the time of its last write. */
-    private static final String FOLLOW = """
+    private static final String UPDATE_LATENCY_SCRIPT = """
             window.delays = [];
             let seen;
             new MutationObserver(() => {
@@ -79,9 +79,9 @@ class ConsoleBenchmarkTest {
         try (RawApiClient api = new RawApiClient(ClientConfig.read(data.resolve("kubeconfig")))) {
             create(api);
             try (Browser browser = new Browser()) {
-                load(browser, up.console(), api);
-                print("frames while scrolling: " + browser.run(SCROLL).asString());
-                follow(browser, api);
+                measureLoad(browser, up.console(), api);
+                print("frames while scrolling: " + browser.run(SCROLL_SCRIPT).asString());
+                measureUpdates(browser, api);
                 print("memory after all that: " + memory(browser));
                 browser.screenshot("many");
                 assertThat(browser.errors()).isEmpty();
@@ -101,8 +101,8 @@ class ConsoleBenchmarkTest {
         }
     }
 
-    private static void load(Browser browser, String console, RawApiClient api) throws IOException {
-        browser.devTools("Page.addScriptToEvaluateOnNewDocument", Map.of("source", STOPWATCH));
+    private static void measureLoad(Browser browser, String console, RawApiClient api) throws IOException {
+        browser.devTools("Page.addScriptToEvaluateOnNewDocument", Map.of("source", TIMING_SCRIPT));
         browser.open(console + "#/list/services");
         browser.click("[name=code]", "");
         browser.press(api.post(Console.CODE_PATH).body().path("code").asString() + Browser.ENTER);
@@ -121,8 +121,8 @@ class ConsoleBenchmarkTest {
         print("memory with all rows: " + memory(browser));
     }
 
-    private static void follow(Browser browser, RawApiClient api) throws InterruptedException {
-        browser.run(FOLLOW);
+    private static void measureUpdates(Browser browser, RawApiClient api) throws InterruptedException {
+        browser.run(UPDATE_LATENCY_SCRIPT);
         for (String round : List.of("while the server warms up", "warm")) {
             browser.run("window.delays = []");
             long startTime = System.nanoTime();
@@ -130,7 +130,7 @@ class ConsoleBenchmarkTest {
             print("%s, %.0f changes a second; from a write to the screen: %s"
                     .formatted(
                             round,
-                            CHANGES_A_SECOND * SECONDS / ((System.nanoTime() - startTime) / 1e9),
+                            CHANGES_PER_SECOND * SECONDS / ((System.nanoTime() - startTime) / 1e9),
                             browser.run("return spread(delays)").asString()));
         }
         api.apply(path(0) + "/status", pod(0, "\"status\": {\"reason\": \"Last\"}"));
@@ -139,7 +139,7 @@ class ConsoleBenchmarkTest {
 
     /** Every fiftieth change is of the first row, the others are spread over all. */
     private static void change(RawApiClient api) throws InterruptedException {
-        CountDownLatch left = new CountDownLatch(CHANGES_A_SECOND * SECONDS);
+        CountDownLatch left = new CountDownLatch(CHANGES_PER_SECOND * SECONDS);
         AtomicInteger count = new AtomicInteger();
         try (ExecutorService writers = Executors.newFixedThreadPool(WRITERS);
                 ScheduledExecutorService pace = Executors.newSingleThreadScheduledExecutor()) {
@@ -152,7 +152,7 @@ class ConsoleBenchmarkTest {
                 left.countDown();
             };
             var _ = pace.scheduleAtFixedRate(
-                    () -> writers.execute(write), 0, 1_000_000 / CHANGES_A_SECOND, TimeUnit.MICROSECONDS);
+                    () -> writers.execute(write), 0, 1_000_000 / CHANGES_PER_SECOND, TimeUnit.MICROSECONDS);
             assertThat(left.await(10L * SECONDS, TimeUnit.SECONDS)).isTrue();
             pace.shutdown();
         }

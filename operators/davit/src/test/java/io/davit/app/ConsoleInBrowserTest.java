@@ -92,7 +92,7 @@ class ConsoleInBrowserTest {
             browser.open(up.console());
             browser.awaitText("h1", "");
             if (browser.text("h1").startsWith("Sign in")) {
-                enter(code(kubeconfig));
+                enter(signInCode(kubeconfig));
             }
         }
         browser.press(ESCAPE);
@@ -105,33 +105,33 @@ class ConsoleInBrowserTest {
 
     @Test
     void findsAFailingPodAndItsReason() {
-        show("overview?ns=shop");
+        navigateTo("overview?ns=shop");
         browser.awaitText(".simple tr", "greedy");
         browser.awaitText(".chart", "Memory");
         browser.awaitText(".chart", "allocatable");
-        browser.inspect("overview");
+        browser.checkAccessibility("overview");
         browser.click(".simple a", "Pod greedy");
         browser.awaitText(".verdict", "needs more memory than its limit of 100Mi");
-        browser.inspect("failing-pod");
+        browser.checkAccessibility("failing-pod");
         browser.click(".tabs a", "Events");
         browser.awaitText(".simple tr", "Successfully assigned shop/greedy");
-        browser.inspect("events");
+        browser.checkAccessibility("events");
     }
 
     @Test
     void listsOnlyThePodsThatAWorkloadOwns() {
         apply(deployment("blog", 2, "blog:1"));
         apply(deployment("blog", 1, "blog:2").replace("name: blog", "name: blog-canary"));
-        show("object/deployments.apps/shop/blog-canary");
+        navigateTo("object/deployments.apps/shop/blog-canary");
         browser.awaitText("[aria-label=Pods] tr", "Running");
 
-        show("object/deployments.apps/shop/blog");
+        navigateTo("object/deployments.apps/shop/blog");
 
         browser.await("document.querySelectorAll('[aria-label=Pods] tbody tr').length === 2");
         assertThat(browser.text("main")).doesNotContain("canary");
-        show("object/deployments.apps/shop/web");
+        navigateTo("object/deployments.apps/shop/web");
         browser.awaitText(".chart", "request");
-        browser.inspect("workload");
+        browser.checkAccessibility("workload");
     }
 
     @Test
@@ -143,11 +143,11 @@ class ConsoleInBrowserTest {
                         rules: [{host: empty.example}, {host: shop.example, http: {paths: [
                           {path: /cart, pathType: Prefix, backend: {service: {name: web, port: {number: 80}}}}]}}]}}
                 """);
-        show("object/ingresses.networking.k8s.io/shop/front");
+        navigateTo("object/ingresses.networking.k8s.io/shop/front");
         browser.awaitText(".simple tr", "/cart");
         browser.awaitText(".simple tr", "Bucket pages");
         browser.awaitText(".facts a", "Secret front");
-        browser.inspect("ingress");
+        browser.checkAccessibility("ingress");
         browser.click(".simple a", "Service web");
         browser.awaitText("h1", "web");
     }
@@ -155,11 +155,11 @@ class ConsoleInBrowserTest {
     @Test
     void scalesADeploymentByKeyboard() {
         apply(deployment("cart", 1, "cart:1"));
-        show("overview");
+        navigateTo("overview");
         browser.press(":");
         browser.awaitText("dialog input", "");
         browser.press("deploy shop");
-        browser.inspect("palette");
+        browser.checkAccessibility("palette");
         browser.press(ENTER);
         browser.awaitText("h1", "Deployments");
         browser.awaitText(".table tr", "cart");
@@ -167,7 +167,7 @@ class ConsoleInBrowserTest {
         browser.await("document.querySelectorAll('.table tbody tr').length === 1");
         browser.press("s");
         browser.awaitText("dialog input", "");
-        browser.inspect("scale");
+        browser.checkAccessibility("scale");
         browser.press("3" + ENTER);
         browser.awaitText(".table tr", "3/3");
         assertThat(get("/apis/apps/v1/namespaces/shop/deployments/cart")
@@ -179,7 +179,7 @@ class ConsoleInBrowserTest {
     @Test
     void editsWithAConflict() {
         apply(configMap("theme", "{color: blue, size: small}"));
-        show("object/configmaps/shop/theme/yaml");
+        navigateTo("object/configmaps/shop/theme/yaml");
         browser.awaitText(".margin", "setup");
         replaceInEditor("blue", "green");
         cluster.configMaps()
@@ -189,7 +189,7 @@ class ConsoleInBrowserTest {
         browser.press(CONTROL + "s");
         browser.awaitText("dialog", "The object has changed in the meantime");
         browser.awaitText("dialog ins", "large");
-        browser.inspect("conflict");
+        browser.checkAccessibility("conflict");
         browser.click("dialog button", "Apply mine on top");
         browser.awaitText("dialog", "accepted this in a dry run");
         assertThat(data("theme")).containsEntry("color", "blue");
@@ -201,11 +201,11 @@ class ConsoleInBrowserTest {
     @Test
     void completesFieldsAndShowsWhatTheDryRunRejects() {
         apply(deployment("search", 1, "search:1"));
-        show("object/deployments.apps/shop/search/yaml");
+        navigateTo("object/deployments.apps/shop/search/yaml");
         browser.awaitText("#field-help", "APIVersion defines");
         replaceInEditor("spec:", "spec:" + ENTER + "minR");
         browser.awaitText("[role=option]", "minReadySeconds");
-        browser.inspect("completion");
+        browser.checkAccessibility("completion");
         browser.press(ENTER + "-1" + CONTROL + "s");
         browser.awaitText("dialog .problem", "spec.minReadySeconds: Invalid value: -1");
         browser.click("dialog button", "Cancel");
@@ -247,7 +247,7 @@ class ConsoleInBrowserTest {
     void revertsToAnEarlierRevision() {
         long before = apply(configMap("prices", "{tea: cheap}"));
         apply(configMap("prices", "{tea: dear, cake: free}"));
-        show("object/configmaps/shop/prices");
+        navigateTo("object/configmaps/shop/prices");
         browser.awaitText(".facts", "dear");
         browser.await("document.querySelector('.timebar input')?.max > this[0]", before);
         browser.run("""
@@ -256,7 +256,7 @@ class ConsoleInBrowserTest {
                 slider.dispatchEvent(new Event('input'));
                 """, before);
         browser.awaitText(".facts", "cheap");
-        browser.inspect("past");
+        browser.checkAccessibility("past");
         browser.click(".heading button", "Restore this state");
         browser.awaitText("dialog del", "dear");
         browser.click("dialog button", "Save");
@@ -285,38 +285,38 @@ class ConsoleInBrowserTest {
         long seconds = (then - Instant.parse(job.getStatus().getStartTime()).toEpochMilli()) / 1000;
         browser.await("Date.now() > this[0] + 1000", then);
 
-        show("list/jobs.batch?ns=shop&q=endless&at=" + revision);
+        navigateTo("list/jobs.batch?ns=shop&q=endless&at=" + revision);
         browser.awaitText(".table tr", "endlessRunning0/1" + seconds + "s");
-        browser.inspect("past-jobs");
+        browser.checkAccessibility("past-jobs");
     }
 
     @Test
     void followsARollout() {
         apply(deployment("api", 2, "api:1"));
-        show("object/deployments.apps/shop/api");
+        navigateTo("object/deployments.apps/shop/api");
         browser.awaitText(".verdict", "The rollout is complete");
         apply(deployment("api", 2, "api:2")
                 .replace("labels:", "annotations: {simulated.davit.io/start-after: 1h}, labels:"));
         browser.awaitText(".verdict", "Rolling out: 1 of 2 replicas are up to date");
         browser.awaitText(".simple tr", "ContainerCreating");
-        browser.inspect("rollout");
+        browser.checkAccessibility("rollout");
         apply(deployment("api", 2, "api:3"));
         browser.awaitText("code", "api:3");
         browser.awaitText(".verdict", "The rollout is complete");
         browser.press("o");
         browser.awaitText(".graph ul ul .node", "Running");
-        browser.inspect("owners");
+        browser.checkAccessibility("owners");
     }
 
     @Test
     void showsWhoDeletedAnObjectAndRestoresIt(@TempDir Path directory) {
         apply(configMap("coupons", "{summer: ten}"));
-        try (OperatorClient jane = new OperatorClient(ClientConfig.read(user(directory, "jane", "edit")))) {
+        try (OperatorClient jane = new OperatorClient(ClientConfig.read(createUser(directory, "jane", "edit")))) {
             jane.client().configMaps().inNamespace("shop").withName("coupons").delete();
         }
-        show("timeline?ns=shop&people=true");
+        navigateTo("timeline?ns=shop&people=true");
         browser.awaitText(".timeline li", "Deleted ConfigMap shop/coupons by jane");
-        browser.inspect("timeline");
+        browser.checkAccessibility("timeline");
         browser.click(".timeline li:has(.badge.bad) a", "coupons");
         browser.awaitText(".facts", "summer");
         browser.click(".heading button", "Restore this state");
@@ -333,26 +333,26 @@ class ConsoleInBrowserTest {
         apply(configMap("hours", "{open: ten}"));
         long to = apply(secret.formatted("bmV3"));
         apply(configMap("hours", "{open: eleven}"));
-        show("compare?ns=shop&people=true&from=" + from + "&at=" + to);
+        navigateTo("compare?ns=shop&people=true&from=" + from + "&at=" + to);
         browser.awaitText(".stack li", "ConfigMap shop/hours by kubernetes-admin");
         browser.awaitText("del", "nine");
         browser.awaitText("ins", "ten");
         browser.awaitText("ins", "(secret)");
         assertThat(browser.text("main")).doesNotContain("eleven", "b2xk", "bmV3");
-        browser.inspect("compare");
+        browser.checkAccessibility("compare");
     }
 
     @Test
     void readsLogsAndUsesAShell() {
-        show("object/pods/shop/talker");
+        navigateTo("object/pods/shop/talker");
         browser.awaitText(".badge", "Running");
         browser.press("l");
         browser.awaitText(".output", "<b>ready</b> <script>");
-        browser.inspect("logs");
+        browser.checkAccessibility("logs");
         openShell();
         browser.press("stty size" + ENTER);
         awaitTerminalSize();
-        browser.inspect("shell");
+        browser.checkAccessibility("shell");
         int rows = browser.run("return " + TERMINAL_ROWS).asInt();
         browser.resize(1000, 600, 1);
         browser.await(TERMINAL_ROWS + " < this[0]", rows);
@@ -374,16 +374,16 @@ class ConsoleInBrowserTest {
                 {apiVersion: batch/v1, kind: Job, metadata: {name: unrelated, namespace: shop},
                  spec: {suspend: true, template: {spec: {restartPolicy: Never, containers: [{name: app, image: app}]}}}}
                 """);
-        show("object/cronjobs.batch/shop/report");
+        navigateTo("object/cronjobs.batch/shop/report");
         browser.awaitText(".facts", "0 3 29 2 *");
         browser.awaitText(".quiet", "There are no Jobs");
-        act("Trigger");
+        clickAction("Trigger");
         browser.awaitText(".simple a", "report-manual-");
-        act("Suspend");
+        clickAction("Suspend");
         browser.awaitText(".facts .badge", "Suspended");
         browser.awaitText(".heading button", "Resume");
-        browser.inspect("cronjob");
-        act("Resume");
+        browser.checkAccessibility("cronjob");
+        clickAction("Resume");
         browser.awaitAbsent(".facts .badge");
         browser.click(".simple a", "report-manual-");
         browser.awaitText(".chips", "team=sales");
@@ -394,14 +394,14 @@ class ConsoleInBrowserTest {
     void revealsTheValueOfASecretOnRequest() {
         apply("{apiVersion: v1, kind: Secret, metadata: {name: keys, namespace: shop},"
                 + " stringData: {password: sésame, user: alibaba}, data: {seed: /w==}}");
-        show("object/secrets/shop/keys");
+        navigateTo("object/secrets/shop/keys");
         browser.awaitText(".simple tr", "password7 bytes");
         assertThat(browser.text("main")).doesNotContain("sésame");
         browser.click("[aria-label='Reveal password']", "");
         browser.awaitText(".simple code", "sésame");
         browser.click("[aria-label='Reveal seed']", "");
         browser.awaitText(".simple code", "Binary data, in base64: /w==");
-        browser.inspect("secret");
+        browser.checkAccessibility("secret");
         browser.click("[aria-label='Hide password']", "");
         browser.awaitText("[aria-label='Reveal password']", "");
         assertThat(browser.text("main")).doesNotContain("sésame", "alibaba");
@@ -417,7 +417,7 @@ class ConsoleInBrowserTest {
                    env: [{name: MODE, value: fast}, {name: PIN, valueFrom: {secretKeyRef: {name: till, key: pin}}},
                          {name: NODE, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}]}]}}
                 """);
-        show("object/pods/shop/till");
+        navigateTo("object/pods/shop/till");
         browser.awaitText(".badge", "Running");
         browser.awaitText(
                 ".facts",
@@ -431,7 +431,7 @@ class ConsoleInBrowserTest {
         browser.awaitText(".environment tr", "NODEfield spec.nodeName");
         browser.awaitText(".environment tr", "PINkey pin of Secret till");
         assertThat(browser.text("main")).doesNotContain("unseen");
-        browser.inspect("pod");
+        browser.checkAccessibility("pod");
     }
 
     /** The node has no kubelet, so its pods have no grace period. */
@@ -452,10 +452,10 @@ class ConsoleInBrowserTest {
                 .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"status\": {\"phase\": \"Running\"}}");
         apply("{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: guarded, namespace: shop},"
                 + " spec: {minAvailable: 1, selector: {matchLabels: {app: guarded}}}}");
-        show("object/nodes/-/spare");
-        act("Cordon");
+        navigateTo("object/nodes/-/spare");
+        clickAction("Cordon");
         browser.awaitText(".badge", "Cordoned");
-        act("Uncordon");
+        clickAction("Uncordon");
         browser.awaitText(".badge", "Schedulable");
         browser.click(".heading button", "Drain");
         browser.awaitText("dialog tr", "shop/loosehas no controller");
@@ -464,7 +464,7 @@ class ConsoleInBrowserTest {
         browser.click("dialog button", "Drain");
         browser.awaitText("dialog tr", "shop/guardedCannot evict pod as it would violate the pod's disruption budget");
         browser.awaitText("dialog", "Waiting for 1 pod.");
-        browser.inspect("drain");
+        browser.checkAccessibility("drain");
         cluster.policy()
                 .v1()
                 .podDisruptionBudget()
@@ -476,7 +476,7 @@ class ConsoleInBrowserTest {
         assertThat(pods.withField("spec.nodeName", "spare").list().getItems())
                 .extracting(each -> each.getMetadata().getName())
                 .containsExactly("static");
-        browser.inspect("node");
+        browser.checkAccessibility("node");
         pods.withName("static").delete();
         cluster.nodes().withName("spare").delete();
     }
@@ -485,12 +485,12 @@ class ConsoleInBrowserTest {
     void searchesEverythingAndDeletesWhatItFinds() {
         apply(
                 "{apiVersion: v1, kind: ServiceAccount, metadata: {name: old, namespace: shop, labels: {team: retired}}}");
-        show("overview");
+        navigateTo("overview");
         browser.click(".goto", "");
         browser.awaitText("dialog input", "");
         browser.press("retired" + ENTER);
         browser.awaitText("[role=status]", "1 match");
-        browser.inspect("search");
+        browser.checkAccessibility("search");
         browser.click(".simple a", "old");
         browser.awaitText(".facts", "team=retired");
         browser.press(CONTROL + "d");
@@ -501,20 +501,20 @@ class ConsoleInBrowserTest {
 
     @Test
     void explainsSchedulingConnectionsAutoscalersAndPolicies() {
-        show("object/pods/shop/huge");
+        navigateTo("object/pods/shop/huge");
         browser.awaitText("pre", "NodeResourcesFit Insufficient cpu (requested 900, free ");
-        browser.inspect("unschedulable");
-        show("connection?ns=shop&from=talker&to=web:80");
+        browser.checkAccessibility("unschedulable");
+        navigateTo("connection?ns=shop&from=talker&to=web:80");
         browser.awaitText(".verdict", "NetworkPolicy shop/closed isolates the pod");
-        browser.inspect("connection");
-        show("object/horizontalpodautoscalers.autoscaling/shop/web");
+        browser.checkAccessibility("connection");
+        navigateTo("object/horizontalpodautoscalers.autoscaling/shop/web");
         browser.awaitText(".verdict", "shop/web scales Deployment web");
         browser.awaitText(".chart", "Desired replicas");
-        browser.inspect("autoscaler");
-        show("policies?ns=shop");
+        browser.checkAccessibility("autoscaler");
+        navigateTo("policies?ns=shop");
         browser.awaitText(".simple tr", "Service webshopteamsa Service needs the label team");
         browser.awaitText(".simple tr", "image-tags");
-        browser.inspect("policies");
+        browser.checkAccessibility("policies");
     }
 
     @Test
@@ -528,13 +528,13 @@ class ConsoleInBrowserTest {
                 + " spec: {schedule: '0 3 1 1 *', source: shop}}");
         apply("{apiVersion: davit.io/v1, kind: BackupRun, metadata: {name: first, namespace: shop},"
                 + " spec: {backupRef: {name: nightly}}}");
-        show("list/backups.davit.io?ns=shop");
+        navigateTo("list/backups.davit.io?ns=shop");
         browser.awaitText(".table th", "Last Verified");
         browser.click(".table a", "nightly");
         browser.click("button", "Record reconciles");
         browser.awaitText(".timeline li", "Decision");
         browser.awaitText(".simple tr", "Verified");
-        browser.inspect("backup");
+        browser.checkAccessibility("backup");
         browser.click(".sidebar a", "Backups");
         browser.click(".simple a", "first");
         browser.awaitText(".verdict", "Verified");
@@ -561,24 +561,24 @@ class ConsoleInBrowserTest {
                         .build())
                 .create();
         for (String tab : List.of("summary", "tree", "yaml", "history")) {
-            show("object/configmaps/shop/markup/" + tab);
+            navigateTo("object/configmaps/shop/markup/" + tab);
             browser.awaitText(".tabs [aria-current]", "");
             browser.awaitText("main", MARKUP);
             browser.awaitAbsent("main img");
         }
-        show("list/roles.rbac.authorization.k8s.io?ns=shop");
+        navigateTo("list/roles.rbac.authorization.k8s.io?ns=shop");
         browser.click(".table a", role);
         browser.awaitText("h1", role);
         browser.click(".tabs a", "Tree");
         browser.awaitText(".tree", role);
         browser.awaitAbsent("main img");
-        browser.inspect("tree");
+        browser.checkAccessibility("tree");
     }
 
     @Test
     void aUrlWithoutANameTriggersNoAction() {
         for (String name : List.of("", "..")) {
-            show("object/configmaps/shop/" + name);
+            navigateTo("object/configmaps/shop/" + name);
             browser.awaitText(".problem", "“" + name + "” is not a name");
             browser.press(CONTROL + "d");
             browser.awaitAbsent("dialog");
@@ -587,25 +587,25 @@ class ConsoleInBrowserTest {
 
     @Test
     void isReadableInDarkModeOnAPhoneAndZoomed() {
-        show("list/pods?ns=shop");
+        navigateTo("list/pods?ns=shop");
         browser.awaitText(".table tr", "talker");
         browser.awaitText(".heading a", "Create");
-        browser.inspect("pods");
+        browser.checkAccessibility("pods");
         browser.click("[aria-label='Switch between light and dark']", "");
-        browser.inspect("pods-dark");
+        browser.checkAccessibility("pods-dark");
         browser.resize(680, 425, 2);
-        browser.inspect("zoomed");
+        browser.checkAccessibility("zoomed");
         browser.resize(360, 740, 2);
-        show("object/deployments.apps/shop/web");
+        navigateTo("object/deployments.apps/shop/web");
         browser.awaitText(".simple tr", "Running");
-        browser.inspect("phone");
+        browser.checkAccessibility("phone");
         browser.click("[aria-label='Switch between light and dark']", "");
         browser.click("[aria-label=Menu]", "");
         browser.click(".sidebar a", "Timeline");
         browser.awaitText(".timeline li", "");
         browser.click("[aria-label='One revision back']", "");
         browser.awaitText(".moment", "revision");
-        browser.inspect("phone-past");
+        browser.checkAccessibility("phone-past");
     }
 
     @Test
@@ -618,20 +618,20 @@ class ConsoleInBrowserTest {
                 {apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: scaler, namespace: shop},
                  roleRef: {kind: Role, name: scaler}, subjects: [{kind: User, name: vera}]}
                 """);
-        show("overview");
+        navigateTo("overview");
         signOut();
-        browser.inspect("sign-in");
-        enter(code(user(directory, "vera", "view")));
+        browser.checkAccessibility("sign-in");
+        enter(signInCode(createUser(directory, "vera", "view")));
         try {
             browser.awaitText(".topbar", "vera");
             browser.awaitText(".heading .note", "shop");
             browser.awaitText(".simple tr", "greedy");
             browser.awaitText(".chart", "Memory");
             assertThat(browser.text("main")).doesNotContain("cannot", "forbidden");
-            browser.inspect("overview-of-one-namespace");
-            show("list/secrets?ns=shop");
+            browser.checkAccessibility("overview-of-one-namespace");
+            navigateTo("list/secrets?ns=shop");
             browser.awaitText(".problem", "User \"vera\" cannot list resource \"secrets\"");
-            show("object/pods/shop/greedy");
+            navigateTo("object/pods/shop/greedy");
             browser.awaitText(".verdict", "shop/greedy");
             browser.awaitText(".tabs a", "Logs");
             assertThat(browser.text(".tabs")).doesNotContain("Shell");
@@ -642,23 +642,23 @@ class ConsoleInBrowserTest {
             assertThat(browser.text(".heading .tools")).isEmpty();
             browser.press("s");
             browser.awaitText("main", "You do not have permission to open a shell");
-            show("list/deployments.apps?ns=shop");
+            navigateTo("list/deployments.apps?ns=shop");
             browser.awaitText(".table a", "web");
             assertThat(browser.text(".heading .tools")).doesNotContain("Create");
-            show("object/deployments.apps/shop/web/yaml");
+            navigateTo("object/deployments.apps/shop/web/yaml");
             browser.awaitText(".heading button", "Scale");
             assertThat(browser.text(".heading .tools")).isEqualTo("Scale");
             browser.awaitText(".bar", "You do not have permission to edit");
             browser.awaitText("textarea[readonly]", "");
-            browser.inspect("viewer");
+            browser.checkAccessibility("viewer");
         } finally {
             signOut();
         }
     }
 
     @Test
-    void keepsCredentialsFromScriptsAndOtherSites() throws IOException {
-        show("overview");
+    void hidesCredentialsFromScriptsAndOtherSites() throws IOException {
+        navigateTo("overview");
         assertThat(browser.run("return document.cookie").asString()).isEmpty();
         assertThat(browser.run("return Object.keys(localStorage).filter(key => key !== 'theme')"))
                 .isEmpty();
@@ -695,13 +695,13 @@ class ConsoleInBrowserTest {
         ClientConfig clientConfig = ClientConfig.read(kubeconfig);
         ConsoleExplanations explanations = new ConsoleExplanations(clientConfig, null);
         try (LocalConsole local = new LocalConsole(
-                new LocalConsole.Cluster(clientConfig.server(), clientConfig.tls(), clientConfig::token),
+                new LocalConsole.Cluster(clientConfig.server(), clientConfig.sslContext(), clientConfig::token),
                 0,
                 (topic, query, _) -> explanations.handle(topic, query),
                 _ -> {})) {
             browser.open(local.url().toString());
             enter(local.newCode());
-            show("list/configmaps?ns=shop");
+            navigateTo("list/configmaps?ns=shop");
             browser.awaitText(".table tr", "kube-root-ca.crt");
             apply(configMap("late", "{a: b}"));
             browser.click(".table a", "late");
@@ -711,7 +711,7 @@ class ConsoleInBrowserTest {
             browser.click("dialog button", "Save");
             browser.awaitAbsent("dialog");
             assertThat(data("late")).isEqualTo(Map.of("a", "c"));
-            show("object/pods/shop/talker");
+            navigateTo("object/pods/shop/talker");
             browser.awaitText(".verdict", "shop/talker");
             browser.awaitText(".badge", "Running");
             openShell();
@@ -720,7 +720,7 @@ class ConsoleInBrowserTest {
         }
     }
 
-    private static void show(String address) {
+    private static void navigateTo(String address) {
         browser.run("""
                 const target = '#/' + arguments[0];
                 if (location.hash === target) return;
@@ -745,7 +745,7 @@ class ConsoleInBrowserTest {
                 + ".some(row => row.textContent.startsWith(" + TERMINAL_ROWS + " + ' '))");
     }
 
-    private static void act(String action) {
+    private static void clickAction(String action) {
         browser.click(".heading button", action);
         browser.click("dialog button", action);
         browser.awaitAbsent("dialog");
@@ -775,11 +775,11 @@ class ConsoleInBrowserTest {
         browser.press(typed);
     }
 
-    private static String code(Path as) {
+    private static String signInCode(Path as) {
         return davit("console", "code", "--kubeconfig=" + as).strip();
     }
 
-    private static Path user(Path directory, String name, String role) {
+    private static Path createUser(Path directory, String name, String role) {
         Path file = directory.resolve(name);
         davit(
                 "kubeconfig",

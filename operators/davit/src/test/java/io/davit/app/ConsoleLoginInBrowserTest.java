@@ -92,7 +92,7 @@ class ConsoleLoginInBrowserTest {
         String view = up.console() + "#/list/configmaps?ns=default";
         browser.open(view);
         browser.awaitText("button", BUTTON);
-        browser.inspect("sign-in-oidc");
+        browser.checkAccessibility("sign-in-oidc");
 
         signIn();
 
@@ -109,7 +109,7 @@ class ConsoleLoginInBrowserTest {
     }
 
     @Test
-    void reachesKubernetesAsTheSignedInUserAndNotAsTheKubeconfigs(@TempDir Path home) throws Exception {
+    void callsKubernetesAsTheSignedInUserNotTheKubeconfigUser(@TempDir Path home) throws Exception {
         Path kubeconfig = home.resolve("kubeconfig");
         try (AutoCloseable _ = () -> controlPlane("down", home.toString())) {
             controlPlane(
@@ -132,7 +132,7 @@ class ConsoleLoginInBrowserTest {
                 issuer.register("kubernetes", "another-secret", console.url());
                 browser.open(console.url() + "#/list/configmaps?ns=default");
                 browser.awaitText("button", BUTTON);
-                browser.inspect("sign-in-oidc-kubernetes");
+                browser.checkAccessibility("sign-in-oidc-kubernetes");
 
                 signIn();
 
@@ -189,7 +189,7 @@ class ConsoleLoginInBrowserTest {
         assertThat(browser.run("return location.href").asString()).isEqualTo(up.console());
         browser.click("summary", "Use a one-time code");
         browser.awaitText("input[name=code]", "");
-        browser.inspect("sign-in-oidc-failed");
+        browser.checkAccessibility("sign-in-oidc-failed");
     }
 
     @Test

@@ -62,15 +62,15 @@ class ConsoleLoginTest {
     private static final Pattern CSRF_TOKEN = Pattern.compile("name=\"_csrf\"[^>]* value=\"([^\"]+)\"");
     private static final Keyring KEYRING = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
 
-    private static volatile Duration ahead = Duration.ZERO;
-    private static final Clock CLOCK = ((InstantSource) () -> Instant.now().plus(ahead)).withZone(ZoneOffset.UTC);
+    private static volatile Duration clockOffset = Duration.ZERO;
+    private static final Clock CLOCK = ((InstantSource) () -> Instant.now().plus(clockOffset)).withZone(ZoneOffset.UTC);
 
     private static AuthorizationServer issuer;
-    private static ReloadingJwtAuthenticator users;
+    private static ReloadingJwtAuthenticator authenticator;
     private static Store store;
     private static DavitServer server;
-    private static HttpClient atIssuer;
-    private static HttpClient atConsole;
+    private static HttpClient issuerClient;
+    private static HttpClient consoleClient;
 
     /** Lets the tests use several client registrations with one server. */
     private static volatile OidcProvider provider;
@@ -86,15 +86,15 @@ class ConsoleLoginTest {
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
         issuer = new AuthorizationServer(directory);
-        users = ReloadingJwtAuthenticator.watch(ConsoleLoginTest::configuration, CLOCK);
+        authenticator = ReloadingJwtAuthenticator.watch(ConsoleLoginTest::configuration, CLOCK);
         store = MemoryStore.create();
         server = startServer();
         issuer.register("console", AuthorizationServer.SECRET, server.url() + Console.PATH);
         issuer.register("public", "", server.url() + Console.PATH);
-        atConsole = HttpClient.newBuilder()
+        consoleClient = HttpClient.newBuilder()
                 .sslContext(ClientTls.trusting(List.of(KEYRING.authority()), null))
                 .build();
-        atIssuer = HttpClient.newBuilder()
+        issuerClient = HttpClient.newBuilder()
                 .sslContext(ClientTls.trusting(List.of(issuer.ca()), null))
                 .cookieHandler(new CookieManager())
                 .build();
@@ -106,7 +106,7 @@ class ConsoleLoginTest {
 
     private static DavitServer startServer() {
         return DavitServer.start(Console.addTo(
-                DavitServerOptions.of(store, KEYRING).withClock(CLOCK).withAuthenticators(List.of(users)),
+                DavitServerOptions.of(store, KEYRING).withClock(CLOCK).withAuthenticators(List.of(authenticator)),
                 (_, _, visitor) -> Json.object().put("user", visitor.caller().name()),
                 new CurrentProvider()));
     }
@@ -116,19 +116,19 @@ class ConsoleLoginTest {
         try (AuthorizationServer _ = issuer;
                 Store _ = store;
                 DavitServer _ = server;
-                HttpClient _ = atIssuer) {
-            atConsole.close();
+                HttpClient _ = issuerClient) {
+            consoleClient.close();
         }
     }
 
     @BeforeEach
     void reset() {
-        ahead = Duration.ZERO;
+        clockOffset = Duration.ZERO;
         isIssuerConfigured = true;
         issuer.failAt("");
         console = server.url();
         useClient("console", AuthorizationServer.SECRET);
-        idTokens(_ -> {});
+        customizeIdTokens(_ -> {});
         issuer.idTokenGrants().clear();
     }
 
@@ -151,12 +151,12 @@ class ConsoleLoginTest {
     @Test
     void refreshesOnceForConcurrentRequestsAndAppliesNewGroups() {
         String[] session = signIn();
-        idTokens(claims -> claims.claim("groups", List.of("ops")));
+        customizeIdTokens(claims -> claims.claim("groups", List.of("ops")));
 
         for (int round = 0; round < 2; round++) {
-            ahead = ahead.plus(TOKEN_LIFETIME);
+            clockOffset = clockOffset.plus(TOKEN_LIFETIME);
             List<CompletableFuture<HttpResponse<String>>> requests = Stream.generate(
-                            () -> atConsole.sendAsync(request("POST", WHO_AM_I, session), BodyHandlers.ofString()))
+                            () -> consoleClient.sendAsync(request("POST", WHO_AM_I, session), BodyHandlers.ofString()))
                     .limit(5)
                     .toList();
             assertThat(requests)
@@ -172,12 +172,12 @@ class ConsoleLoginTest {
             Attempt attempt = attempt();
             console = other.url();
             String[] session = session(complete(attempt.pending, attempt.response));
-            ahead = TOKEN_LIFETIME;
+            clockOffset = TOKEN_LIFETIME;
 
             List<CompletableFuture<HttpResponse<String>>> requests = new ArrayList<>();
             for (DavitServer each : List.of(server, other, server, other)) {
                 console = each.url();
-                requests.add(atConsole.sendAsync(request("POST", WHO_AM_I, session), BodyHandlers.ofString()));
+                requests.add(consoleClient.sendAsync(request("POST", WHO_AM_I, session), BodyHandlers.ofString()));
             }
 
             assertThat(requests)
@@ -194,21 +194,21 @@ class ConsoleLoginTest {
     void aSessionOutlastsAnOutageOfTheIssuer(String path) {
         String[] session = signIn();
         issuer.failAt(path);
-        ahead = TOKEN_LIFETIME;
+        clockOffset = TOKEN_LIFETIME;
 
         assertThat(message(send("POST", WHO_AM_I, session), 503)).contains("503");
         assertThat(send("GET", "/console/session", session).body()).contains("\"signedIn\":true");
 
         issuer.failAt("");
-        ahead = ahead.plusSeconds(3);
+        clockOffset = clockOffset.plusSeconds(3);
         assertThat(send("POST", WHO_AM_I, session).body()).contains("acme:jane");
     }
 
     @Test
-    void requestsOfflineAccessWithConsentAndDoesWithoutIfItIsDenied() {
+    void requestsOfflineAccessWithConsentAndContinuesIfDenied() {
         provider = new OidcProvider(
                 new OidcSettings(issuer.url(), "console", AuthorizationServer.SECRET, List.of("offline_access"), false),
-                users::issuers,
+                authenticator::issuers,
                 CLOCK);
 
         Attempt denied = attempt();
@@ -238,7 +238,7 @@ class ConsoleLoginTest {
         String[] session = signIn();
         issuer.removeLastAuthorization();
 
-        ahead = TOKEN_LIFETIME;
+        clockOffset = TOKEN_LIFETIME;
 
         assertInvalidated(session);
     }
@@ -246,9 +246,9 @@ class ConsoleLoginTest {
     @Test
     void endsTheSessionIfTheRefreshedTokenHasAnotherSubject() {
         String[] session = signIn();
-        idTokens(claims -> claims.subject("joe"));
+        customizeIdTokens(claims -> claims.subject("joe"));
 
-        ahead = TOKEN_LIFETIME;
+        clockOffset = TOKEN_LIFETIME;
 
         assertInvalidated(session);
     }
@@ -270,7 +270,7 @@ class ConsoleLoginTest {
         String[] session = signIn();
         assertThat(send("POST", WHO_AM_I, session).body()).contains("acme:jane");
 
-        ahead = TOKEN_LIFETIME;
+        clockOffset = TOKEN_LIFETIME;
 
         assertInvalidated(session);
     }
@@ -300,10 +300,10 @@ class ConsoleLoginTest {
 
     @Test
     void rejectsAnIdTokenWithAnotherNonceOrForAnotherClient() {
-        idTokens(claims -> claims.claim("nonce", "of-another-login"));
+        customizeIdTokens(claims -> claims.claim("nonce", "of-another-login"));
         assertThat(failure()).contains("invalid_nonce");
 
-        idTokens(claims -> claims.audience(List.of("public")));
+        customizeIdTokens(claims -> claims.audience(List.of("public")));
         assertThat(failure()).contains("the ID token was rejected", "aud");
     }
 
@@ -318,7 +318,7 @@ class ConsoleLoginTest {
             assertThat(message(complete(unknown, attempt.response), 401)).contains("did not start the login");
         }
 
-        ahead = Duration.ofMinutes(16);
+        clockOffset = Duration.ofMinutes(16);
         assertThat(message(complete(attempt.pending, attempt.response), 401)).contains("more than 15 minutes");
     }
 
@@ -341,7 +341,7 @@ class ConsoleLoginTest {
 
     @Test
     void reportsTheRuleThatRejectsTheUser() {
-        idTokens(claims -> claims.claim("groups", List.of("guests")));
+        customizeIdTokens(claims -> claims.claim("groups", List.of("guests")));
 
         assertThat(failure()).isEqualTo("the ID token was rejected: a validation rule failed: no guests");
     }
@@ -420,13 +420,13 @@ class ConsoleLoginTest {
             console = local.url();
             issuer.register("local", "another-secret", console.toString());
             // The console uses the system clock, for which the first token has expired.
-            ahead = TOKEN_LIFETIME.negated();
-            idTokens(claims -> claims.issuedAt(CLOCK.instant()));
+            clockOffset = TOKEN_LIFETIME.negated();
+            customizeIdTokens(claims -> claims.issuedAt(CLOCK.instant()));
             String[] session = signIn();
             String[] revoked = signIn();
             issuer.removeLastAuthorization();
 
-            ahead = Duration.ZERO;
+            clockOffset = Duration.ZERO;
 
             assertThat(send("POST", WHO_AM_I, session).body()).contains("acme:jane");
             assertInvalidated(revoked);
@@ -528,11 +528,11 @@ class ConsoleLoginTest {
     private static void useClient(String id, String secret) {
         provider = new OidcProvider(
                 new OidcSettings(issuer.url(), id, secret, List.of(), false),
-                () -> isIssuerConfigured ? users.issuers() : List.of(),
+                () -> isIssuerConfigured ? authenticator.issuers() : List.of(),
                 CLOCK);
     }
 
-    private static void idTokens(Consumer<JwtClaimsSet.Builder> customizer) {
+    private static void customizeIdTokens(Consumer<JwtClaimsSet.Builder> customizer) {
         issuer.customize(
                 claims -> customizer.accept(claims.expiresAt(CLOCK.instant().plus(TOKEN_LIFETIME))));
     }
@@ -540,7 +540,8 @@ class ConsoleLoginTest {
     private static void signInAtTheIssuer() {
         URI page = URI.create(issuer.url() + "/login");
         String token = CSRF_TOKEN
-                .matcher(send(atIssuer, HttpRequest.newBuilder(page).build()).body())
+                .matcher(
+                        send(issuerClient, HttpRequest.newBuilder(page).build()).body())
                 .results()
                 .findFirst()
                 .orElseThrow()
@@ -548,7 +549,7 @@ class ConsoleLoginTest {
         String form =
                 "username=jane&password=" + AuthorizationServer.PASSWORD + "&_csrf=" + URLEncoder.encode(token, UTF_8);
         send(
-                atIssuer,
+                issuerClient,
                 HttpRequest.newBuilder(page)
                         .header("Content-Type", "application/x-www-form-urlencoded")
                         .POST(BodyPublishers.ofString(form))
@@ -562,7 +563,7 @@ class ConsoleLoginTest {
     private static Attempt attempt(HttpResponse<String> redirect) {
         JsonNode started = Json.parse(redirect.body());
         URI location = URI.create(started.required("location").asString());
-        String callback = send(atIssuer, HttpRequest.newBuilder(location).build())
+        String callback = send(issuerClient, HttpRequest.newBuilder(location).build())
                 .headers()
                 .firstValue("Location")
                 .orElseThrow();
@@ -616,7 +617,7 @@ class ConsoleLoginTest {
     }
 
     private static HttpResponse<String> send(String method, String path, String... headers) {
-        return send(atConsole, request(method, path, headers));
+        return send(consoleClient, request(method, path, headers));
     }
 
     private static HttpResponse<String> send(HttpClient client, HttpRequest request) {

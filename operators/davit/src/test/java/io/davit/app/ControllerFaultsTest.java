@@ -72,12 +72,12 @@ class ControllerFaultsTest {
 
     private static final String POD_SPEC = "containers: [{name: main, image: 'web:1'}]";
     private static final String TEMPLATE = "template: {metadata: {labels: {app: web}}, spec: {" + POD_SPEC + "}}";
-    private static final String OF_PODS = "selector: {matchLabels: {app: web}}, " + TEMPLATE;
+    private static final String SELECTOR_AND_TEMPLATE = "selector: {matchLabels: {app: web}}, " + TEMPLATE;
     private static final String JOB_SPEC = "template: {spec: {restartPolicy: Never, " + POD_SPEC + "}}";
     private static final String CLAIM_SPEC = "accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}";
     private static final String READY =
             "{phase: Running, podIP: 10.244.0.1, conditions: [{type: Ready, status: 'True'}]}";
-    private static final String KUBELETS_REQUEST = """
+    private static final String KUBELET_CSR = """
             -----BEGIN CERTIFICATE REQUEST-----
             MIHtMIGTAgEAMDExFTATBgNVBAoMDHN5c3RlbTpub2RlczEYMBYGA1UEAwwPc3lz
             dGVtOm5vZGU6b25lMFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAEJ+QNaci3Djne
@@ -96,7 +96,7 @@ class ControllerFaultsTest {
     }
 
     @Test
-    void everyControllerIsExplored() {
+    void everyControllerHasAFaultTest() {
         assertThat(Stream.of(ControllerFaultsTest.class.getDeclaredMethods())
                         .flatMap(method -> Stream.ofNullable(method.getAnnotation(Running.class)))
                         .flatMap(running -> Stream.of(running.value())))
@@ -133,7 +133,7 @@ class ControllerFaultsTest {
             client.resource(owner).withPropagationPolicy(policy).delete();
             cluster.awaitDeleted(owner);
         }
-        until(Duration.ZERO, () -> cluster.list(Secret.class).size() == 1);
+        advanceUntil(Duration.ZERO, () -> cluster.list(Secret.class).size() == 1);
     }
 
     @Order(EARLY)
@@ -161,7 +161,7 @@ class ControllerFaultsTest {
         "persistentvolume-protection-controller",
         "persistentvolumeclaim-protection-controller"
     })
-    void aClaimIsBoundAndReleased() {
+    void aPvcIsBoundAndReleased() {
         HasMetadata volume = apply(
                 "v1",
                 "PersistentVolume",
@@ -184,7 +184,7 @@ class ControllerFaultsTest {
     @ExploreFaults
     @Running({"serviceaccount-controller", "root-ca-certificate-publisher-controller", "serviceaccount-token-controller"
     })
-    void aNamespaceGetsItsDefaultObjects() {
+    void defaultObjectsAreCreatedInANamespace() {
         cluster.await(ConfigMap.class, "kube-root-ca.crt");
         cluster.await(ServiceAccount.class, "default");
         cluster.apply(token("default"));
@@ -228,14 +228,14 @@ class ControllerFaultsTest {
         "certificatesigningrequest-signing-controller",
         "certificatesigningrequest-cleaner-controller"
     })
-    void aKubeletGetsItsCertificate() {
+    void aKubeletCertificateIsIssued() {
         HasMetadata request = apply(
                 "certificates.k8s.io/v1",
                 "CertificateSigningRequest",
                 "kubelet",
                 "spec: {signerName: kubernetes.io/kube-apiserver-client-kubelet, usages: [digital signature, client auth], request: %s}"
-                        .formatted(Base64.getEncoder()
-                                .encodeToString(KUBELETS_REQUEST.getBytes(StandardCharsets.US_ASCII))));
+                        .formatted(
+                                Base64.getEncoder().encodeToString(KUBELET_CSR.getBytes(StandardCharsets.US_ASCII))));
         cluster.await(
                 CertificateSigningRequest.class, "kubelet", it -> it.getStatus().getCertificate() != null);
         cluster.advance(Duration.ofHours(2));
@@ -246,8 +246,8 @@ class ControllerFaultsTest {
     @Running("deployment-controller")
     void aDeploymentRollsOut(KubernetesClient client) {
         for (String image : List.of("web:1", "web:2")) {
-            apply("apps/v1", "Deployment", "web", "spec: {" + OF_PODS.replace("web:1", image) + "}");
-            until(Duration.ZERO, () -> {
+            apply("apps/v1", "Deployment", "web", "spec: {" + SELECTOR_AND_TEMPLATE.replace("web:1", image) + "}");
+            advanceUntil(Duration.ZERO, () -> {
                 // As the controller of ReplicaSets would.
                 cluster.list(ReplicaSet.class)
                         .forEach(set -> setStatus(
@@ -270,13 +270,13 @@ class ControllerFaultsTest {
     @ExploreFaults
     @Running(value = "replicaset-controller", always = true)
     void aReplicaSetCreatesNoDuplicatePods() {
-        apply("apps/v1", "ReplicaSet", "web", "spec: {replicas: 2, " + OF_PODS + "}");
+        apply("apps/v1", "ReplicaSet", "web", "spec: {replicas: 2, " + SELECTOR_AND_TEMPLATE + "}");
         cluster.await(ReplicaSet.class, "web", it -> it.getStatus().getReplicas() == 2);
     }
 
     @ExploreFaults
     @Running("replicationcontroller-controller")
-    void aReplicationControllerShrinks() {
+    void aReplicationControllerScalesDown() {
         for (int replicas : List.of(2, 1)) {
             apply("v1", "ReplicationController", "web", "spec: {replicas: " + replicas + ", " + TEMPLATE + "}");
             cluster.await(
@@ -292,7 +292,7 @@ class ControllerFaultsTest {
                 "StatefulSet",
                 "db",
                 "spec: {replicas: 2, volumeClaimTemplates: [{metadata: {name: data}, spec: {" + CLAIM_SPEC + "}}], "
-                        + OF_PODS + "}");
+                        + SELECTOR_AND_TEMPLATE + "}");
         setStatus(client, cluster.await(Pod.class, "db-0"), READY);
         cluster.await(StatefulSet.class, "db", it -> it.getStatus().getReplicas() == 2);
     }
@@ -300,8 +300,8 @@ class ControllerFaultsTest {
     @ExploreFaults(include = UNREADABLE_NEIGHBOR)
     @Running("daemonset-controller")
     void aDaemonSetHasOnePodOnANode(KubernetesClient client) {
-        node(client);
-        apply("apps/v1", "DaemonSet", "agent", "spec: {" + OF_PODS + "}");
+        createReadyNode(client);
+        apply("apps/v1", "DaemonSet", "agent", "spec: {" + SELECTOR_AND_TEMPLATE + "}");
         cluster.await(DaemonSet.class, "agent", it -> it.getStatus().getCurrentNumberScheduled() == 1);
     }
 
@@ -319,7 +319,7 @@ class ControllerFaultsTest {
     void aJobPastItsDeadlineCountsItsDeletedPodOnce() {
         apply("batch/v1", "Job", "late", "spec: {activeDeadlineSeconds: 600, " + JOB_SPEC + "}");
         cluster.await(Job.class, "late", it -> Objects.equals(it.getStatus().getActive(), 1));
-        until(Duration.ofMinutes(11), () -> cluster.list(Pod.class).isEmpty());
+        advanceUntil(Duration.ofMinutes(11), () -> cluster.list(Pod.class).isEmpty());
         cluster.await(Job.class, "late", it -> Objects.equals(it.getStatus().getFailed(), 1));
     }
 
@@ -328,7 +328,7 @@ class ControllerFaultsTest {
     void aFinishedJobIsDeleted() {
         apply("batch/v1", "Job", "once", "spec: {ttlSecondsAfterFinished: 600, " + JOB_SPEC + "}");
         cluster.simulateReady(Job.class, "once");
-        until(
+        advanceUntil(
                 Duration.ofMinutes(6),
                 () -> cluster.find(Job.class, "once")
                         .map(HasMetadata::isMarkedForDeletion)
@@ -337,7 +337,7 @@ class ControllerFaultsTest {
 
     @ExploreFaults
     @Running("cronjob-controller")
-    void aCronJobStartsOneRun() {
+    void aCronJobCreatesOneJob() {
         apply(
                 "batch/v1",
                 "CronJob",
@@ -349,12 +349,12 @@ class ControllerFaultsTest {
 
     @ExploreFaults
     @Running({"endpoints-controller", "endpointslice-controller"})
-    void aServiceGetsItsEndpoints(KubernetesClient client) {
-        node(client);
+    void endpointsAreCreatedForAService(KubernetesClient client) {
+        createReadyNode(client);
         setStatus(client, pod("nodeName: one"), READY);
         apply("v1", "Service", "web", "spec: {selector: {app: web}, ports: [{port: 80}]}");
         cluster.await(Endpoints.class, "web", it -> it.getSubsets().size() == 1);
-        until(Duration.ZERO, () -> !cluster.list(EndpointSlice.class).isEmpty());
+        advanceUntil(Duration.ZERO, () -> !cluster.list(EndpointSlice.class).isEmpty());
     }
 
     @ExploreFaults
@@ -362,12 +362,12 @@ class ControllerFaultsTest {
     void endpointsAreMirrored() {
         apply("v1", "Service", "outside", "spec: {ports: [{port: 80}]}");
         apply("v1", "Endpoints", "outside", "subsets: [{addresses: [{ip: 192.0.2.1}], ports: [{port: 80}]}]");
-        until(Duration.ZERO, () -> !cluster.list(EndpointSlice.class).isEmpty());
+        advanceUntil(Duration.ZERO, () -> !cluster.list(EndpointSlice.class).isEmpty());
     }
 
     @ExploreFaults
     @Running("disruption-controller")
-    void aBudgetCountsItsPods(KubernetesClient client) {
+    void aDisruptionBudgetCountsItsPods(KubernetesClient client) {
         setStatus(client, pod(""), READY);
         apply(
                 "policy/v1",
@@ -379,7 +379,7 @@ class ControllerFaultsTest {
 
     @ExploreFaults
     @Running({"ephemeral-volume-controller", "resourceclaim-controller"})
-    void aPodGetsItsClaims() {
+    void claimsAreCreatedForAPod() {
         apply(
                 "resource.k8s.io/v1",
                 "ResourceClaimTemplate",
@@ -398,10 +398,10 @@ class ControllerFaultsTest {
     @ExploreFaults
     @Running({"node-lifecycle-controller", "ttl-controller"})
     void anUnresponsiveNodeIsTainted(KubernetesClient client) {
-        node(client);
+        createReadyNode(client);
         cluster.await(
                 Node.class, "one", it -> it.getMetadata().getAnnotations().containsKey("node.alpha.kubernetes.io/ttl"));
-        until(
+        advanceUntil(
                 Duration.ofSeconds(30),
                 () -> cluster.get(Node.class, "one").getSpec().getTaints().stream()
                         .anyMatch(taint -> taint.getEffect().equals("NoSchedule")));
@@ -409,7 +409,7 @@ class ControllerFaultsTest {
 
     @ExploreFaults
     @Running("taint-eviction-controller")
-    void aTaintEvicts() {
+    void aTaintEvictsPods() {
         apply("v1", "Node", "one", "spec: {taints: [{key: broken, effect: NoExecute}]}");
         pod("nodeName: one");
         cluster.await(Pod.class, "web", HasMetadata::isMarkedForDeletion);
@@ -425,7 +425,7 @@ class ControllerFaultsTest {
                 "spec: {attacher: example.com, nodeName: lost, source: {persistentVolumeName: disk}}");
         cluster.awaitDeleted(attachment);
         pod("nodeName: lost");
-        until(Duration.ofSeconds(30), () -> cluster.list(Pod.class).isEmpty());
+        advanceUntil(Duration.ofSeconds(30), () -> cluster.list(Pod.class).isEmpty());
     }
 
     @ExploreFaults
@@ -470,7 +470,7 @@ class ControllerFaultsTest {
         cluster.await(
                 ServiceCIDR.class, "extra", it -> it.getStatus().getConditions().size() == 1);
         cluster.delete(cluster.get(ServiceCIDR.class, "extra"));
-        until(
+        advanceUntil(
                 Duration.ofSeconds(10),
                 () -> cluster.find(ServiceCIDR.class, "extra").isEmpty());
     }
@@ -493,7 +493,7 @@ class ControllerFaultsTest {
         cluster.in("kube-system").apply(token.formatted("2020-01-01T00:00:00Z"));
         cluster.in("kube-public")
                 .await(ConfigMap.class, "cluster-info", it -> it.getData().size() == 1);
-        until(
+        advanceUntil(
                 Duration.ZERO,
                 () -> cluster.in("kube-system")
                         .find(Secret.class, "bootstrap-token-abcdef")
@@ -508,7 +508,7 @@ class ControllerFaultsTest {
                 Pod.class,
                 "web",
                 it -> it.getStatus().getConditions().getFirst().getReason().equals("Unschedulable"));
-        node(client);
+        createReadyNode(client);
         cluster.await(Pod.class, "web", it -> it.getSpec().getNodeName().equals("one"));
     }
 
@@ -518,7 +518,7 @@ class ControllerFaultsTest {
             ignore = "status.conditions")
     @Running("horizontal-pod-autoscaler-controller")
     void anAutoscalerFollowsChangedBounds() {
-        apply("apps/v1", "Deployment", "web", "spec: {replicas: 5, " + OF_PODS + "}");
+        apply("apps/v1", "Deployment", "web", "spec: {replicas: 5, " + SELECTOR_AND_TEMPLATE + "}");
         for (int max : List.of(4, 3)) {
             apply(
                     "autoscaling/v2",
@@ -526,11 +526,11 @@ class ControllerFaultsTest {
                     "web",
                     "spec: {maxReplicas: " + max
                             + ", scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}");
-            until(
+            advanceUntil(
                     Duration.ofSeconds(15),
                     () -> cluster.get(Deployment.class, "web").getSpec().getReplicas() == max);
         }
-        until(
+        advanceUntil(
                 Duration.ofSeconds(15),
                 () -> Objects.equals(
                         cluster.get(HorizontalPodAutoscaler.class, "web")
@@ -541,8 +541,8 @@ class ControllerFaultsTest {
 
     @ExploreFaults
     @Running("horizontal-pod-autoscaler-controller")
-    void anAutoscalerKeepsItsBounds() {
-        apply("apps/v1", "Deployment", "web", "spec: {replicas: 5, " + OF_PODS + "}");
+    void anAutoscalerStaysWithinItsBounds() {
+        apply("apps/v1", "Deployment", "web", "spec: {replicas: 5, " + SELECTOR_AND_TEMPLATE + "}");
         apply(
                 "autoscaling/v2",
                 "HorizontalPodAutoscaler",
@@ -581,7 +581,7 @@ class ControllerFaultsTest {
     }
 
     /** Lets the controllers come to rest and moves the clock by a step, until something holds. */
-    private void until(Duration step, BooleanSupplier condition) {
+    private void advanceUntil(Duration step, BooleanSupplier condition) {
         for (int steps = 0; steps < 200; steps++) {
             cluster.awaitIdle();
             if (condition.getAsBoolean()) {
@@ -603,7 +603,7 @@ class ControllerFaultsTest {
     }
 
     /** Ready, and without the taint that it gets when it is made. */
-    private void node(KubernetesClient client) {
+    private void createReadyNode(KubernetesClient client) {
         HasMetadata node = apply("v1", "Node", "one", "");
         setStatus(client, node, "{allocatable: {pods: '10'}, conditions: [{type: Ready, status: 'True'}]}");
         client.resource(node).patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\":{\"taints\":null}}");

@@ -186,7 +186,7 @@ class DavitTest {
     }
 
     @Test
-    void aFileOfNodesIsCheckedBeforeTheStart() throws IOException {
+    void theNodesFileIsValidatedBeforeStartup() throws IOException {
         Path file = Files.writeString(temp.resolve("nodes.yaml"), "{apiVersion: v1, kind: Node, metadata: {name: A}}");
         assertThat(run("up", "--in-memory", "--nodes", file.toString())).isEqualTo(1);
         assertThat(err.toString().lines())
@@ -216,7 +216,7 @@ class DavitTest {
     }
 
     @Test
-    void aHistoryNeedsAKubeconfig() {
+    void historyRequiresAKubeconfig() {
         Path none = temp.resolve("none");
         assertThat(run("history", "cm", "m", "--kubeconfig", none.toString())).isEqualTo(1);
         assertThat(err.toString().lines())

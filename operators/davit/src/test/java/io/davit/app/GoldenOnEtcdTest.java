@@ -27,7 +27,7 @@ class GoldenOnEtcdTest extends GoldenTest {
 
     /** The revisions that these messages name are right, but no object's: servers on etcd write Leases and marks of their own. */
     @Override
-    protected List<String> differencesOfTheStore() {
+    protected List<String> storeSpecificDifferences() {
         return List.of(
                 "crd/schema-change-ends-watches.yaml resumed names the revision of a write between the steps",
                 "list-watch/watch-as-table.yaml error-stays-a-status names the revision of a write between the steps");

@@ -28,7 +28,7 @@ class LauncherTest {
 
     @Test
     void showsEachModuleAndMavensErrors() throws Exception {
-        maven("""
+        stubMaven("""
                 echo '[INFO] Building Davit model 0.1.0-SNAPSHOT        [2/40]'
                 echo '[INFO] Building jar: /checkout/target/model.jar'
                 echo '[INFO] Building Davit schema 0.1.0-SNAPSHOT       [5/40]'
@@ -43,7 +43,7 @@ class LauncherTest {
 
     @Test
     void showsWhyMavenDidNotStart() throws Exception {
-        maven("echo 'Maven is missing' >&2");
+        stubMaven("echo 'Maven is missing' >&2");
 
         assertThat(errors()).contains("Maven is missing");
     }
@@ -56,7 +56,7 @@ class LauncherTest {
         assertThat(errors().getFirst()).endsWith("operators/davit/target is not writable.");
     }
 
-    private void maven(String script) throws IOException {
+    private void stubMaven(String script) throws IOException {
         Path wrapper = Files.writeString(checkout.resolve("mvnw"), "#!/bin/sh\n" + script + "\nexit 1\n");
         assertThat(wrapper.toFile().setExecutable(true)).isTrue();
     }

@@ -42,10 +42,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("e2e")
 class MixedLoadTest {
 
-    private static final String MAPS = "/api/v1/namespaces/default/configmaps";
+    private static final String CONFIG_MAPS_PATH = "/api/v1/namespaces/default/configmaps";
     private static final String HEAP = "-Xmx512m";
     private static final int OBJECTS = 3_000;
-    private static final int STOPPED = 20;
+    private static final int STALLED_WATCHES = 20;
     private static final int MAX_RESIDENT_MB = 1_100;
     private static final Duration MAX_LATENCY = Duration.ofSeconds(1);
 
@@ -53,14 +53,14 @@ class MixedLoadTest {
     private static final Duration MAX_LATENCY_IN_BUILDS = Duration.ofSeconds(5);
 
     private static final Duration ROUND = Duration.ofMinutes(10);
-    private static final int LONGER_PAUSES = 16;
+    private static final int PAUSE_MULTIPLIER = 16;
     private static final Duration SHORT_ROUND = Duration.ofSeconds(8);
 
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final AtomicLong maxLatency = new AtomicLong();
     private final AtomicLong maxStall = new AtomicLong();
     private final long[] acknowledged = new long[2];
-    private final long[] tried = new long[2];
+    private final long[] attempted = new long[2];
     private final long minutes = Long.getLong("davit.load.minutes", 0);
 
     @TempDir
@@ -83,7 +83,7 @@ class MixedLoadTest {
                 }
                 checkNothingIsLost(client);
                 load(client, round);
-                long resident = resident(server);
+                long resident = residentMemory(server);
                 System.out.printf(
                         "Round %d: %d MB resident; so far the longest wait is %d ms, the machine's longest stall %d ms%n",
                         i + 1, resident, maxLatency.get() / 1_000_000, maxStall.get() / 1_000_000);
@@ -102,7 +102,7 @@ class MixedLoadTest {
     }
 
     private ServerProcess start() throws Exception {
-        List<String> command = new ArrayList<>(minutes == 0 ? asCompiled() : asInstalled());
+        List<String> command = new ArrayList<>(minutes == 0 ? classPathCommand() : launcherCommand());
         command.addAll(
                 List.of("up", "--port", "0", "--data", directory.resolve("data").toString()));
         command.addAll(List.of("--token-auth-file", directory.resolve("tokens").toString()));
@@ -116,7 +116,7 @@ class MixedLoadTest {
         return server;
     }
 
-    private static List<String> asCompiled() {
+    private static List<String> classPathCommand() {
         return List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 HEAP,
@@ -128,7 +128,7 @@ class MixedLoadTest {
     }
 
     /** With the launcher's settings of the JVM and its cache, as users start it. */
-    private static List<String> asInstalled() {
+    private static List<String> launcherCommand() {
         Path launcher = Path.of("../../davit").toAbsolutePath().normalize();
         return List.of("env", "DAVIT_JAVA_OPTIONS=" + HEAP, launcher.toString());
     }
@@ -138,16 +138,17 @@ class MixedLoadTest {
         List<Future<?>> all = new ArrayList<>();
         for (int i = 0; i < acknowledged.length; i++) {
             int writer = i;
-            all.add(threads.submit(() -> repeat(2, () -> count(client, writer))));
+            all.add(threads.submit(() -> repeat(2, () -> incrementCounter(client, writer))));
         }
-        all.add(threads.submit(() -> repeat(20, () -> client.timed("GET", MAPS + "/small-1", "", "application/json"))));
-        all.add(threads.submit(() -> repeat(100, client::large)));
-        all.add(threads.submit(
-                () -> repeat(500, () -> client.send("GET", MAPS, "", "application/json;as=Table;v=v1;g=meta.k8s.io"))));
-        all.add(threads.submit(
-                () -> repeat(500, () -> client.send("GET", MAPS, "", "application/vnd.kubernetes.protobuf"))));
+        all.add(threads.submit(() ->
+                repeat(20, () -> client.sendTimed("GET", CONFIG_MAPS_PATH + "/small-1", "", "application/json"))));
+        all.add(threads.submit(() -> repeat(100, client::writeLargeObject)));
+        all.add(threads.submit(() -> repeat(
+                500, () -> client.send("GET", CONFIG_MAPS_PATH, "", "application/json;as=Table;v=v1;g=meta.k8s.io"))));
+        all.add(threads.submit(() ->
+                repeat(500, () -> client.send("GET", CONFIG_MAPS_PATH, "", "application/vnd.kubernetes.protobuf"))));
         all.add(threads.submit(() -> {
-            client.stopReading();
+            client.openStalledWatch();
             return null;
         }));
         all.add(threads.submit(this::measureStalls));
@@ -171,7 +172,7 @@ class MixedLoadTest {
     }
 
     private void pause(long millis) throws InterruptedException {
-        Thread.sleep(minutes == 0 ? millis : LONGER_PAUSES * millis);
+        Thread.sleep(minutes == 0 ? millis : PAUSE_MULTIPLIER * millis);
     }
 
     private Void measureStalls() throws InterruptedException {
@@ -189,7 +190,8 @@ class MixedLoadTest {
             int first = i;
             created.add(threads.submit(() -> {
                 for (int j = first; j < OBJECTS; j += 8) {
-                    client.send("POST", MAPS, map("small-" + j, "x".repeat(1_000)), "application/json");
+                    client.send(
+                            "POST", CONFIG_MAPS_PATH, configMap("small-" + j, "x".repeat(1_000)), "application/json");
                 }
                 return null;
             }));
@@ -197,24 +199,27 @@ class MixedLoadTest {
         for (Future<?> each : created) {
             each.get();
         }
-        client.send("POST", MAPS, map("large", ""), "application/json");
+        client.send("POST", CONFIG_MAPS_PATH, configMap("large", ""), "application/json");
         for (int i = 0; i < acknowledged.length; i++) {
-            client.send("POST", MAPS, map("counter-" + i, "0"), "application/json");
+            client.send("POST", CONFIG_MAPS_PATH, configMap("counter-" + i, "0"), "application/json");
         }
     }
 
-    private void count(Client client, int writer) throws Exception {
-        tried[writer]++;
-        client.timed(
-                "PUT", MAPS + "/counter-" + writer, map("counter-" + writer, "" + tried[writer]), "application/json");
-        acknowledged[writer] = tried[writer];
+    private void incrementCounter(Client client, int writer) throws Exception {
+        attempted[writer]++;
+        client.sendTimed(
+                "PUT",
+                CONFIG_MAPS_PATH + "/counter-" + writer,
+                configMap("counter-" + writer, "" + attempted[writer]),
+                "application/json");
+        acknowledged[writer] = attempted[writer];
     }
 
     private void checkNothingIsLost(Client client) throws Exception {
         for (int i = 0; i < acknowledged.length; i++) {
-            String found = client.send("GET", MAPS + "/counter-" + i, "", "application/json");
+            String found = client.send("GET", CONFIG_MAPS_PATH + "/counter-" + i, "", "application/json");
             long value = Long.parseLong(found.replaceAll("(?s).*\"text\":\"(\\d+)\".*", "$1"));
-            assertThat(value).isBetween(acknowledged[i], tried[i]);
+            assertThat(value).isBetween(acknowledged[i], attempted[i]);
         }
     }
 
@@ -227,7 +232,7 @@ class MixedLoadTest {
             writers.add(threads.submit(() -> {
                 try {
                     while (true) {
-                        count(client, writer);
+                        incrementCounter(client, writer);
                     }
                 } catch (IOException e) {
                     return "killed: " + e.getMessage();
@@ -245,7 +250,7 @@ class MixedLoadTest {
         return ProcessHandle.of(server.pid()).orElseThrow();
     }
 
-    private static long resident(ServerProcess server) throws IOException {
+    private static long residentMemory(ServerProcess server) throws IOException {
         Path status = Path.of("/proc", Long.toString(server.pid()), "status");
         if (!Files.exists(status)) {
             return 0;
@@ -256,7 +261,7 @@ class MixedLoadTest {
                 .sum();
     }
 
-    private static String map(String name, String text) {
+    private static String configMap(String name, String text) {
         return "{\"metadata\":{\"name\":\"%s\"},\"data\":{\"text\":\"%s\"}}".formatted(name, text);
     }
 
@@ -283,7 +288,8 @@ class MixedLoadTest {
             return response.body();
         }
 
-        void timed(String method, String path, String body, String accept) throws IOException, InterruptedException {
+        void sendTimed(String method, String path, String body, String accept)
+                throws IOException, InterruptedException {
             long before = System.nanoTime();
             send(method, path, body, accept);
             long waited = System.nanoTime() - before;
@@ -293,16 +299,20 @@ class MixedLoadTest {
             }
         }
 
-        void large() throws IOException, InterruptedException {
-            send("PUT", MAPS + "/large", map("large", ("" + System.nanoTime()).repeat(60_000)), "application/json");
+        void writeLargeObject() throws IOException, InterruptedException {
+            send(
+                    "PUT",
+                    CONFIG_MAPS_PATH + "/large",
+                    configMap("large", ("" + System.nanoTime()).repeat(60_000)),
+                    "application/json");
         }
 
         /** Watches that nobody reads, of which the oldest loses its connection when there are many. */
-        void stopReading() throws Exception {
+        void openStalledWatch() throws Exception {
             Deque<SSLSocket> open = new ArrayDeque<>();
             while (!finished) {
                 open.add(watch());
-                if (open.size() > STOPPED) {
+                if (open.size() > STALLED_WATCHES) {
                     open.remove().close();
                 }
                 pause(100);
@@ -320,7 +330,7 @@ class MixedLoadTest {
             SSLSocket socket = (SSLSocket) tls.getSocketFactory()
                     .createSocket(plain, "localhost", server.address().getPort(), true);
             socket.getOutputStream()
-                    .write(("GET " + MAPS
+                    .write(("GET " + CONFIG_MAPS_PATH
                                     + "?watch=true HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer secret\r\n\r\n")
                             .getBytes(StandardCharsets.US_ASCII));
             return socket;

@@ -20,7 +20,7 @@ final class UpProcess {
     private final StringBuilder output = new StringBuilder();
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final CompletableFuture<String> console = new CompletableFuture<>();
-    private final CompletableFuture<List<String>> invitation = new CompletableFuture<>();
+    private final CompletableFuture<List<String>> joinArguments = new CompletableFuture<>();
 
     private UpProcess(Process process) {
         this.process = process;
@@ -57,11 +57,11 @@ final class UpProcess {
         }
         UpProcess up = new UpProcess(builder.start());
         // a virtual thread would occupy its carrier while it reads a pipe
-        Thread.ofPlatform().daemon().start(up::listen);
+        Thread.ofPlatform().daemon().start(up::readOutput);
         return up;
     }
 
-    private void listen() {
+    private void readOutput() {
         try (BufferedReader lines = process.inputReader()) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 synchronized (output) {
@@ -74,7 +74,7 @@ final class UpProcess {
                     console.complete(line.substring(CONSOLE.length()));
                 }
                 if (line.contains(JOIN)) {
-                    invitation.complete(invitation(line));
+                    joinArguments.complete(joinArguments(line));
                 }
             }
         } catch (IOException closed) {
@@ -102,11 +102,11 @@ final class UpProcess {
     }
 
     /** The key and the flags of the printed line that another one joins by, but the flags for this test. */
-    List<String> invitation() {
-        return invitation.orTimeout(20, TimeUnit.SECONDS).join();
+    List<String> joinArguments() {
+        return joinArguments.orTimeout(20, TimeUnit.SECONDS).join();
     }
 
-    static List<String> invitation(String said) {
+    static List<String> joinArguments(String said) {
         String line =
                 said.lines().filter(each -> each.contains(JOIN)).findFirst().orElseThrow();
         String words = line.substring(0, line.indexOf(" --data")).replace(JOIN, "");

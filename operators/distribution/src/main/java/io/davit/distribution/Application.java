@@ -42,7 +42,7 @@ record Application(Build build, String name, Path directory) {
     }
 
     /** Writes everything but the AOT cache. */
-    void layOut() throws IOException {
+    void writeFiles() throws IOException {
         Path home = home("application");
         if (isControlPlane()) {
             FileUtils.copyToDirectory(
@@ -73,7 +73,7 @@ record Application(Build build, String name, Path directory) {
                                 home.resolve("lib").toString()),
                 "cannot rewrite the libraries of " + name);
         FileUtils.copyDirectory(build.target().resolve("licenses").resolve(name).toFile(), home.toFile());
-        build.layers().stamp(directory);
+        build.layers().setModificationTimes(directory);
     }
 
     /** RocksDB's jar has 90 MB of native libraries for a dozen platforms. Each image gets only its own, extracted. */

@@ -44,7 +44,7 @@ final class DebianBaseImages implements BaseImages {
 
     @Override
     public JibContainerBuilder controlPlane() throws IOException {
-        return java.image().extend().addFileEntriesLayer(layer("shell"));
+        return java.image().toBuilder().addFileEntriesLayer(layer("shell"));
     }
 
     @Override

@@ -105,9 +105,7 @@ public final class Images {
             if (name.equals(Build.DATA_MOVER)) {
                 image = base.dataMover().setEntrypoint(List.of()).setProgramArguments("sh");
             } else {
-                image = name.equals(Build.CONTROL_PLANE)
-                        ? base.controlPlane()
-                        : base.java().image().extend();
+                image = name.equals(Build.CONTROL_PLANE) ? base.controlPlane() : base.java().image().toBuilder();
                 if (application == null) {
                     application = prepare(name);
                 }
@@ -127,7 +125,7 @@ public final class Images {
     private Application prepare(String name) throws IOException {
         Path parent = build.usesDebianPackages() ? build.target().resolve("layers") : builder.newDirectory();
         Application application = new Application(build, name, parent.resolve(name));
-        application.layOut();
+        application.writeFiles();
         Optional<Jvm> jvm = Optional.ofNullable(bases.get(Architecture.ofThisMachine()))
                 .flatMap(base -> base.java().trainingJvm());
         if (jvm.isPresent()) {

@@ -28,7 +28,7 @@ record PulledBaseImages(Build build, ImageBuilder builder, Architecture architec
             throw new ImageBuildException("davit.baseImage: the image davit needs a base with sh and glibc;"
                     + " use another base, or omit davit from davit.images");
         }
-        return java.image().extend();
+        return java.image().toBuilder();
     }
 
     @Override
@@ -56,6 +56,6 @@ record PulledBaseImages(Build build, ImageBuilder builder, Architecture architec
         for (String name : List.of("LICENSE", "NOTICE")) {
             Files.copy(build.checkout().resolve(name), home.resolve(name));
         }
-        return base.extend().addFileEntriesLayer(build.layers().of(root));
+        return base.toBuilder().addFileEntriesLayer(build.layers().of(root));
     }
 }

@@ -14,14 +14,14 @@ final class Command implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
-    private final String line;
+    private final String commandLine;
     private final Path output;
     private final Process process;
 
-    Command(Path directory, String line) throws IOException {
-        this.line = line;
+    Command(Path directory, String commandLine) throws IOException {
+        this.commandLine = commandLine;
         this.output = Files.createTempFile(directory, "output", ".log");
-        ProcessBuilder shell = new ProcessBuilder("sh", "-c", "exec " + line)
+        ProcessBuilder shell = new ProcessBuilder("sh", "-c", "exec " + commandLine)
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
@@ -36,9 +36,9 @@ final class Command implements AutoCloseable {
                     .as(line)
                     .isTrue();
             assertThat(command.process.exitValue())
-                    .as("%s%n%s", line, command.printed())
+                    .as("%s%n%s", line, command.readOutput())
                     .isZero();
-            return command.printed();
+            return command.readOutput();
         }
     }
 
@@ -46,13 +46,13 @@ final class Command implements AutoCloseable {
     String await(String text) throws IOException, InterruptedException {
         Await.atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(50))
-                .alias(line)
-                .until(this::printed, printed -> printed.contains(text) || !process.isAlive());
-        assertThat(printed()).as(line).contains(text);
-        return printed();
+                .alias(commandLine)
+                .until(this::readOutput, printed -> printed.contains(text) || !process.isAlive());
+        assertThat(readOutput()).as(commandLine).contains(text);
+        return readOutput();
     }
 
-    private String printed() throws IOException {
+    private String readOutput() throws IOException {
         return Files.readString(output);
     }
 

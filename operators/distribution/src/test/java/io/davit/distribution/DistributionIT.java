@@ -116,7 +116,7 @@ class DistributionIT {
     }
 
     @Test
-    void eachFileHasItsChecksumAndTheSbomNamesWhatIsInside() throws IOException, InterruptedException {
+    void checksumsAndSbomCoverTheDistribution() throws IOException, InterruptedException {
         Command.run(temp, "env -C '" + DIST + "' sha256sum --check SHA256SUMS");
 
         assertThat(DIST.resolve("davit-%s.cdx.json".formatted(VERSION)))

@@ -100,7 +100,7 @@ class MultiPlatformImagesIT {
 
     /** The base is the data mover's index in the registry, which has Java in this test. */
     @Test
-    void anAuthorsImageHasACacheForTheJvmOfItsBase() throws Exception {
+    void anOperatorImageHasAnAotCacheForItsBaseJvm() throws Exception {
         Path project = temp.resolve("my project");
         Files.writeString(
                 Files.createDirectories(project.resolve("src/main/image")).resolve("jvm.options"),
@@ -127,20 +127,20 @@ class MultiPlatformImagesIT {
 
     @Test
     void explainsARejectedPassword() throws Exception {
-        try (Command build = new Command(temp, bundled(Build.DATA_MOVER, "incorrect"))) {
+        try (Command build = new Command(temp, buildCommand(Build.DATA_MOVER, "incorrect"))) {
             assertThat(build.await("run docker login")).doesNotContain("incorrect");
         }
         assertThat(temp.resolve("image-digests.txt")).doesNotExist();
     }
 
     private static void pushBundled(String image) throws Exception {
-        run(bundled(image, "secret"));
+        run(buildCommand(image, "secret"));
         String digest = run("skopeo inspect --format '{{.Digest}}'" + SKOPEO_OPTIONS + "docker://" + reference(image));
         assertThat(temp.resolve("image-digests.txt")).hasContent(reference(image) + "@" + digest);
     }
 
     /** Returns the build command, with no programs on its PATH. */
-    private static String bundled(String images, String password) {
+    private static String buildCommand(String images, String password) {
         return "env PATH=/nonexistent DAVIT_REGISTRY_USERNAME=author DAVIT_REGISTRY_PASSWORD=" + password + " " + JAVA
                 + " -Ddavit.checkout='%s/../..' -Ddavit.target=%s -Ddavit.version=%s".formatted(MODULE, temp, VERSION)
                 + " -Ddavit.timestamp=2026-01-01T00:00:00Z -Ddavit.images=%s -Ddavit.registry=%s"

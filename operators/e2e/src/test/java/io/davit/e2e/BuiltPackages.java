@@ -47,21 +47,21 @@ final class BuiltPackages {
         Path built = pom.resolveSibling("target/" + name + "-" + version + ".jar");
         if (Files.exists(built)) {
             Path jar = Files.copy(built, directory.resolve(name + "-" + VERSION + ".jar"));
-            renamePlugin(jar);
+            replacePluginVersion(jar);
         }
     }
 
     /** A plugin of Maven says its version itself, too. */
-    private void renamePlugin(Path jar) throws IOException {
+    private void replacePluginVersion(Path jar) throws IOException {
         try (FileSystem content = FileSystems.newFileSystem(jar)) {
             Path descriptor = content.getPath("META-INF/maven/plugin.xml");
             if (Files.exists(descriptor)) {
-                Files.writeString(descriptor, renamed(Files.readString(descriptor)));
+                Files.writeString(descriptor, replaceVersion(Files.readString(descriptor)));
             }
         }
     }
 
-    private String renamed(String xml) {
+    private String replaceVersion(String xml) {
         return xml.replace("<version>" + version + "</version>", "<version>" + VERSION + "</version>");
     }
 }

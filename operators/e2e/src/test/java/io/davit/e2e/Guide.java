@@ -20,7 +20,7 @@ public record Guide(String page, String text) {
     }
 
     /** Its Java blocks, in order. */
-    public List<String> code() {
+    public List<String> javaBlocks() {
         return blocks("java").toList();
     }
 
@@ -31,17 +31,17 @@ public record Guide(String page, String text) {
 
     /** The first command that contains the text. */
     public String command(String part) {
-        return first(commands().stream(), part);
+        return firstContaining(commands().stream(), part);
     }
 
     /** The first YAML block that contains the text. */
     public String yaml(String part) {
-        return first(blocks("yaml"), part);
+        return firstContaining(blocks("yaml"), part);
     }
 
     /** Returns the part of the page under a second-level heading. */
     public Guide section(String heading) {
-        return new Guide(page, first(Stream.of(text.split("(?m)^(?=## )", -1)), "## " + heading + "\n"));
+        return new Guide(page, firstContaining(Stream.of(text.split("(?m)^(?=## )", -1)), "## " + heading + "\n"));
     }
 
     /** Returns all code blocks, in order. */
@@ -52,7 +52,7 @@ public record Guide(String page, String text) {
                 .toList();
     }
 
-    private String first(Stream<String> candidates, String part) {
+    private String firstContaining(Stream<String> candidates, String part) {
         return candidates
                 .filter(each -> each.contains(part))
                 .findFirst()

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 /** Runs commands one after the other; directory and variables stay, as in a terminal. */
 public final class Terminal {
 
-    private static final int MINUTES = 10;
+    private static final int TIMEOUT_MINUTES = 10;
 
     private final Map<String, String> variables;
     private Path directory;
@@ -50,14 +50,14 @@ public final class Terminal {
             variables.put(variable[0], variable[1]);
             return "";
         }
-        try (Started started = start(command)) {
-            started.awaitEnd(MINUTES, TimeUnit.MINUTES);
+        try (RunningCommand started = start(command)) {
+            started.awaitExit(TIMEOUT_MINUTES, TimeUnit.MINUTES);
             return Files.readString(started.output());
         }
     }
 
     /** Runs it until it is closed. */
-    public Started start(String command) throws IOException {
+    public RunningCommand start(String command) throws IOException {
         Path output = Files.createTempFile("davit-", ".log");
         ProcessBuilder process = new ProcessBuilder("sh", "-c", command)
                 .directory(directory.toFile())
@@ -65,6 +65,6 @@ public final class Terminal {
                 .redirectOutput(output.toFile());
         process.environment().clear();
         process.environment().putAll(variables);
-        return new Started(command, process.start(), output);
+        return new RunningCommand(command, process.start(), output);
     }
 }

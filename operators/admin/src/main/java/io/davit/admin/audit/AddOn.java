@@ -20,32 +20,32 @@ enum AddOn {
     SERVICE_MESH("istiod pilot linkerd-destination kuma-cp consul-k8s-control-plane"),
     CLUSTER_API("cluster-api-controller");
 
-    private final String names;
+    private final String imageNames;
 
-    AddOn(String names) {
-        this.names = names;
+    AddOn(String imageNames) {
+        this.imageNames = imageNames;
     }
 
     /**
      * Finds a workload that runs this add-on. Workload names are matched too, because some images are just called
      * {@code agent} or {@code controller}.
      */
-    Optional<ClusterObject> in(Cluster cluster) {
-        Set<String> known = Set.of(names.split(" "));
+    Optional<ClusterObject> findIn(Cluster cluster) {
+        Set<String> known = Set.of(imageNames.split(" "));
         return Workload.all(cluster)
                 .filter(each -> each.replicas() > 0)
-                .filter(each -> known.contains(each.item().name())
+                .filter(each -> known.contains(each.object().name())
                         || each.containers()
                                 .anyMatch(container -> known.contains(ImageReference.of(
                                                 container.path("image").asString(""))
                                         .baseName())))
-                .map(Workload::item)
+                .map(Workload::object)
                 .findFirst();
     }
 
     /** Returns a pass if the add-on is running, otherwise {@code missing}. */
-    Outcome or(Cluster cluster, Outcome missing) {
-        return in(cluster)
+    Outcome passIfRunning(Cluster cluster, Outcome missing) {
+        return findIn(cluster)
                 .<Outcome>map(object -> new Outcome.Passed("found " + object.title()))
                 .orElse(missing);
     }

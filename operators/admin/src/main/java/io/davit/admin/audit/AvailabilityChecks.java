@@ -13,21 +13,26 @@ final class AvailabilityChecks {
     private static final int MIN_COUNT = 3;
     private static final String ZONE = "topology.kubernetes.io/zone";
 
-    static final List<Check> POINTS = List.of(
-            new Check("control-plane-nodes", "At least 3 control plane nodes", AvailabilityChecks::controlPlaneNodes),
-            new Check("etcd-members", "An odd number of etcd members, at least 3", AvailabilityChecks::etcdMembers),
-            new Check("worker-zones", "Worker nodes in several zones", AvailabilityChecks::workerZones),
-            new Check("replicas", "Several replicas of important applications", AvailabilityChecks::replicas),
-            new Check("anti-affinity", "Replicas are spread across nodes", AvailabilityChecks::antiAffinity));
+    static final List<Check> CHECKS = List.of(
+            new Check(
+                    "control-plane-nodes",
+                    "At least 3 control plane nodes",
+                    AvailabilityChecks::checkControlPlaneNodes),
+            new Check(
+                    "etcd-members", "An odd number of etcd members, at least 3", AvailabilityChecks::checkEtcdMembers),
+            new Check("worker-zones", "Worker nodes in several zones", AvailabilityChecks::checkWorkerZones),
+            new Check("replicas", "Several replicas of important applications", AvailabilityChecks::checkReplicas),
+            new Check("anti-affinity", "Replicas are spread across nodes", AvailabilityChecks::checkAntiAffinity));
 
     private AvailabilityChecks() {}
 
-    private static Outcome controlPlaneNodes(Cluster cluster) {
-        long nodes =
-                cluster.all(AuditedResource.NODES).filter(ControlPlane::hosts).count();
-        long servers = nodes >= MIN_COUNT ? nodes : Math.max(nodes, ControlPlane.apiServers(cluster));
+    private static Outcome checkControlPlaneNodes(Cluster cluster) {
+        long nodes = cluster.listAll(AuditedResource.NODES)
+                .filter(ControlPlane::isControlPlaneNode)
+                .count();
+        long servers = nodes >= MIN_COUNT ? nodes : Math.max(nodes, ControlPlane.countApiServers(cluster));
         if (servers == 0) {
-            return new Outcome.Question(
+            return new Outcome.Manual(
                     "The control plane is not visible in any Node or Lease. Does it run on at least 3 machines?",
                     "kubectl cluster-info");
         }
@@ -38,15 +43,15 @@ final class AvailabilityChecks {
                         cluster.isDavit() ? "davit member add" : "kubeadm join --control-plane ENDPOINT");
     }
 
-    private static Outcome etcdMembers(Cluster cluster) {
+    private static Outcome checkEtcdMembers(Cluster cluster) {
         long members = ControlPlane.pods(cluster, "etcd").size();
         if (members == 0) {
-            members = cluster.all(AuditedResource.NODES)
+            members = cluster.listAll(AuditedResource.NODES)
                     .filter(node -> node.labels().containsKey("node-role.kubernetes.io/etcd"))
                     .count();
         }
         if (members == 0) {
-            return new Outcome.Question(
+            return new Outcome.Manual(
                     "etcd is not visible in any Pod or Node. Does it have 3, 5 or 7 members?", "etcdctl member list");
         }
         return members >= MIN_COUNT && members % 2 == 1
@@ -57,11 +62,13 @@ final class AvailabilityChecks {
                         "etcdctl member add NAME --peer-urls=URL");
     }
 
-    private static Outcome workerZones(Cluster cluster) {
-        List<ClusterObject> nodes = cluster.all(AuditedResource.NODES).toList();
-        List<ClusterObject> workers = nodes.stream().allMatch(ControlPlane::hosts)
+    private static Outcome checkWorkerZones(Cluster cluster) {
+        List<ClusterObject> nodes = cluster.listAll(AuditedResource.NODES).toList();
+        List<ClusterObject> workers = nodes.stream().allMatch(ControlPlane::isControlPlaneNode)
                 ? nodes
-                : nodes.stream().filter(node -> !ControlPlane.hosts(node)).toList();
+                : nodes.stream()
+                        .filter(node -> !ControlPlane.isControlPlaneNode(node))
+                        .toList();
         Set<String> zones = workers.stream()
                 .map(node -> node.labels().getOrDefault(ZONE, ""))
                 .filter(zone -> !zone.isEmpty())
@@ -80,36 +87,41 @@ final class AvailabilityChecks {
                         "kubectl get nodes -L " + ZONE));
     }
 
-    private static Outcome replicas(Cluster cluster) {
+    private static Outcome checkReplicas(Cluster cluster) {
         return Outcome.of(
                 Workload.replicated(cluster)
                         .filter(each -> each.replicas() == 1)
-                        .map(each ->
-                                each.item().finding("has 1 replica", each.item().kubectl("scale") + " --replicas=2")),
+                        .map(each -> each.object()
+                                .finding("has 1 replica", each.object().kubectl("scale") + " --replicas=2")),
                 "no Deployment or StatefulSet has a single replica");
     }
 
-    private static Outcome antiAffinity(Cluster cluster) {
+    private static Outcome checkAntiAffinity(Cluster cluster) {
         return Outcome.of(
                 Workload.replicated(cluster)
                         .filter(each -> each.replicas() > 1
-                                && each.pod().at("/affinity/podAntiAffinity").isEmpty()
-                                && each.pod().path("topologySpreadConstraints").isEmpty())
-                        .map(each -> each.item()
+                                && each.podSpec()
+                                        .at("/affinity/podAntiAffinity")
+                                        .isEmpty()
+                                && each.podSpec()
+                                        .path("topologySpreadConstraints")
+                                        .isEmpty())
+                        .map(each -> each.object()
                                 .finding(
                                         "has neither podAntiAffinity nor topologySpreadConstraints, so all replicas may share a node",
-                                        each.item().kubectl("patch") + " -p " + ClusterObject.quote(spread(each)))),
+                                        each.object().kubectl("patch") + " -p "
+                                                + ClusterObject.quote(spreadCommand(each)))),
                 "every replicated workload has anti-affinity or a topology spread constraint");
     }
 
-    private static String spread(Workload workload) {
+    private static String spreadCommand(Workload workload) {
         ObjectNode patch = Json.object();
         patch.withArray("/spec/template/spec/topologySpreadConstraints")
                 .addObject()
                 .put("maxSkew", 1)
                 .put("topologyKey", "kubernetes.io/hostname")
                 .put("whenUnsatisfiable", "ScheduleAnyway")
-                .set("labelSelector", workload.item().at("/spec/selector"));
+                .set("labelSelector", workload.object().at("/spec/selector"));
         return Json.text(patch);
     }
 }

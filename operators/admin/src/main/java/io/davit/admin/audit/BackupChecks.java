@@ -13,26 +13,26 @@ import tools.jackson.databind.JsonNode;
 /** Checks for backup and recovery. Davit and Velero schedules both count, unless suspended. */
 final class BackupChecks {
 
-    private static final String SOURCES = "kubectl explain backups.davit.io.spec.sources";
+    private static final String EXPLAIN_SOURCES_COMMAND = "kubectl explain backups.davit.io.spec.sources";
 
-    static final List<Check> POINTS = List.of(
-            new Check("etcd-backup", "etcd is backed up regularly", BackupChecks::etcd),
-            new Check("data-backup", "Application data is backed up", BackupChecks::data),
-            new Check("restore-tested", "A restore has been tested", BackupChecks::restores),
+    static final List<Check> CHECKS = List.of(
+            new Check("etcd-backup", "etcd is backed up regularly", BackupChecks::checkEtcdBackup),
+            new Check("data-backup", "Application data is backed up", BackupChecks::checkDataBackups),
+            new Check("restore-tested", "A restore has been tested", BackupChecks::checkRestoreTests),
             Check.manual(
                     "recovery-plan",
                     "A written recovery plan",
                     "Is there a recovery plan, stored outside the cluster, that says who restores what and where the keys are?",
                     "davit backup list"),
-            new Check("state-export", "Cluster state is exported", BackupChecks::state));
+            new Check("state-export", "Cluster state is exported", BackupChecks::checkClusterStateBackup));
 
     private BackupChecks() {}
 
-    private static Outcome etcd(Cluster cluster) {
-        Optional<ClusterObject> schedule = scheduled(cluster, AuditedResource.ETCD_SCHEDULES)
+    private static Outcome checkEtcdBackup(Cluster cluster) {
+        Optional<ClusterObject> schedule = activeSchedules(cluster, AuditedResource.ETCD_SCHEDULES)
                 .findFirst()
-                .or(() -> scheduled(cluster, AuditedResource.CRON_JOBS)
-                        .filter(BackupChecks::savesEtcd)
+                .or(() -> activeSchedules(cluster, AuditedResource.CRON_JOBS)
+                        .filter(BackupChecks::backsUpEtcd)
                         .findFirst());
         if (schedule.isPresent()) {
             return new Outcome.Passed("found " + schedule.get().title());
@@ -42,57 +42,59 @@ final class BackupChecks {
                 ? Outcome.failed(
                         "no EtcdSnapshotSchedule or CronJob takes snapshots of etcd",
                         "kubectl explain etcdsnapshotschedules.spec")
-                : new Outcome.Question(
+                : new Outcome.Manual(
                         "etcd runs outside the cluster. Are snapshots taken on a schedule?",
                         "etcdctl snapshot save FILE");
     }
 
-    private static boolean savesEtcd(ClusterObject cronJob) {
+    private static boolean backsUpEtcd(ClusterObject cronJob) {
         String pod = cronJob.at("/spec/jobTemplate/spec/template/spec").toString();
         return pod.contains("etcdctl") && pod.contains("snapshot") && pod.contains("save");
     }
 
-    private static Outcome data(Cluster cluster) {
+    private static Outcome checkDataBackups(Cluster cluster) {
         return Outcome.of(
                 Workload.replicated(cluster)
                         .filter(each ->
-                                !each.item().at("/spec/volumeClaimTemplates").isEmpty())
+                                !each.object().at("/spec/volumeClaimTemplates").isEmpty())
                         .filter(each -> !hasDataBackup(cluster, each))
-                        .map(each -> each.item()
-                                .finding("no scheduled backup covers its volumes or dumps its data", SOURCES)),
+                        .map(each -> each.object()
+                                .finding(
+                                        "no scheduled backup covers its volumes or dumps its data",
+                                        EXPLAIN_SOURCES_COMMAND)),
                 "every StatefulSet with volumes has a scheduled backup");
     }
 
     private static boolean hasDataBackup(Cluster cluster, Workload set) {
-        String namespace = set.item().namespace();
-        Map<String, String> labels = ClusterObject.strings(set.template().at("/metadata/labels"));
+        String namespace = set.object().namespace();
+        Map<String, String> labels = ClusterObject.toStringMap(set.template().at("/metadata/labels"));
         Predicate<JsonNode> claimed =
-                volume -> isClaimOf(set, volume.path("claimName").asString(""));
+                volume -> isPvcOf(set, volume.path("claimName").asString(""));
         return sources(cluster, "command", namespace)
                         .anyMatch(command -> !command.has("podSelector")
                                 || LabelSelector.of(command.path("podSelector")).matches(labels))
                 || sources(cluster, "volume", namespace).anyMatch(claimed)
-                || cluster.all(AuditedResource.CLAIMS)
+                || cluster.listAll(AuditedResource.CLAIMS)
                         .anyMatch(claim -> claim.namespace().equals(namespace)
-                                && isClaimOf(set, claim.name())
+                                && isPvcOf(set, claim.name())
                                 && isDiscovered(cluster, claim))
-                || veleroCopiesVolumes(cluster, namespace);
+                || veleroBacksUpVolumes(cluster, namespace);
     }
 
-    private static boolean isClaimOf(Workload set, String claim) {
-        return set.item()
-                .each("/spec/volumeClaimTemplates")
+    private static boolean isPvcOf(Workload set, String claim) {
+        return set.object()
+                .elementsAt("/spec/volumeClaimTemplates")
                 .anyMatch(template -> claim.startsWith(template.at("/metadata/name")
-                                .asString("") + "-" + set.item().name() + "-"));
+                                .asString("") + "-" + set.object().name() + "-"));
     }
 
     /** Returns whether the {@code volumes} of a scheduled Backup select the PVC. */
     private static boolean isDiscovered(Cluster cluster, ClusterObject claim) {
         return !"true"
-                        .equals(ClusterObject.strings(claim.at("/metadata/annotations"))
+                        .equals(ClusterObject.toStringMap(claim.at("/metadata/annotations"))
                                 .get("davit.io/exclude-volume-data"))
-                && scheduled(cluster, AuditedResource.BACKUPS)
-                        .anyMatch(backup -> backup.each("/spec/sources")
+                && activeSchedules(cluster, AuditedResource.BACKUPS)
+                        .anyMatch(backup -> backup.elementsAt("/spec/sources")
                                 .anyMatch(source -> source.has("volumes")
                                         && selects(source.path("selector"), claim)
                                         && selects(source.at("/volumes/selector"), claim)
@@ -107,7 +109,7 @@ final class BackupChecks {
         return (named || source.path("cluster").asBoolean(false))
                 && !matches(source.path("excludedNamespaces"), namespace)
                 && (!selector.isObject()
-                        || cluster.all(AuditedResource.NAMESPACES)
+                        || cluster.listAll(AuditedResource.NAMESPACES)
                                 .anyMatch(each -> each.name().equals(namespace) && selects(selector, each)));
     }
 
@@ -121,30 +123,31 @@ final class BackupChecks {
         return !selector.isObject() || LabelSelector.of(selector).matches(object.labels());
     }
 
-    static Outcome volumes(Cluster cluster) {
+    static Outcome checkVolumeBackups(Cluster cluster) {
         return Outcome.of(
-                cluster.audited(AuditedResource.CLAIMS)
+                cluster.listAudited(AuditedResource.CLAIMS)
                         .filter(claim ->
-                                !veleroCopiesVolumes(cluster, claim.namespace()) && !isDiscovered(cluster, claim))
+                                !veleroBacksUpVolumes(cluster, claim.namespace()) && !isDiscovered(cluster, claim))
                         .filter(claim -> sources(cluster, "volume", claim.namespace())
                                 .noneMatch(volume ->
                                         volume.path("claimName").asString("").equals(claim.name())))
-                        .map(claim -> claim.finding("no scheduled backup covers it", SOURCES + ".volume")),
+                        .map(claim ->
+                                claim.finding("no scheduled backup covers it", EXPLAIN_SOURCES_COMMAND + ".volume")),
                 "every PVC has a scheduled backup");
     }
 
-    private static Outcome restores(Cluster cluster) {
+    private static Outcome checkRestoreTests(Cluster cluster) {
         Optional<ClusterObject> proof = Stream.of(
-                        cluster.all(AuditedResource.RESTORES)
+                        cluster.listAll(AuditedResource.RESTORES)
                                 .filter(restore -> !restore.at("/spec/dryRun").asBoolean(false)
                                         && restore.condition("Ready", "True").isPresent()),
-                        cluster.all(AuditedResource.VELERO_RESTORES)
+                        cluster.listAll(AuditedResource.VELERO_RESTORES)
                                 .filter(restore -> restore.text("/status/phase").equals("Completed")))
                 .flatMap(Function.identity())
                 .findFirst();
         return Outcome.of(
                 Stream.of(AuditedResource.BACKUPS, AuditedResource.ETCD_SCHEDULES)
-                        .flatMap(resource -> scheduled(cluster, resource))
+                        .flatMap(resource -> activeSchedules(cluster, resource))
                         .filter(each -> each.text("/status/lastVerifiedTime").isEmpty())
                         .map(each -> each.finding(
                                 "none of its backups has been verified",
@@ -152,29 +155,29 @@ final class BackupChecks {
                                         ? "davit backup now " + each.name() + each.namespaceFlag()
                                         : each.kubectl("describe"))),
                 proof.<Outcome>map(restore -> new Outcome.Passed(restore.title() + " succeeded"))
-                        .orElse(new Outcome.Question(
+                        .orElse(new Outcome.Manual(
                                 "No restore is recorded in the cluster. When was a backup last restored and the result tested?",
                                 "davit backup restore NAME --map NAMESPACE=TRIAL_NAMESPACE")));
     }
 
-    private static Outcome state(Cluster cluster) {
-        return scheduled(cluster, AuditedResource.BACKUPS)
-                .filter(backup -> backup.each("/spec/sources")
+    private static Outcome checkClusterStateBackup(Cluster cluster) {
+        return activeSchedules(cluster, AuditedResource.BACKUPS)
+                .filter(backup -> backup.elementsAt("/spec/sources")
                         .anyMatch(source -> source.path("cluster").asBoolean(false)))
                 .findFirst()
-                .or(() -> scheduled(cluster, AuditedResource.VELERO_SCHEDULES)
+                .or(() -> activeSchedules(cluster, AuditedResource.VELERO_SCHEDULES)
                         .filter(each -> includes(each, "*"))
                         .findFirst())
                 .<Outcome>map(object -> new Outcome.Passed("found " + object.title()))
-                .orElseGet(() -> AddOn.GITOPS.or(
+                .orElseGet(() -> AddOn.GITOPS.passIfRunning(
                         cluster,
                         Outcome.failed(
                                 "no scheduled backup covers all cluster objects, and no GitOps controller is running",
-                                SOURCES + ".cluster")));
+                                EXPLAIN_SOURCES_COMMAND + ".cluster")));
     }
 
-    private static Stream<ClusterObject> scheduled(Cluster cluster, AuditedResource resource) {
-        return cluster.all(resource)
+    private static Stream<ClusterObject> activeSchedules(Cluster cluster, AuditedResource resource) {
+        return cluster.listAll(resource)
                 .filter(each -> !each.text("/spec/schedule").isEmpty())
                 .filter(each -> !each.at("/spec/suspend").asBoolean(false)
                         && !each.at("/spec/paused").asBoolean(false));
@@ -182,8 +185,8 @@ final class BackupChecks {
 
     /** Returns the sources of the given type in the scheduled Backups that cover a namespace. */
     private static Stream<JsonNode> sources(Cluster cluster, String type, String namespace) {
-        return scheduled(cluster, AuditedResource.BACKUPS)
-                .flatMap(backup -> backup.each("/spec/sources")
+        return activeSchedules(cluster, AuditedResource.BACKUPS)
+                .flatMap(backup -> backup.elementsAt("/spec/sources")
                         .filter(source -> source.has(type))
                         .map(source -> source.path(type))
                         .filter(source -> source.path("namespace")
@@ -191,8 +194,8 @@ final class BackupChecks {
                                 .equals(namespace)));
     }
 
-    private static boolean veleroCopiesVolumes(Cluster cluster, String namespace) {
-        return scheduled(cluster, AuditedResource.VELERO_SCHEDULES)
+    private static boolean veleroBacksUpVolumes(Cluster cluster, String namespace) {
+        return activeSchedules(cluster, AuditedResource.VELERO_SCHEDULES)
                 .filter(each -> each.at("/spec/template/snapshotVolumes").asBoolean(true)
                         || each.at("/spec/template/defaultVolumesToFsBackup").asBoolean(false))
                 .anyMatch(each -> includes(each, namespace));
@@ -200,7 +203,7 @@ final class BackupChecks {
 
     private static boolean includes(ClusterObject schedule, String namespace) {
         JsonNode included = schedule.at("/spec/template/includedNamespaces");
-        return (included.isEmpty() || ClusterObject.has(included, "*", namespace))
-                && !ClusterObject.has(schedule.at("/spec/template/excludedNamespaces"), namespace);
+        return (included.isEmpty() || ClusterObject.containsAny(included, "*", namespace))
+                && !ClusterObject.containsAny(schedule.at("/spec/template/excludedNamespaces"), namespace);
     }
 }

@@ -14,34 +14,36 @@ import tools.jackson.databind.JsonNode;
 /** Checks for CPU and memory management. */
 final class CapacityChecks {
 
-    static final List<Check> POINTS = List.of(
+    static final List<Check> CHECKS = List.of(
             new Check(
-                    "requests-and-limits", "Requests and limits on every container", CapacityChecks::requestsAndLimits),
-            new Check("quotas", "Quotas per namespace", CapacityChecks::quotas),
-            new Check("horizontal-autoscaling", "Horizontal autoscaling", CapacityChecks::autoscalers),
-            new Check("priorities", "Priorities and preemption", CapacityChecks::priorities),
+                    "requests-and-limits",
+                    "Requests and limits on every container",
+                    CapacityChecks::checkRequestsAndLimits),
+            new Check("quotas", "Quotas per namespace", CapacityChecks::checkQuotas),
+            new Check("horizontal-autoscaling", "Horizontal autoscaling", CapacityChecks::checkAutoscalers),
+            new Check("priorities", "Priorities and preemption", CapacityChecks::checkPriorityClasses),
             new Check(
                     "cluster-autoscaling",
                     "Cluster autoscaling",
-                    cluster -> AddOn.NODE_AUTOSCALER.or(
+                    cluster -> AddOn.NODE_AUTOSCALER.passIfRunning(
                             cluster,
-                            new Outcome.Question(
+                            new Outcome.Manual(
                                     "No node autoscaler runs in the cluster. How are nodes added when pods no longer fit?",
                                     "kubectl get pods -A --field-selector=status.phase=Pending"))));
 
     private CapacityChecks() {}
 
-    private static Outcome requestsAndLimits(Cluster cluster) {
+    private static Outcome checkRequestsAndLimits(Cluster cluster) {
         Map<String, List<ClusterObject>> ranges =
-                cluster.all(AuditedResource.LIMIT_RANGES).collect(Collectors.groupingBy(ClusterObject::namespace));
+                cluster.listAll(AuditedResource.LIMIT_RANGES).collect(Collectors.groupingBy(ClusterObject::namespace));
         return Outcome.of(
                 Workload.audited(cluster)
-                        .flatMap(each -> each.ofContainers(
-                                container -> missing(
+                        .flatMap(each -> each.containerFindings(
+                                container -> missingResources(
                                         each,
                                         container,
-                                        ranges.getOrDefault(each.item().namespace(), List.of())),
-                                name -> each.item().kubectl("set resources") + " -c " + name
+                                        ranges.getOrDefault(each.object().namespace(), List.of())),
+                                name -> each.object().kubectl("set resources") + " -c " + name
                                         + " --requests=cpu=CPU,memory=MEMORY --limits=memory=MEMORY")),
                 "every container has CPU and memory requests and a memory limit");
     }
@@ -50,13 +52,13 @@ final class CapacityChecks {
      * Returns the missing requests and limits. A CPU limit is not required, because it throttles a container even on an
      * idle node. A limit also serves as the default request.
      */
-    private static List<String> missing(Workload workload, JsonNode container, List<ClusterObject> ranges) {
+    private static List<String> missingResources(Workload workload, JsonNode container, List<ClusterObject> ranges) {
         List<JsonNode> defaults = ranges.stream()
-                .flatMap(range -> range.each("/spec/limits"))
+                .flatMap(range -> range.elementsAt("/spec/limits"))
                 .filter(limit -> limit.path("type").asString("").equals("Container"))
                 .toList();
         Predicate<String> set = field -> !container.at("/resources/" + field).isMissingNode()
-                || !workload.pod().at("/resources/" + field).isMissingNode();
+                || !workload.podSpec().at("/resources/" + field).isMissingNode();
         List<String> missing = new ArrayList<>();
         for (String resource : List.of("cpu", "memory")) {
             if (!set.test("requests/" + resource)
@@ -73,13 +75,13 @@ final class CapacityChecks {
         return missing;
     }
 
-    private static Outcome quotas(Cluster cluster) {
+    private static Outcome checkQuotas(Cluster cluster) {
         Set<String> unlimited = Workload.audited(cluster)
-                .map(each -> each.item().namespace())
+                .map(each -> each.object().namespace())
                 .collect(Collectors.toCollection(HashSet::new));
-        cluster.all(AuditedResource.QUOTAS).forEach(quota -> unlimited.remove(quota.namespace()));
+        cluster.listAll(AuditedResource.QUOTAS).forEach(quota -> unlimited.remove(quota.namespace()));
         return Outcome.of(
-                cluster.all(AuditedResource.NAMESPACES)
+                cluster.listAll(AuditedResource.NAMESPACES)
                         .filter(namespace -> unlimited.contains(namespace.name()))
                         .map(namespace -> namespace.finding(
                                 "has workloads but no ResourceQuota",
@@ -88,16 +90,16 @@ final class CapacityChecks {
                 "every namespace with workloads has a ResourceQuota");
     }
 
-    private static Outcome autoscalers(Cluster cluster) {
+    private static Outcome checkAutoscalers(Cluster cluster) {
         List<ClusterObject> autoscalers =
-                cluster.audited(AuditedResource.AUTOSCALERS).toList();
+                cluster.listAudited(AuditedResource.AUTOSCALERS).toList();
         Optional<Workload> any = Workload.replicated(cluster).findFirst();
         if (autoscalers.isEmpty()) {
             return any.isEmpty()
                     ? new Outcome.Passed("there is nothing to scale")
                     : Outcome.failed(
                             "no workload has a HorizontalPodAutoscaler",
-                            any.get().item().kubectl("autoscale") + " --min=2 --max=MAX");
+                            any.get().object().kubectl("autoscale") + " --min=2 --max=MAX");
         }
         return Outcome.of(
                 autoscalers.stream()
@@ -113,16 +115,17 @@ final class CapacityChecks {
                 "found " + autoscalers.getFirst().title());
     }
 
-    private static Outcome priorities(Cluster cluster) {
+    private static Outcome checkPriorityClasses(Cluster cluster) {
         List<Workload> workloads = Workload.audited(cluster).toList();
         if (workloads.isEmpty()) {
             return new Outcome.Passed("there are no workloads to prioritize");
         }
-        Set<String> classes = cluster.all(AuditedResource.PRIORITY_CLASSES)
+        Set<String> classes = cluster.listAll(AuditedResource.PRIORITY_CLASSES)
                 .map(ClusterObject::name)
                 .collect(Collectors.toSet());
-        List<Workload> ranked =
-                workloads.stream().filter(each -> !priority(each).isEmpty()).toList();
+        List<Workload> ranked = workloads.stream()
+                .filter(each -> !priorityClassName(each).isEmpty())
+                .toList();
         if (ranked.isEmpty()) {
             return Outcome.failed(
                     "no workload sets a PriorityClass, so none takes precedence when nodes are full",
@@ -130,15 +133,16 @@ final class CapacityChecks {
         }
         return Outcome.of(
                 ranked.stream()
-                        .filter(each -> !classes.contains(priority(each)))
-                        .map(each -> each.item()
+                        .filter(each -> !classes.contains(priorityClassName(each)))
+                        .map(each -> each.object()
                                 .finding(
-                                        "references PriorityClass " + priority(each) + ", which does not exist",
-                                        "kubectl create priorityclass " + priority(each) + " --value=1000")),
+                                        "references PriorityClass " + priorityClassName(each)
+                                                + ", which does not exist",
+                                        "kubectl create priorityclass " + priorityClassName(each) + " --value=1000")),
                 ranked.size() + " of " + workloads.size() + " workloads set a PriorityClass");
     }
 
-    private static String priority(Workload workload) {
-        return workload.pod().path("priorityClassName").asString("");
+    private static String priorityClassName(Workload workload) {
+        return workload.podSpec().path("priorityClassName").asString("");
     }
 }

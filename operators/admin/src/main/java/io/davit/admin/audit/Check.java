@@ -11,6 +11,6 @@ record Check(String id, String title, Function<Cluster, Outcome> check) {
 
     /** Creates a check that can only be answered manually. */
     static Check manual(String id, String title, String question, String command) {
-        return new Check(id, title, _ -> new Outcome.Question(question, command));
+        return new Check(id, title, _ -> new Outcome.Manual(question, command));
     }
 }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A check and its outcome. */
-record CheckResult(String area, Check point, Outcome outcome) {
+record CheckResult(String area, Check check, Outcome outcome) {
 
     List<Finding> findings() {
         return outcome instanceof Outcome.Failed failed ? failed.findings() : List.of();
@@ -16,7 +16,7 @@ record CheckResult(String area, Check point, Outcome outcome) {
             case Outcome.Passed passed -> passed.evidence();
             case Outcome.Failed failed ->
                 failed.findings().size() + (failed.findings().size() == 1 ? " finding" : " findings");
-            case Outcome.Question request -> request.question();
+            case Outcome.Manual request -> request.question();
             case Outcome.Unknown unknown -> unknown.reason();
             case Outcome.Skipped _ -> "skipped by --skip";
         };
@@ -25,7 +25,7 @@ record CheckResult(String area, Check point, Outcome outcome) {
     /** Returns the suggested command for a manual or unknown check. Findings carry their own commands. */
     Optional<String> command() {
         return switch (outcome) {
-            case Outcome.Question request -> Optional.of(request.command());
+            case Outcome.Manual request -> Optional.of(request.command());
             case Outcome.Unknown unknown -> Optional.of(unknown.command());
             case Outcome.Passed _, Outcome.Failed _, Outcome.Skipped _ -> Optional.empty();
         };

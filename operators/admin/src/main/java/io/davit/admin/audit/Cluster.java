@@ -29,11 +29,11 @@ final class Cluster {
     private static final Set<String> SYSTEM_NAMESPACES = Set.of("kube-system", "kube-public", "kube-node-lease");
 
     /** Thrown when a resource cannot be listed, so that checks do not mistake it for having no objects. */
-    static final class Unreadable extends RuntimeException {
+    static final class UnreadableException extends RuntimeException {
 
         private final Outcome.Unknown outcome;
 
-        Unreadable(String resource, String reason) {
+        UnreadableException(String resource, String reason) {
             super(reason, null, false, false);
             this.outcome = new Outcome.Unknown(
                     "cannot list " + resource + ": " + reason, "kubectl auth can-i list " + resource + " -A");
@@ -45,26 +45,26 @@ final class Cluster {
     }
 
     private final Function<String, RawApiClient.ApiResponse> server;
-    private final Set<String> excluded;
+    private final Set<String> excludedNamespaces;
     private final Instant now;
     private final Map<AuditedResource, Optional<List<ClusterObject>>> listCache = new EnumMap<>(AuditedResource.class);
-    private final Map<AuditedResource, Unreadable> rejected = new EnumMap<>(AuditedResource.class);
+    private final Map<AuditedResource, UnreadableException> listFailures = new EnumMap<>(AuditedResource.class);
     private final String version;
     private final boolean davit;
 
     /**
      * @param server performs a GET request for a path
-     * @param excluded namespaces to exclude from workload checks, in addition to the system namespaces
+     * @param excludedNamespaces namespaces to exclude from workload checks, in addition to the system namespaces
      * @throws ClientException if the server's version cannot be read
      */
-    Cluster(Function<String, RawApiClient.ApiResponse> server, Set<String> excluded, Instant now) {
+    Cluster(Function<String, RawApiClient.ApiResponse> server, Set<String> excludedNamespaces, Instant now) {
         this.server = server;
-        this.excluded = Set.copyOf(excluded);
+        this.excludedNamespaces = Set.copyOf(excludedNamespaces);
         this.now = now;
         RawApiClient.ApiResponse response = get("/version");
         this.version = response.body().path("gitVersion").asString("");
         this.davit = response.body().path("compiler").asString("").startsWith("java");
-        if (!response.ok() || ComponentVersion.of(version).isEmpty()) {
+        if (!response.isOk() || ComponentVersion.of(version).isEmpty()) {
             throw new ClientException("cannot read the cluster's version: " + response.message());
         }
     }
@@ -89,19 +89,19 @@ final class Cluster {
 
     /** Returns whether workloads in this namespace are audited. */
     boolean isAudited(String namespace) {
-        return !SYSTEM_NAMESPACES.contains(namespace) && !excluded.contains(namespace);
+        return !SYSTEM_NAMESPACES.contains(namespace) && !excludedNamespaces.contains(namespace);
     }
 
     /**
-     * @throws Unreadable if the list request is denied or fails
+     * @throws UnreadableException if the list request is denied or fails
      */
-    Stream<ClusterObject> all(AuditedResource resource) {
+    Stream<ClusterObject> listAll(AuditedResource resource) {
         return tryList(resource).orElse(List.of()).stream();
     }
 
     /** Returns the objects in the audited namespaces. */
-    Stream<ClusterObject> audited(AuditedResource resource) {
-        return all(resource).filter(each -> isAudited(each.namespace()));
+    Stream<ClusterObject> listAudited(AuditedResource resource) {
+        return listAll(resource).filter(each -> isAudited(each.namespace()));
     }
 
     boolean serves(AuditedResource resource) {
@@ -109,14 +109,14 @@ final class Cluster {
     }
 
     private Optional<List<ClusterObject>> tryList(AuditedResource resource) {
-        Unreadable previous = rejected.get(resource);
+        UnreadableException previous = listFailures.get(resource);
         if (previous != null) {
             throw previous;
         }
         try {
             return listCache.computeIfAbsent(resource, this::list);
-        } catch (Unreadable e) {
-            rejected.put(resource, e);
+        } catch (UnreadableException e) {
+            listFailures.put(resource, e);
             throw e;
         }
     }
@@ -135,15 +135,15 @@ final class Cluster {
             if (page.code() == NOT_FOUND && resource.optional()) {
                 return Optional.empty();
             }
-            if (!page.ok()) {
-                throw new Unreadable(resource.qualifiedName(), page.message());
+            if (!page.isOk()) {
+                throw new UnreadableException(resource.qualifiedName(), page.message());
             }
             page.body()
                     .path("items")
                     .valueStream()
                     .map(each -> new ClusterObject(resource, each))
                     .filter(Cluster::isRelevant)
-                    .forEach(each -> items.add(slim(each)));
+                    .forEach(each -> items.add(stripUnusedFields(each)));
             next = page.body().at("/metadata/continue").asString("");
             if (next.isEmpty()) {
                 return Optional.of(items);
@@ -172,7 +172,7 @@ final class Cluster {
         };
     }
 
-    private static ClusterObject slim(ClusterObject clusterObject) {
+    private static ClusterObject stripUnusedFields(ClusterObject clusterObject) {
         if (clusterObject.at("/metadata") instanceof ObjectNode metadata) {
             metadata.remove("managedFields");
         }

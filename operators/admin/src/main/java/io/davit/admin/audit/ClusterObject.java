@@ -31,16 +31,16 @@ record ClusterObject(AuditedResource resource, JsonNode json) {
         return json.at(pointer).asString("");
     }
 
-    Stream<JsonNode> each(String pointer) {
+    Stream<JsonNode> elementsAt(String pointer) {
         return json.at(pointer).valueStream();
     }
 
     Map<String, String> labels() {
-        return strings(at("/metadata/labels"));
+        return toStringMap(at("/metadata/labels"));
     }
 
     Optional<JsonNode> condition(String type, String status) {
-        return each("/status/conditions")
+        return elementsAt("/status/conditions")
                 .filter(it -> it.path("type").asString("").equals(type)
                         && it.path("status").asString("").equals(status))
                 .findFirst();
@@ -68,7 +68,7 @@ record ClusterObject(AuditedResource resource, JsonNode json) {
         return SHELL_WORD.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
-    static Map<String, String> strings(JsonNode map) {
+    static Map<String, String> toStringMap(JsonNode map) {
         Map<String, String> strings = new TreeMap<>();
         map.properties()
                 .forEach(each -> strings.put(each.getKey(), each.getValue().asString("")));
@@ -76,7 +76,7 @@ record ClusterObject(AuditedResource resource, JsonNode json) {
     }
 
     /** Returns whether a string array contains any of the values. */
-    static boolean has(JsonNode list, String... values) {
+    static boolean containsAny(JsonNode list, String... values) {
         return list.valueStream().anyMatch(each -> List.of(values).contains(each.asString("")));
     }
 }

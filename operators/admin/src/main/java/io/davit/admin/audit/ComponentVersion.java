@@ -26,7 +26,7 @@ record ComponentVersion(int major, int minor, int patch) implements Comparable<C
     }
 
     /** Returns the minor release, such as {@code 1.33}. */
-    String line() {
+    String minorRelease() {
         return major + "." + minor;
     }
 
@@ -41,6 +41,6 @@ record ComponentVersion(int major, int minor, int patch) implements Comparable<C
 
     @Override
     public String toString() {
-        return line() + "." + patch;
+        return minorRelease() + "." + patch;
     }
 }

@@ -13,14 +13,14 @@ final class ControlPlane {
 
     private ControlPlane() {}
 
-    static boolean hosts(ClusterObject node) {
+    static boolean isControlPlaneNode(ClusterObject node) {
         return node.labels().containsKey("node-role.kubernetes.io/control-plane")
                 || node.labels().containsKey("node-role.kubernetes.io/master");
     }
 
     /** The pods of a component, such as {@code kube-apiserver} or {@code etcd}. */
     static List<ClusterObject> pods(Cluster cluster, String component) {
-        return cluster.all(AuditedResource.PODS)
+        return cluster.listAll(AuditedResource.PODS)
                 .filter(pod -> pod.namespace().equals("kube-system"))
                 .filter(pod -> component.equals(pod.labels().get("component"))
                         || component.equals(pod.labels().get("k8s-app")))
@@ -31,7 +31,8 @@ final class ControlPlane {
      * Returns the value of a flag of the pod's first container, given as {@code --flag=value} or {@code --flag value}.
      */
     static Optional<String> flag(ClusterObject pod, String flag) {
-        List<String> words = Stream.concat(pod.each("/spec/containers/0/command"), pod.each("/spec/containers/0/args"))
+        List<String> words = Stream.concat(
+                        pod.elementsAt("/spec/containers/0/command"), pod.elementsAt("/spec/containers/0/args"))
                 .map(word -> word.asString(""))
                 .toList();
         int flagIndex = words.indexOf(flag);
@@ -45,8 +46,8 @@ final class ControlPlane {
     }
 
     /** Counts the API servers that are still renewing their identity Lease. */
-    static long apiServers(Cluster cluster) {
-        return cluster.all(AuditedResource.LEASES)
+    static long countApiServers(Cluster cluster) {
+        return cluster.listAll(AuditedResource.LEASES)
                 .filter(lease -> lease.labels().containsKey("apiserver.kubernetes.io/identity"))
                 .filter(lease -> !lease.text("/spec/renewTime").isEmpty())
                 .filter(lease -> Instant.parse(lease.text("/spec/renewTime"))

@@ -23,9 +23,9 @@ final class JsonReport {
         ArrayNode points = report.putArray("points");
         for (CheckResult result : results) {
             ObjectNode point = points.addObject()
-                    .put("id", result.point().id())
+                    .put("id", result.check().id())
                     .put("area", result.area())
-                    .put("title", result.point().title())
+                    .put("title", result.check().title())
                     .put("status", result.outcome().status())
                     .put("message", result.message());
             result.command().ifPresent(command -> point.put("command", command));

@@ -20,13 +20,13 @@ final class LeastPrivilegeCheck {
     static Outcome check(Cluster cluster) {
         Map<String, ClusterObject> roles = new HashMap<>();
         Stream.of(AuditedResource.CLUSTER_ROLES, AuditedResource.ROLES)
-                .flatMap(cluster::all)
+                .flatMap(cluster::listAll)
                 .forEach(role -> roles.put(role.title(), role));
         Stream<Finding> bindings = Stream.of(AuditedResource.CLUSTER_ROLE_BINDINGS, AuditedResource.ROLE_BINDINGS)
-                .flatMap(cluster::all)
+                .flatMap(cluster::listAll)
                 .filter(binding -> !binding.labels().containsKey("kubernetes.io/bootstrapping"))
-                .flatMap(binding ->
-                        Stream.ofNullable(roles.get(roleOf(binding))).flatMap(role -> excess(cluster, binding, role)));
+                .flatMap(binding -> Stream.ofNullable(roles.get(roleOf(binding)))
+                        .flatMap(role -> excessPermissions(cluster, binding, role)));
         Stream<Finding> servers = ControlPlane.pods(cluster, "kube-apiserver").stream()
                 .filter(pod -> ControlPlane.flag(pod, "--authorization-mode")
                         .orElse("")
@@ -43,15 +43,15 @@ final class LeastPrivilegeCheck {
         return kind + " " + (kind.equals("Role") ? binding.namespace() + "/" : "") + binding.text("/roleRef/name");
     }
 
-    private static Stream<Finding> excess(Cluster cluster, ClusterObject binding, ClusterObject role) {
-        boolean isWildcard = role.each("/rules")
-                .anyMatch(rule -> ClusterObject.has(rule.path("verbs"), "*")
-                        && ClusterObject.has(rule.path("resources"), "*")
-                        && ClusterObject.has(rule.path("apiGroups"), "*", ""));
-        boolean sensitive = role.each("/rules").anyMatch(LeastPrivilegeCheck::isSensitive);
-        return binding.each("/subjects").flatMap(subject -> {
+    private static Stream<Finding> excessPermissions(Cluster cluster, ClusterObject binding, ClusterObject role) {
+        boolean isWildcard = role.elementsAt("/rules")
+                .anyMatch(rule -> ClusterObject.containsAny(rule.path("verbs"), "*")
+                        && ClusterObject.containsAny(rule.path("resources"), "*")
+                        && ClusterObject.containsAny(rule.path("apiGroups"), "*", ""));
+        boolean sensitive = role.elementsAt("/rules").anyMatch(LeastPrivilegeCheck::isSensitive);
+        return binding.elementsAt("/subjects").flatMap(subject -> {
             String name = subject.path("name").asString("");
-            String account = account(subject, binding);
+            String account = serviceAccountName(subject, binding);
             if (account.isEmpty() && PUBLIC_SUBJECTS.contains(name) && sensitive) {
                 return Stream.of(binding.finding(
                         "lets " + name + " write objects or read Secrets through " + role.title(),
@@ -67,7 +67,7 @@ final class LeastPrivilegeCheck {
     }
 
     /** Returns {@code namespace/name} for a subject that refers to service accounts, otherwise an empty string. */
-    private static String account(JsonNode subject, ClusterObject binding) {
+    private static String serviceAccountName(JsonNode subject, ClusterObject binding) {
         String name = subject.path("name").asString("");
         if (subject.path("kind").asString("").equals("ServiceAccount")) {
             return subject.path("namespace").asString(binding.namespace()) + "/" + name;
@@ -80,13 +80,13 @@ final class LeastPrivilegeCheck {
     }
 
     private static boolean isSensitive(JsonNode rule) {
-        boolean writes = ClusterObject.has(
+        boolean writes = ClusterObject.containsAny(
                 rule.path("verbs"), "*", "create", "update", "patch", "delete", "deletecollection", "impersonate");
         boolean stored = rule.path("resources")
                 .valueStream()
                 .anyMatch(each -> !each.asString("").endsWith("reviews"));
-        boolean secrets = ClusterObject.has(rule.path("resources"), "*", "secrets")
-                && ClusterObject.has(rule.path("apiGroups"), "*", "");
+        boolean secrets = ClusterObject.containsAny(rule.path("resources"), "*", "secrets")
+                && ClusterObject.containsAny(rule.path("apiGroups"), "*", "");
         return (writes && stored) || secrets;
     }
 }

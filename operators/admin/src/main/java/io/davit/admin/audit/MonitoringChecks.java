@@ -7,13 +7,13 @@ import java.util.stream.Stream;
 /** Checks for monitoring, alerting and logging. */
 final class MonitoringChecks {
 
-    private static final String RULES = "kubectl get prometheusrules -A";
+    private static final String GET_RULES_COMMAND = "kubectl get prometheusrules -A";
 
-    static final List<Check> POINTS = List.of(
+    static final List<Check> CHECKS = List.of(
             new Check(
                     "monitoring",
                     "Cluster monitoring",
-                    cluster -> AddOn.MONITORING.or(
+                    cluster -> AddOn.MONITORING.passIfRunning(
                             cluster,
                             Outcome.failed(
                                     "no Prometheus or other known metrics agent runs in the cluster",
@@ -21,11 +21,11 @@ final class MonitoringChecks {
             new Check(
                     "alerts",
                     "Alerts on key metrics",
-                    cluster -> alerts(cluster, "key metrics such as errors and latency", "")),
+                    cluster -> checkAlerts(cluster, "key metrics such as errors and latency", "")),
             new Check(
                     "logs",
                     "Collected logs",
-                    cluster -> AddOn.LOG_COLLECTOR.or(
+                    cluster -> AddOn.LOG_COLLECTOR.passIfRunning(
                             cluster,
                             Outcome.failed(
                                     "no known log collector runs in the cluster, so logs are lost with their pods",
@@ -33,17 +33,17 @@ final class MonitoringChecks {
             new Check(
                     "control-plane-health",
                     "Control plane health is monitored",
-                    cluster -> alerts(cluster, "the API server or etcd", "apiserver", "etcd")),
+                    cluster -> checkAlerts(cluster, "the API server or etcd", "apiserver", "etcd")),
             new Check(
                     "resource-alerts",
                     "Alerts on resource usage",
-                    cluster -> alerts(cluster, "CPU or memory usage", "cpu", "memory")),
+                    cluster -> checkAlerts(cluster, "CPU or memory usage", "cpu", "memory")),
             new Check(
                     "tracing",
                     "Distributed tracing",
-                    cluster -> AddOn.TRACING.or(
+                    cluster -> AddOn.TRACING.passIfRunning(
                             cluster,
-                            new Outcome.Question(
+                            new Outcome.Manual(
                                     "No tracing backend runs in the cluster. Do applications send traces to an external one?",
                                     "kubectl get pods -A -o yaml | grep OTEL_EXPORTER"))));
 
@@ -53,18 +53,18 @@ final class MonitoringChecks {
      * Checks that some alert expression contains one of the words. Alert rules are only visible as the Prometheus
      * Operator's PrometheusRules.
      */
-    static Outcome alerts(Cluster cluster, String subject, String... words) {
+    static Outcome checkAlerts(Cluster cluster, String subject, String... words) {
         if (!cluster.serves(AuditedResource.PROMETHEUS_RULES)) {
-            return new Outcome.Question("Are there alerts for " + subject + "?", "promtool check rules RULES_FILE");
+            return new Outcome.Manual("Are there alerts for " + subject + "?", "promtool check rules RULES_FILE");
         }
-        return cluster.all(AuditedResource.PROMETHEUS_RULES)
-                .filter(each -> each.each("/spec/groups")
+        return cluster.listAll(AuditedResource.PROMETHEUS_RULES)
+                .filter(each -> each.elementsAt("/spec/groups")
                         .flatMap(group -> group.path("rules").valueStream())
                         .filter(rule -> rule.has("alert"))
                         .map(rule -> rule.path("expr").asString("").toLowerCase(Locale.ROOT))
                         .anyMatch(expression -> Stream.of(words).anyMatch(expression::contains)))
                 .findFirst()
                 .<Outcome>map(object -> new Outcome.Passed("found " + object.title()))
-                .orElseGet(() -> Outcome.failed("no PrometheusRule has an alert for " + subject, RULES));
+                .orElseGet(() -> Outcome.failed("no PrometheusRule has an alert for " + subject, GET_RULES_COMMAND));
     }
 }

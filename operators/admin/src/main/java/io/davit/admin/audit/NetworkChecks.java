@@ -12,33 +12,35 @@ import tools.jackson.databind.JsonNode;
 /** Checks for networking. */
 final class NetworkChecks {
 
-    static final List<Check> POINTS = List.of(
-            new Check("cni", "A CNI plugin suited to the cluster size", NetworkChecks::cni),
-            new Check("address-ranges", "Adequate pod and Service CIDRs", NetworkChecks::ranges),
-            new Check("ingress", "An ingress controller with certificates", NetworkChecks::ingress),
+    static final List<Check> CHECKS = List.of(
+            new Check("cni", "A CNI plugin suited to the cluster size", NetworkChecks::checkCni),
+            new Check("address-ranges", "Adequate pod and Service CIDRs", NetworkChecks::checkCidrRanges),
+            new Check("ingress", "An ingress controller with certificates", NetworkChecks::checkIngresses),
             new Check(
                     "external-dns",
                     "External DNS",
-                    cluster -> AddOn.EXTERNAL_DNS.or(
+                    cluster -> AddOn.EXTERNAL_DNS.passIfRunning(
                             cluster,
-                            new Outcome.Question(
+                            new Outcome.Manual(
                                     "external-dns is not running. How are DNS records updated when an address changes?",
                                     "kubectl get ingresses,services -A"))),
             new Check(
                     "service-mesh",
                     "A service mesh was considered",
-                    cluster -> AddOn.SERVICE_MESH.or(
+                    cluster -> AddOn.SERVICE_MESH.passIfRunning(
                             cluster,
-                            new Outcome.Question(
+                            new Outcome.Manual(
                                     "No service mesh is running. Do services need mutual TLS, retries or traffic splitting?",
                                     "kubectl get services -A"))));
 
     private NetworkChecks() {}
 
-    private static Outcome cni(Cluster cluster) {
-        List<ClusterObject> nodes = cluster.all(AuditedResource.NODES).toList();
-        String plugin =
-                AddOn.CNI.in(cluster).map(object -> " (" + object.title() + ")").orElse("");
+    private static Outcome checkCni(Cluster cluster) {
+        List<ClusterObject> nodes = cluster.listAll(AuditedResource.NODES).toList();
+        String plugin = AddOn.CNI
+                .findIn(cluster)
+                .map(object -> " (" + object.title() + ")")
+                .orElse("");
         return Outcome.of(
                 nodes.stream()
                         .flatMap(node -> node
@@ -52,17 +54,17 @@ final class NetworkChecks {
                                                 + condition.path("message").asString(""),
                                         node.kubectl("describe")))
                                 .stream()),
-                new Outcome.Question(
+                new Outcome.Manual(
                         "Does the CNI plugin" + plugin
                                 + " enforce network policies, and suit the number of nodes that you plan?",
                         "kubectl get daemonsets -A"));
     }
 
-    private static Outcome ranges(Cluster cluster) {
-        List<ClusterObject> nodes = cluster.all(AuditedResource.NODES).toList();
+    private static Outcome checkCidrRanges(Cluster cluster) {
+        List<ClusterObject> nodes = cluster.listAll(AuditedResource.NODES).toList();
         List<Cidr> services = Stream.concat(
-                        cluster.all(AuditedResource.SERVICE_CIDRS)
-                                .flatMap(each -> each.each("/spec/cidrs"))
+                        cluster.listAll(AuditedResource.SERVICE_CIDRS)
+                                .flatMap(each -> each.elementsAt("/spec/cidrs"))
                                 .map(each -> each.asString("")),
                         ControlPlane.pods(cluster, "kube-apiserver").stream()
                                 .flatMap(pod -> ControlPlane.flag(pod, "--service-cluster-ip-range").stream())
@@ -74,7 +76,7 @@ final class NetworkChecks {
         List<Finding> findings = new ArrayList<>();
         for (ClusterObject node : nodes) {
             List<String> problems = new ArrayList<>();
-            node.each("/spec/podCIDRs")
+            node.elementsAt("/spec/podCIDRs")
                     .flatMap(text -> Stream.ofNullable(Cidr.lenient(text.asString(""))))
                     .forEach(range -> {
                         services.stream()
@@ -92,7 +94,7 @@ final class NetworkChecks {
                         }
                         pods.put(range, node);
                     });
-            node.each("/status/addresses")
+            node.elementsAt("/status/addresses")
                     .flatMap(address ->
                             Stream.ofNullable(Ip.lenient(address.path("address").asString(""))))
                     .forEach(address -> services.stream()
@@ -104,7 +106,7 @@ final class NetworkChecks {
         return Outcome.of(
                 findings.stream(),
                 pods.isEmpty() || services.isEmpty()
-                        ? new Outcome.Question(
+                        ? new Outcome.Manual(
                                 "The pod and Service CIDRs are not both visible. Are they large enough, and disjoint from each other and your networks?",
                                 "kubectl get servicecidrs")
                         : new Outcome.Passed(
@@ -115,22 +117,22 @@ final class NetworkChecks {
         return one.contains(other.address()) || other.contains(one.address());
     }
 
-    private static Outcome ingress(Cluster cluster) {
+    private static Outcome checkIngresses(Cluster cluster) {
         List<ClusterObject> ingresses =
-                cluster.audited(AuditedResource.INGRESSES).toList();
+                cluster.listAudited(AuditedResource.INGRESSES).toList();
         if (ingresses.isEmpty()) {
-            return new Outcome.Question(
-                    "There is no Ingress. Does external traffic use TLS?", "kubectl get services -A");
+            return new Outcome.Manual("There is no Ingress. Does external traffic use TLS?", "kubectl get services -A");
         }
         List<ClusterObject> classes =
-                cluster.all(AuditedResource.INGRESS_CLASSES).toList();
+                cluster.listAll(AuditedResource.INGRESS_CLASSES).toList();
         return Outcome.of(
                 ingresses.stream()
-                        .flatMap(ingress -> Stream.concat(withoutController(ingress, classes), withoutTls(ingress))),
+                        .flatMap(ingress -> Stream.concat(
+                                missingControllerFindings(ingress, classes), missingTlsFindings(ingress))),
                 "every Ingress has a controller, and TLS for its hosts");
     }
 
-    private static Stream<Finding> withoutController(ClusterObject ingress, List<ClusterObject> classes) {
+    private static Stream<Finding> missingControllerFindings(ClusterObject ingress, List<ClusterObject> classes) {
         String desired = ingress.text("/spec/ingressClassName");
         boolean served = !ingress.at("/status/loadBalancer/ingress").isEmpty()
                 || classes.stream()
@@ -144,20 +146,20 @@ final class NetworkChecks {
                         ingress.finding("has no existing IngressClass and no address", "kubectl get ingressclasses"));
     }
 
-    private static Stream<Finding> withoutTls(ClusterObject ingress) {
-        List<JsonNode> tls = ingress.each("/spec/tls").toList();
+    private static Stream<Finding> missingTlsFindings(ClusterObject ingress) {
+        List<JsonNode> tls = ingress.elementsAt("/spec/tls").toList();
         String command =
                 "kubectl create secret tls " + ingress.name() + "-tls --cert=CERT --key=KEY" + ingress.namespaceFlag();
         if (tls.isEmpty()) {
             return Stream.of(ingress.finding("has no spec.tls", command));
         }
-        return ingress.each("/spec/rules")
+        return ingress.elementsAt("/spec/rules")
                 .map(rule -> rule.path("host").asString(""))
                 .filter(host -> !host.isEmpty())
                 .distinct()
                 .filter(host -> tls.stream()
                         .noneMatch(each -> each.path("hosts").isEmpty()
-                                || ClusterObject.has(
+                                || ClusterObject.containsAny(
                                         each.path("hosts"), host, "*." + host.substring(host.indexOf('.') + 1))))
                 .map(host -> ingress.finding("has no certificate for " + host + " in spec.tls", command));
     }

@@ -13,7 +13,7 @@ sealed interface Outcome {
     record Failed(List<Finding> findings) implements Outcome {}
 
     /** The check cannot be automated and must be answered manually. */
-    record Question(String question, String command) implements Outcome {}
+    record Manual(String question, String command) implements Outcome {}
 
     /** A resource that the check needs could not be read. */
     record Unknown(String reason, String command) implements Outcome {}
@@ -40,7 +40,7 @@ sealed interface Outcome {
         return switch (this) {
             case Passed _ -> "pass";
             case Failed _ -> "fail";
-            case Question _ -> "question";
+            case Manual _ -> "question";
             case Unknown _ -> "unknown";
             case Skipped _ -> "skipped";
         };

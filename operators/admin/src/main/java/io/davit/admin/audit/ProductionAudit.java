@@ -9,18 +9,18 @@ import tools.jackson.databind.node.ObjectNode;
 /** The results of running the production checklist against one cluster. The audit only lists objects. */
 public final class ProductionAudit {
 
-    private record Area(String name, List<Check> points) {}
+    private record Area(String name, List<Check> checks) {}
 
     private static final List<Area> CHECKLIST = List.of(
-            new Area("Availability", AvailabilityChecks.POINTS),
-            new Area("Security", SecurityChecks.POINTS),
-            new Area("Monitoring", MonitoringChecks.POINTS),
-            new Area("Backup", BackupChecks.POINTS),
-            new Area("Resources", CapacityChecks.POINTS),
-            new Area("Network", NetworkChecks.POINTS),
-            new Area("Storage", StorageChecks.POINTS),
-            new Area("Upgrades", UpgradeChecks.POINTS),
-            new Area("Versions", VersionChecks.POINTS));
+            new Area("Availability", AvailabilityChecks.CHECKS),
+            new Area("Security", SecurityChecks.CHECKS),
+            new Area("Monitoring", MonitoringChecks.CHECKS),
+            new Area("Backup", BackupChecks.CHECKS),
+            new Area("Resources", CapacityChecks.CHECKS),
+            new Area("Network", NetworkChecks.CHECKS),
+            new Area("Storage", StorageChecks.CHECKS),
+            new Area("Upgrades", UpgradeChecks.CHECKS),
+            new Area("Versions", VersionChecks.CHECKS));
 
     private final String server;
     private final String version;
@@ -33,9 +33,9 @@ public final class ProductionAudit {
     }
 
     /** Returns the IDs of all checks, in order. */
-    public static List<String> points() {
+    public static List<String> checkIds() {
         return CHECKLIST.stream()
-                .flatMap(area -> area.points().stream())
+                .flatMap(area -> area.checks().stream())
                 .map(Check::id)
                 .toList();
     }
@@ -53,18 +53,20 @@ public final class ProductionAudit {
                 api.server().toString(),
                 cluster.gitVersion(),
                 CHECKLIST.stream()
-                        .flatMap(area -> area.points().stream()
+                        .flatMap(area -> area.checks().stream()
                                 .map(check -> new CheckResult(
                                         area.name(),
                                         check,
-                                        skipped.contains(check.id()) ? new Outcome.Skipped() : check(check, cluster))))
+                                        skipped.contains(check.id())
+                                                ? new Outcome.Skipped()
+                                                : runCheck(check, cluster))))
                         .toList());
     }
 
-    private static Outcome check(Check check, Cluster cluster) {
+    private static Outcome runCheck(Check check, Cluster cluster) {
         try {
             return check.check().apply(cluster);
-        } catch (Cluster.Unreadable e) {
+        } catch (Cluster.UnreadableException e) {
             return e.outcome();
         }
     }

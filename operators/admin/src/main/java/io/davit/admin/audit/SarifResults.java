@@ -16,11 +16,11 @@ final class SarifResults {
     static ObjectNode of(List<CheckResult> results, boolean complete) {
         SarifReport report = new SarifReport();
         for (CheckResult result : results) {
-            ObjectNode rule = report.addRule(result.point().id());
-            rule.putObject("shortDescription").put("text", result.point().title());
+            ObjectNode rule = report.addRule(result.check().id());
+            rule.putObject("shortDescription").put("text", result.check().title());
             rule.putObject("properties").putArray("tags").add(result.area());
             result.findings().forEach(finding -> add(report, result, "fail", finding));
-            String kind = result.outcome() instanceof Outcome.Question ? "review" : "open";
+            String kind = result.outcome() instanceof Outcome.Manual ? "review" : "open";
             result.command()
                     .ifPresent(command -> add(report, result, kind, Finding.ofCluster(result.message(), command)));
         }
@@ -40,7 +40,7 @@ final class SarifResults {
                                 clusterObject.name())
                         .filter(segment -> !segment.isEmpty());
         String message = finding.text() + "\nCommand: " + finding.command();
-        report.addResult(of.point().id(), kind.equals("fail") ? "error" : "none", message, path)
+        report.addResult(of.check().id(), kind.equals("fail") ? "error" : "none", message, path)
                 .put("kind", kind)
                 .withObject("/locations/0/logicalLocations/0")
                 .put("fullyQualifiedName", clusterObject == null ? "cluster" : clusterObject.title())

@@ -14,42 +14,42 @@ import tools.jackson.databind.JsonNode;
 final class SecurityChecks {
 
     /** The oldest Kubernetes minor release that still receives patches, as of 1.36. */
-    private static final ComponentVersion MAINTAINED = new ComponentVersion(1, 34, 0);
+    private static final ComponentVersion OLDEST_SUPPORTED_VERSION = new ComponentVersion(1, 34, 0);
 
-    private static final String ENFORCE = "pod-security.kubernetes.io/enforce";
+    private static final String ENFORCE_LABEL = "pod-security.kubernetes.io/enforce";
 
-    static final List<Check> POINTS = List.of(
+    static final List<Check> CHECKS = List.of(
             new Check("least-privilege", "RBAC with least privilege", LeastPrivilegeCheck::check),
-            new Check("network-policies", "Network policies between pods", SecurityChecks::networkPolicies),
-            new Check("security-contexts", "Security contexts of pods", SecurityChecks::securityContexts),
-            new Check("audit-log", "Centrally stored audit log", SecurityChecks::auditLog),
-            new Check("updates", "Regular updates of cluster and images", SecurityChecks::updates),
-            new Check("admission-control", "Image scans and admission control", SecurityChecks::admissionControl));
+            new Check("network-policies", "Network policies between pods", SecurityChecks::checkNetworkPolicies),
+            new Check("security-contexts", "Security contexts of pods", SecurityChecks::checkSecurityContexts),
+            new Check("audit-log", "Centrally stored audit log", SecurityChecks::checkAuditLog),
+            new Check("updates", "Regular updates of cluster and images", SecurityChecks::checkUpdates),
+            new Check("admission-control", "Image scans and admission control", SecurityChecks::checkAdmissionControl));
 
     private SecurityChecks() {}
 
-    private static Outcome networkPolicies(Cluster cluster) {
-        Map<String, List<ClusterObject>> policies = cluster.all(AuditedResource.NETWORK_POLICIES)
-                .filter(policy -> ClusterObject.has(policy.at("/spec/policyTypes"), "Ingress"))
+    private static Outcome checkNetworkPolicies(Cluster cluster) {
+        Map<String, List<ClusterObject>> policies = cluster.listAll(AuditedResource.NETWORK_POLICIES)
+                .filter(policy -> ClusterObject.containsAny(policy.at("/spec/policyTypes"), "Ingress"))
                 .collect(Collectors.groupingBy(ClusterObject::namespace));
         return Outcome.of(
                 Workload.audited(cluster)
-                        .filter(each -> policies.getOrDefault(each.item().namespace(), List.of()).stream()
+                        .filter(each -> policies.getOrDefault(each.object().namespace(), List.of()).stream()
                                 .noneMatch(policy -> each.isSelectedBy(policy, "/spec/podSelector")))
-                        .map(each -> each.item()
+                        .map(each -> each.object()
                                 .finding(
                                         "no NetworkPolicy restricts ingress to its pods",
                                         "kubectl get networkpolicies"
-                                                + each.item().namespaceFlag())),
+                                                + each.object().namespaceFlag())),
                 "every workload has an ingress NetworkPolicy");
     }
 
-    private static Outcome securityContexts(Cluster cluster) {
+    private static Outcome checkSecurityContexts(Cluster cluster) {
         return Outcome.of(
                 Workload.audited(cluster)
-                        .flatMap(each -> each.ofContainers(
-                                container -> risks(each.pod(), container.path("securityContext")),
-                                _ -> each.item().kubectl("edit"))),
+                        .flatMap(each -> each.containerFindings(
+                                container -> risks(each.podSpec(), container.path("securityContext")),
+                                _ -> each.object().kubectl("edit"))),
                 "no container is privileged, can run as root or uses host namespaces");
     }
 
@@ -75,7 +75,7 @@ final class SecurityChecks {
         return risks;
     }
 
-    private static Outcome auditLog(Cluster cluster) {
+    private static Outcome checkAuditLog(Cluster cluster) {
         List<ClusterObject> servers = ControlPlane.pods(cluster, "kube-apiserver");
         Predicate<ClusterObject> sends =
                 pod -> ControlPlane.flag(pod, "--audit-webhook-config-file").isPresent();
@@ -91,71 +91,72 @@ final class SecurityChecks {
                                 pod.kubectl("describe"))),
                 !servers.isEmpty() && servers.stream().allMatch(sends)
                         ? new Outcome.Passed("every API server sends its audit events to a webhook")
-                        : new Outcome.Question(
+                        : new Outcome.Manual(
                                 "Is audit logging enabled, and is the log stored off the control plane machines?",
                                 "kubectl get --raw /metrics | grep apiserver_audit_event_total"));
     }
 
-    private static Outcome updates(Cluster cluster) {
-        Stream<Finding> release = cluster.version().isBefore(MAINTAINED)
+    private static Outcome checkUpdates(Cluster cluster) {
+        Stream<Finding> release = cluster.version().isBefore(OLDEST_SUPPORTED_VERSION)
                 ? Stream.of(Finding.ofCluster(
-                        "Kubernetes " + cluster.version().line()
+                        "Kubernetes " + cluster.version().minorRelease()
                                 + " no longer gets patches from the Kubernetes project;"
-                                + " upgrade one minor version at a time, to " + MAINTAINED.line() + " or later",
+                                + " upgrade one minor version at a time, to " + OLDEST_SUPPORTED_VERSION.minorRelease()
+                                + " or later",
                         "kubeadm upgrade plan"))
                 : Stream.empty();
         Stream<Finding> images = Workload.audited(cluster)
-                .flatMap(each -> each.ofContainers(
+                .flatMap(each -> each.containerFindings(
                         container -> ImageReference.of(container.path("image").asString(""))
                                         .version()
                                         .equals("latest")
                                 ? List.of("uses image "
                                         + container.path("image").asString("") + ", which is not pinned to a version")
                                 : List.of(),
-                        name -> each.item().kubectl("set image") + " " + name + "=IMAGE:VERSION"));
+                        name -> each.object().kubectl("set image") + " " + name + "=IMAGE:VERSION"));
         return Outcome.of(
                 Stream.concat(release, images),
-                new Outcome.Question(
+                new Outcome.Manual(
                         "Are the cluster, its nodes and all images updated on a schedule?",
                         "kubectl get nodes -o wide"));
     }
 
-    private static Outcome admissionControl(Cluster cluster) {
+    private static Outcome checkAdmissionControl(Cluster cluster) {
         Set<String> used =
-                Workload.audited(cluster).map(each -> each.item().namespace()).collect(Collectors.toSet());
-        Stream<Finding> open = checksPods(cluster)
+                Workload.audited(cluster).map(each -> each.object().namespace()).collect(Collectors.toSet());
+        Stream<Finding> open = hasPodAdmissionControl(cluster)
                 ? Stream.empty()
-                : cluster.all(AuditedResource.NAMESPACES)
+                : cluster.listAll(AuditedResource.NAMESPACES)
                         .filter(namespace -> used.contains(namespace.name()))
                         .filter(namespace -> namespace
                                 .labels()
-                                .getOrDefault(ENFORCE, "privileged")
+                                .getOrDefault(ENFORCE_LABEL, "privileged")
                                 .equals("privileged"))
                         .map(namespace -> namespace.finding(
                                 "admits any pod: no Pod Security level, admission policy or webhook applies",
-                                namespace.kubectl("label") + " --overwrite " + ENFORCE + "=baseline"));
+                                namespace.kubectl("label") + " --overwrite " + ENFORCE_LABEL + "=baseline"));
         return Outcome.of(
                 open,
-                AddOn.IMAGE_SCANNER.or(
+                AddOn.IMAGE_SCANNER.passIfRunning(
                         cluster,
-                        new Outcome.Question(
+                        new Outcome.Manual(
                                 "Are images scanned for vulnerabilities before they run?", "trivy image IMAGE")));
     }
 
-    private static boolean checksPods(Cluster cluster) {
-        Predicate<JsonNode> matchesPods = rule -> ClusterObject.has(rule.path("resources"), "pods", "*", "*/*")
-                && ClusterObject.has(rule.path("apiGroups"), "", "*")
-                && ClusterObject.has(rule.path("operations"), "CREATE", "*");
-        Set<String> enforced = cluster.all(AuditedResource.POLICY_BINDINGS)
-                .filter(binding -> ClusterObject.has(binding.at("/spec/validationActions"), "Deny"))
+    private static boolean hasPodAdmissionControl(Cluster cluster) {
+        Predicate<JsonNode> matchesPods = rule -> ClusterObject.containsAny(rule.path("resources"), "pods", "*", "*/*")
+                && ClusterObject.containsAny(rule.path("apiGroups"), "", "*")
+                && ClusterObject.containsAny(rule.path("operations"), "CREATE", "*");
+        Set<String> enforced = cluster.listAll(AuditedResource.POLICY_BINDINGS)
+                .filter(binding -> ClusterObject.containsAny(binding.at("/spec/validationActions"), "Deny"))
                 .map(binding -> binding.text("/spec/policyName"))
                 .collect(Collectors.toSet());
-        return cluster.all(AuditedResource.POLICIES)
+        return cluster.listAll(AuditedResource.POLICIES)
                         .filter(policy -> enforced.contains(policy.name()))
-                        .flatMap(policy -> policy.each("/spec/matchConstraints/resourceRules"))
+                        .flatMap(policy -> policy.elementsAt("/spec/matchConstraints/resourceRules"))
                         .anyMatch(matchesPods)
-                || cluster.all(AuditedResource.WEBHOOKS)
-                        .flatMap(configuration -> configuration.each("/webhooks"))
+                || cluster.listAll(AuditedResource.WEBHOOKS)
+                        .flatMap(configuration -> configuration.elementsAt("/webhooks"))
                         .flatMap(webhook -> webhook.path("rules").valueStream())
                         .anyMatch(matchesPods);
     }

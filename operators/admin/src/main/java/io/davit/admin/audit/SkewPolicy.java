@@ -14,7 +14,7 @@ final class SkewPolicy {
     private SkewPolicy() {}
 
     /** Checks a kubelet or kube-proxy against the oldest and the newest API server. */
-    static Optional<String> ofNodeAgent(ComponentVersion agent, ComponentVersion oldest, ComponentVersion newest) {
+    static Optional<String> checkNodeAgent(ComponentVersion agent, ComponentVersion oldest, ComponentVersion newest) {
         int allowed = allowedSkew(agent);
         if (agent.minor() > oldest.minor()) {
             return Optional.of(agent + " is newer than the API server " + oldest);
@@ -25,7 +25,7 @@ final class SkewPolicy {
                 : Optional.empty();
     }
 
-    static Optional<String> ofProxyAndKubelet(ComponentVersion proxy, ComponentVersion kubelet) {
+    static Optional<String> checkProxyAndKubelet(ComponentVersion proxy, ComponentVersion kubelet) {
         return Math.abs(proxy.minor() - kubelet.minor()) > allowedSkew(proxy)
                 ? Optional.of(proxy + " is more than " + allowedSkew(proxy) + " minor versions from its node's kubelet "
                         + kubelet)
@@ -37,7 +37,7 @@ final class SkewPolicy {
     }
 
     /** Checks an API server, controller manager or scheduler. */
-    static Optional<String> ofControlPlane(
+    static Optional<String> checkControlPlane(
             ComponentVersion component, ComponentVersion oldest, ComponentVersion newest, boolean isApiServer) {
         if (!isApiServer && component.minor() > oldest.minor()) {
             return Optional.of(component + " is newer than the API server " + oldest);
@@ -52,23 +52,23 @@ final class SkewPolicy {
     }
 
     /** Checks etcd. Since 1.31, kubeadm requires 3.5.11 for its health checks. */
-    static Optional<String> ofEtcd(ComponentVersion etcd, ComponentVersion kubernetes) {
+    static Optional<String> checkEtcd(ComponentVersion etcd, ComponentVersion kubernetes) {
         ComponentVersion min = kubernetes.minor() >= 31
                 ? new ComponentVersion(3, 5, 11)
                 : kubernetes.minor() >= 22 ? new ComponentVersion(3, 5, 0) : new ComponentVersion(3, 4, 13);
-        return atLeast("etcd", etcd, min, kubernetes);
+        return checkMinVersion("etcd", etcd, min, kubernetes);
     }
 
     /** @param runtime as a node reports it: {@code containerd}, {@code cri-o} or {@code docker} */
-    static Optional<String> ofRuntime(String runtime, ComponentVersion version, ComponentVersion kubelet) {
+    static Optional<String> checkRuntime(String runtime, ComponentVersion version, ComponentVersion kubelet) {
         return switch (runtime) {
-            case "containerd" -> atLeast(runtime, version, minContainerd(kubelet.minor()), kubelet);
-            case "cri-o" -> atLeast(runtime, version, new ComponentVersion(1, kubelet.minor(), 0), kubelet);
+            case "containerd" -> checkMinVersion(runtime, version, minContainerd(kubelet.minor()), kubelet);
+            case "cri-o" -> checkMinVersion(runtime, version, new ComponentVersion(1, kubelet.minor(), 0), kubelet);
             default ->
                 kubelet.minor() >= 24
-                        ? Optional.of("Kubernetes " + kubelet.line()
+                        ? Optional.of("Kubernetes " + kubelet.minorRelease()
                                 + " does not support Docker Engine; use containerd or CRI-O")
-                        : atLeast(runtime, version, new ComponentVersion(20, 10, 0), kubelet);
+                        : checkMinVersion(runtime, version, new ComponentVersion(20, 10, 0), kubelet);
         };
     }
 
@@ -87,11 +87,11 @@ final class SkewPolicy {
         };
     }
 
-    private static Optional<String> atLeast(
+    private static Optional<String> checkMinVersion(
             String name, ComponentVersion version, ComponentVersion min, ComponentVersion kubernetes) {
         return version.isBefore(min)
-                ? Optional.of(name + " " + version + " is too old: Kubernetes " + kubernetes.line() + " requires " + min
-                        + " or later")
+                ? Optional.of(name + " " + version + " is too old: Kubernetes " + kubernetes.minorRelease()
+                        + " requires " + min + " or later")
                 : Optional.empty();
     }
 }

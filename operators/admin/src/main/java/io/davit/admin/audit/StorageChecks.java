@@ -8,12 +8,12 @@ import java.util.stream.Stream;
 /** Checks for storage. */
 final class StorageChecks {
 
-    private static final String DEFAULT = "storageclass.kubernetes.io/is-default-class";
+    private static final String DEFAULT_CLASS_ANNOTATION = "storageclass.kubernetes.io/is-default-class";
 
-    static final List<Check> POINTS = List.of(
-            new Check("storage-fit", "Storage suited to the workload", StorageChecks::fit),
-            new Check("storage-classes", "StorageClasses, including a default", StorageChecks::classes),
-            new Check("volume-backups", "Backups of volumes", BackupChecks::volumes),
+    static final List<Check> CHECKS = List.of(
+            new Check("storage-fit", "Storage suited to the workload", StorageChecks::checkWorkloadStorage),
+            new Check("storage-classes", "StorageClasses, including a default", StorageChecks::checkStorageClasses),
+            new Check("volume-backups", "Backups of volumes", BackupChecks::checkVolumeBackups),
             Check.manual(
                     "storage-performance",
                     "Storage performance was tested",
@@ -22,16 +22,16 @@ final class StorageChecks {
             new Check(
                     "storage-monitoring",
                     "Storage is monitored",
-                    cluster -> MonitoringChecks.alerts(
+                    cluster -> MonitoringChecks.checkAlerts(
                             cluster, "volumes filling up", "kubelet_volume_stats", "persistentvolume")));
 
     private StorageChecks() {}
 
-    private static Outcome fit(Cluster cluster) {
-        Set<String> classes = cluster.all(AuditedResource.STORAGE_CLASSES)
+    private static Outcome checkWorkloadStorage(Cluster cluster) {
+        Set<String> classes = cluster.listAll(AuditedResource.STORAGE_CLASSES)
                 .map(ClusterObject::name)
                 .collect(Collectors.toSet());
-        Stream<Finding> claims = cluster.audited(AuditedResource.CLAIMS).flatMap(claim -> {
+        Stream<Finding> claims = cluster.listAudited(AuditedResource.CLAIMS).flatMap(claim -> {
             String desired = claim.text("/spec/storageClassName");
             String phase = claim.text("/status/phase");
             if (phase.equals("Lost")) {
@@ -43,24 +43,24 @@ final class StorageChecks {
                             "kubectl get storageclasses"))
                     : Stream.empty();
         });
-        Stream<Finding> volumes = cluster.all(AuditedResource.VOLUMES)
+        Stream<Finding> volumes = cluster.listAll(AuditedResource.VOLUMES)
                 .filter(volume -> volume.at("/spec/hostPath").isObject()
                         && cluster.isAudited(volume.text("/spec/claimRef/namespace")))
                 .map(volume ->
                         volume.finding("is a hostPath, whose data is lost with its node", volume.kubectl("describe")));
         return Outcome.of(
                 Stream.concat(claims, volumes),
-                new Outcome.Question(
+                new Outcome.Manual(
                         "Do the access modes, durability and speed of each volume suit its application?",
                         "kubectl get persistentvolumeclaims -A"));
     }
 
-    private static Outcome classes(Cluster cluster) {
+    private static Outcome checkStorageClasses(Cluster cluster) {
         List<ClusterObject> classes =
-                cluster.all(AuditedResource.STORAGE_CLASSES).toList();
+                cluster.listAll(AuditedResource.STORAGE_CLASSES).toList();
         List<ClusterObject> defaults = classes.stream()
                 .filter(each -> each.at("/metadata/annotations")
-                        .path(DEFAULT)
+                        .path(DEFAULT_CLASS_ANNOTATION)
                         .asString("")
                         .equals("true"))
                 .toList();
@@ -71,13 +71,13 @@ final class StorageChecks {
             case 0 ->
                 Outcome.failed(
                         "no StorageClass is the default",
-                        classes.getFirst().kubectl("annotate") + " --overwrite " + DEFAULT + "=true");
+                        classes.getFirst().kubectl("annotate") + " --overwrite " + DEFAULT_CLASS_ANNOTATION + "=true");
             case 1 -> new Outcome.Passed("the default is " + defaults.getFirst().name());
             default ->
                 new Outcome.Failed(defaults.stream()
                         .map(each -> each.finding(
                                 "is one of " + defaults.size() + " default StorageClasses",
-                                each.kubectl("annotate") + " " + DEFAULT + "-"))
+                                each.kubectl("annotate") + " " + DEFAULT_CLASS_ANNOTATION + "-"))
                         .toList());
         };
     }

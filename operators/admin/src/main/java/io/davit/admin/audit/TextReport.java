@@ -16,7 +16,7 @@ final class TextReport {
         List<String> lines = new ArrayList<>(List.of("Audit of " + server + ", Kubernetes " + version));
         String area = "";
         for (CheckResult result : results) {
-            if (result.outcome() instanceof Outcome.Question) {
+            if (result.outcome() instanceof Outcome.Manual) {
                 continue;
             }
             if (!result.area().equals(area)) {
@@ -26,7 +26,7 @@ final class TextReport {
             add(lines, result, max);
         }
         List<CheckResult> questions = results.stream()
-                .filter(each -> each.outcome() instanceof Outcome.Question)
+                .filter(each -> each.outcome() instanceof Outcome.Manual)
                 .toList();
         if (!questions.isEmpty()) {
             lines.addAll(List.of("", "Manual checks"));
@@ -50,8 +50,8 @@ final class TextReport {
         lines.add("  %-8s %s (%s)"
                 .formatted(
                         result.outcome().status().toUpperCase(Locale.ROOT),
-                        result.point().title(),
-                        result.point().id()));
+                        result.check().title(),
+                        result.check().id()));
         List<Finding> findings = result.findings();
         if (findings.isEmpty()) {
             lines.add(INDENT + result.message());

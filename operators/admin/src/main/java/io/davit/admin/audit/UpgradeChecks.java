@@ -9,7 +9,7 @@ import tools.jackson.databind.JsonNode;
 /** Checks for upgrades and maintenance. */
 final class UpgradeChecks {
 
-    static final List<Check> POINTS = List.of(
+    static final List<Check> CHECKS = List.of(
             Check.manual(
                     "upgrade-plan",
                     "An upgrade plan",
@@ -20,34 +20,34 @@ final class UpgradeChecks {
                     "Upgrades are rehearsed in a test environment",
                     "Is each upgrade rehearsed on a test cluster, and are deprecated APIs still in use?",
                     "kubectl get --raw /metrics | grep apiserver_requested_deprecated_apis"),
-            new Check("node-maintenance", "A maintenance policy for nodes", UpgradeChecks::maintenance),
-            new Check("rollback", "Rollback is documented", UpgradeChecks::rollback),
+            new Check("node-maintenance", "A maintenance policy for nodes", UpgradeChecks::checkDisruptionBudgets),
+            new Check("rollback", "Rollback is documented", UpgradeChecks::checkRollback),
             new Check(
                     "declarative-management",
                     "Declarative management (Cluster API) was considered",
-                    cluster -> AddOn.CLUSTER_API.or(
+                    cluster -> AddOn.CLUSTER_API.passIfRunning(
                             cluster,
-                            new Outcome.Question(
+                            new Outcome.Manual(
                                     "Can the cluster be recreated from a declarative definition, such as with Cluster API?",
                                     "clusterctl describe cluster NAME"))));
 
     private UpgradeChecks() {}
 
-    private static Outcome maintenance(Cluster cluster) {
+    private static Outcome checkDisruptionBudgets(Cluster cluster) {
         List<ClusterObject> budgets =
-                cluster.all(AuditedResource.DISRUPTION_BUDGETS).toList();
+                cluster.listAll(AuditedResource.DISRUPTION_BUDGETS).toList();
         List<Workload> workloads = Workload.replicated(cluster).toList();
         Stream<Finding> unguarded = workloads.stream()
                 .filter(each -> each.replicas() > 1
                         && budgets.stream().noneMatch(budget -> each.isSelectedBy(budget, "/spec/selector")))
-                .map(each -> each.item()
+                .map(each -> each.object()
                         .finding(
                                 "has no PodDisruptionBudget, so a drain may evict all replicas at once",
                                 "kubectl create poddisruptionbudget "
-                                        + each.item().name() + each.item().namespaceFlag()
+                                        + each.object().name() + each.object().namespaceFlag()
                                         + " --max-unavailable=1 --selector="
                                         + ClusterObject.quote(
-                                                LabelSelector.of(each.item().at("/spec/selector"))
+                                                LabelSelector.of(each.object().at("/spec/selector"))
                                                         .toString())));
         Stream<Finding> blocking = budgets.stream()
                 .filter(budget -> allowsNoDisruption(
@@ -74,15 +74,15 @@ final class UpgradeChecks {
                 && (required >= replicas || Set.of("0", "0%").contains(budget.text("/spec/maxUnavailable")));
     }
 
-    private static Outcome rollback(Cluster cluster) {
+    private static Outcome checkRollback(Cluster cluster) {
         return Outcome.of(
                 Workload.replicated(cluster)
-                        .map(Workload::item)
+                        .map(Workload::object)
                         .filter(each -> each.at("/spec/revisionHistoryLimit").asInt(1) == 0)
                         .map(each -> each.finding(
                                 "keeps no revision history, so kubectl rollout undo cannot work",
                                 each.kubectl("patch") + " -p '{\"spec\":{\"revisionHistoryLimit\":10}}'")),
-                new Outcome.Question(
+                new Outcome.Manual(
                         "Is the rollback procedure documented for the cluster and for each application?",
                         "helm history RELEASE"));
     }

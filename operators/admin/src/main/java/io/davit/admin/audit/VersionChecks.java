@@ -16,109 +16,109 @@ import java.util.stream.Stream;
  */
 final class VersionChecks {
 
-    private static final String NODES = "kubectl get nodes -o wide";
+    private static final String GET_NODES_COMMAND = "kubectl get nodes -o wide";
     private static final Set<String> RUNTIMES = Set.of("containerd", "cri-o", "docker");
 
-    static final List<Check> POINTS = List.of(
+    static final List<Check> CHECKS = List.of(
             new Check(
                     "version-control-plane",
                     "Control plane components run the same version",
-                    VersionChecks::controlPlane),
-            new Check("version-kubelet", "Kubelets are compatible with the API server", VersionChecks::kubelets),
+                    VersionChecks::checkControlPlane),
+            new Check("version-kubelet", "Kubelets are compatible with the API server", VersionChecks::checkKubelets),
             new Check(
                     "version-kube-proxy",
                     "kube-proxy is compatible with the API server and kubelets",
-                    VersionChecks::proxies),
-            new Check("version-etcd", "etcd is compatible with the Kubernetes version", VersionChecks::etcd),
+                    VersionChecks::checkKubeProxies),
+            new Check("version-etcd", "etcd is compatible with the Kubernetes version", VersionChecks::checkEtcd),
             new Check(
                     "version-container-runtime",
                     "Container runtimes are compatible with their kubelets",
-                    VersionChecks::runtimes),
+                    VersionChecks::checkRuntimes),
             new Check(
                     "version-kubectl",
                     "kubectl is compatible with the API server",
-                    cluster -> new Outcome.Question(
+                    cluster -> new Outcome.Manual(
                             "Is every kubectl within one minor version of "
-                                    + cluster.version().line() + "?",
+                                    + cluster.version().minorRelease() + "?",
                             "kubectl version")));
 
     private VersionChecks() {}
 
-    private static Outcome controlPlane(Cluster cluster) {
+    private static Outcome checkControlPlane(Cluster cluster) {
         List<ClusterObject> servers = ControlPlane.pods(cluster, "kube-apiserver");
         List<ClusterObject> pods = Stream.of("kube-apiserver", "kube-controller-manager", "kube-scheduler")
                 .flatMap(component -> ControlPlane.pods(cluster, component).stream())
                 .toList();
-        List<ComponentVersion> versions = apiServers(cluster);
+        List<ComponentVersion> versions = apiServerVersions(cluster);
         return evaluate(
                 pods,
-                VersionChecks::ofImage,
-                (pod, version) -> SkewPolicy.ofControlPlane(
+                VersionChecks::imageVersion,
+                (pod, version) -> SkewPolicy.checkControlPlane(
                         version, versions.getFirst(), versions.getLast(), servers.contains(pod)),
                 "kubeadm upgrade node",
-                new Outcome.Question(
+                new Outcome.Manual(
                         "Do all API servers, controller managers and schedulers run "
-                                + cluster.version().line() + "?",
+                                + cluster.version().minorRelease() + "?",
                         "kubectl version"));
     }
 
-    private static Outcome kubelets(Cluster cluster) {
-        List<ComponentVersion> servers = apiServers(cluster);
+    private static Outcome checkKubelets(Cluster cluster) {
+        List<ComponentVersion> servers = apiServerVersions(cluster);
         return evaluate(
-                cluster.all(AuditedResource.NODES).toList(),
-                VersionChecks::ofKubelet,
-                (_, version) -> SkewPolicy.ofNodeAgent(version, servers.getFirst(), servers.getLast())
+                cluster.listAll(AuditedResource.NODES).toList(),
+                VersionChecks::kubeletVersion,
+                (_, version) -> SkewPolicy.checkNodeAgent(version, servers.getFirst(), servers.getLast())
                         .map(problem -> "kubelet " + problem),
                 "kubeadm upgrade node",
-                new Outcome.Question(
+                new Outcome.Manual(
                         "Not every kubelet reports a version. Is each at most 3 minor versions older than the API server?",
-                        NODES));
+                        GET_NODES_COMMAND));
     }
 
-    private static Outcome proxies(Cluster cluster) {
-        List<ComponentVersion> servers = apiServers(cluster);
+    private static Outcome checkKubeProxies(Cluster cluster) {
+        List<ComponentVersion> servers = apiServerVersions(cluster);
         Map<String, ComponentVersion> kubelets = new HashMap<>();
-        cluster.all(AuditedResource.NODES)
-                .forEach(node -> ofKubelet(node).ifPresent(version -> kubelets.put(node.name(), version)));
+        cluster.listAll(AuditedResource.NODES)
+                .forEach(node -> kubeletVersion(node).ifPresent(version -> kubelets.put(node.name(), version)));
         return evaluate(
                 ControlPlane.pods(cluster, "kube-proxy"),
-                VersionChecks::ofImage,
-                (pod, version) -> SkewPolicy.ofNodeAgent(version, servers.getFirst(), servers.getLast())
+                VersionChecks::imageVersion,
+                (pod, version) -> SkewPolicy.checkNodeAgent(version, servers.getFirst(), servers.getLast())
                         .or(() -> Optional.ofNullable(kubelets.get(pod.text("/spec/nodeName")))
-                                .flatMap(kubelet -> SkewPolicy.ofProxyAndKubelet(version, kubelet))),
+                                .flatMap(kubelet -> SkewPolicy.checkProxyAndKubelet(version, kubelet))),
                 "kubectl set image daemonset/kube-proxy -n kube-system kube-proxy=IMAGE:v" + servers.getFirst(),
-                new Outcome.Question(
+                new Outcome.Manual(
                         "If kube-proxy runs, is it at most 3 minor versions older than the API server?",
                         "kube-proxy --version"));
     }
 
-    private static Outcome etcd(Cluster cluster) {
-        ComponentVersion newest = apiServers(cluster).getLast();
+    private static Outcome checkEtcd(Cluster cluster) {
+        ComponentVersion newest = apiServerVersions(cluster).getLast();
         return evaluate(
                 ControlPlane.pods(cluster, "etcd"),
-                VersionChecks::ofImage,
-                (_, version) -> SkewPolicy.ofEtcd(version, newest),
+                VersionChecks::imageVersion,
+                (_, version) -> SkewPolicy.checkEtcd(version, newest),
                 "kubeadm upgrade plan",
-                new Outcome.Question(
+                new Outcome.Manual(
                         "The etcd version is not visible in the cluster. Is it compatible with Kubernetes "
-                                + newest.line() + "?",
+                                + newest.minorRelease() + "?",
                         "etcdctl endpoint status --cluster -w table"));
     }
 
-    private static Outcome runtimes(Cluster cluster) {
+    private static Outcome checkRuntimes(Cluster cluster) {
         Function<ClusterObject, String[]> runtime =
                 node -> node.text("/status/nodeInfo/containerRuntimeVersion").split("://", 2);
         return evaluate(
-                cluster.all(AuditedResource.NODES).toList(),
+                cluster.listAll(AuditedResource.NODES).toList(),
                 node -> Optional.of(runtime.apply(node))
                         .filter(parts -> parts.length == 2 && RUNTIMES.contains(parts[0]))
                         .flatMap(parts -> ComponentVersion.of(parts[1])),
-                (node, version) -> SkewPolicy.ofRuntime(
-                        runtime.apply(node)[0], version, ofKubelet(node).orElse(cluster.version())),
-                NODES,
-                new Outcome.Question(
+                (node, version) -> SkewPolicy.checkRuntime(
+                        runtime.apply(node)[0], version, kubeletVersion(node).orElse(cluster.version())),
+                GET_NODES_COMMAND,
+                new Outcome.Manual(
                         "Not every node reports containerd or CRI-O. Does each runtime support its kubelet's version?",
-                        NODES));
+                        GET_NODES_COMMAND));
     }
 
     private static Outcome evaluate(
@@ -126,7 +126,7 @@ final class VersionChecks {
             Function<ClusterObject, Optional<ComponentVersion>> version,
             BiFunction<ClusterObject, ComponentVersion, Optional<String>> rule,
             String command,
-            Outcome.Question unseen) {
+            Outcome.Manual unseen) {
         boolean seen = !components.isEmpty()
                 && components.stream().allMatch(each -> version.apply(each).isPresent());
         String found = components.stream()
@@ -146,21 +146,22 @@ final class VersionChecks {
     }
 
     /** Returns the API server versions, oldest first. */
-    private static List<ComponentVersion> apiServers(Cluster cluster) {
+    private static List<ComponentVersion> apiServerVersions(Cluster cluster) {
         return Stream.concat(
                         Stream.of(cluster.version()),
-                        ControlPlane.pods(cluster, "kube-apiserver").stream().flatMap(pod -> ofImage(pod).stream()))
+                        ControlPlane.pods(cluster, "kube-apiserver").stream()
+                                .flatMap(pod -> imageVersion(pod).stream()))
                 .sorted()
                 .toList();
     }
 
-    private static Optional<ComponentVersion> ofImage(ClusterObject pod) {
+    private static Optional<ComponentVersion> imageVersion(ClusterObject pod) {
         return ComponentVersion.of(
                 ImageReference.of(pod.at("/spec/containers/0/image").asString(""))
                         .tag());
     }
 
-    private static Optional<ComponentVersion> ofKubelet(ClusterObject node) {
+    private static Optional<ComponentVersion> kubeletVersion(ClusterObject node) {
         return ComponentVersion.of(node.text("/status/nodeInfo/kubeletVersion"));
     }
 }

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** A workload resource with its pod template, or a standalone pod. */
-record Workload(ClusterObject item, JsonNode template) {
+record Workload(ClusterObject object, JsonNode template) {
 
     private static final Set<String> TEMPLATE_KINDS =
             Set.of("Deployment", "ReplicaSet", "StatefulSet", "DaemonSet", "Job", "CronJob");
@@ -27,18 +27,18 @@ record Workload(ClusterObject item, JsonNode template) {
     }
 
     static Stream<Workload> audited(Cluster cluster) {
-        return all(cluster).filter(each -> cluster.isAudited(each.item.namespace()));
+        return all(cluster).filter(each -> cluster.isAudited(each.object.namespace()));
     }
 
     /** Returns the audited Deployments and StatefulSets that are not scaled to zero. */
     static Stream<Workload> replicated(Cluster cluster) {
         return of(cluster, AuditedResource.DEPLOYMENTS, AuditedResource.STATEFUL_SETS)
-                .filter(each -> cluster.isAudited(each.item.namespace()) && each.replicas() > 0);
+                .filter(each -> cluster.isAudited(each.object.namespace()) && each.replicas() > 0);
     }
 
     static Stream<Workload> of(Cluster cluster, AuditedResource... resources) {
         return Stream.of(resources)
-                .flatMap(cluster::all)
+                .flatMap(cluster::listAll)
                 .filter(each -> !isFromTemplate(each) && !isFinished(each))
                 .map(each -> new Workload(
                         each,
@@ -52,7 +52,7 @@ record Workload(ClusterObject item, JsonNode template) {
     /** Returns whether the object was created from another workload's template. */
     static boolean isFromTemplate(ClusterObject clusterObject) {
         return clusterObject
-                .each("/metadata/ownerReferences")
+                .elementsAt("/metadata/ownerReferences")
                 .anyMatch(owner -> owner.path("controller").asBoolean(false)
                         && Set.of("apps/v1", "batch/v1")
                                 .contains(owner.path("apiVersion").asString(""))
@@ -71,36 +71,37 @@ record Workload(ClusterObject item, JsonNode template) {
     }
 
     int replicas() {
-        return item.at("/spec/replicas").asInt(1);
+        return object.at("/spec/replicas").asInt(1);
     }
 
-    JsonNode pod() {
+    JsonNode podSpec() {
         return template.path("spec");
     }
 
     /** Returns all containers, including init containers. */
     Stream<JsonNode> containers() {
         return Stream.concat(
-                pod().path("initContainers").valueStream(),
-                pod().path("containers").valueStream());
+                podSpec().path("initContainers").valueStream(),
+                podSpec().path("containers").valueStream());
     }
 
     /** Returns whether the label selector at {@code pointer} in another object selects this workload's pods. */
     boolean isSelectedBy(ClusterObject other, String pointer) {
-        return other.namespace().equals(item.namespace())
+        return other.namespace().equals(object.namespace())
                 && other.at(pointer).isObject()
-                && LabelSelector.of(other.at(pointer)).matches(ClusterObject.strings(template.at("/metadata/labels")));
+                && LabelSelector.of(other.at(pointer))
+                        .matches(ClusterObject.toStringMap(template.at("/metadata/labels")));
     }
 
     /** Returns a finding for each container for which {@code errors} reports problems. */
-    Stream<Finding> ofContainers(Function<JsonNode, List<String>> errors, Function<String, String> command) {
+    Stream<Finding> containerFindings(Function<JsonNode, List<String>> errors, Function<String, String> command) {
         return containers().flatMap(container -> {
             String name = container.path("name").asString("");
             List<String> messages = errors.apply(container);
             return messages.isEmpty()
                     ? Stream.empty()
-                    : Stream.of(
-                            item.finding("container " + name + " " + String.join(", ", messages), command.apply(name)));
+                    : Stream.of(object.finding(
+                            "container " + name + " " + String.join(", ", messages), command.apply(name)));
         });
     }
 }

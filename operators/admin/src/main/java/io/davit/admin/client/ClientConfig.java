@@ -78,7 +78,7 @@ public record ClientConfig(
      *
      * @throws ClientException if not running in a pod with a token
      */
-    public static ClientConfig ofPod() {
+    public static ClientConfig inCluster() {
         String host = System.getenv("KUBERNETES_SERVICE_HOST");
         if (host == null) {
             throw new ClientException("not running in a pod: KUBERNETES_SERVICE_HOST is not set");
@@ -164,16 +164,16 @@ public record ClientConfig(
     }
 
     /** Returns a context with the CAs and the client certificate, but without the {@link #serverName}. */
-    public SSLContext tls() {
+    public SSLContext sslContext() {
         return insecure ? ClientTls.trustingAnybody(credential) : ClientTls.trusting(caCertificates, credential);
     }
 
     /** Returns the configuration for fabric8's client. */
-    public Config fabric8() {
+    public Config toFabric8Config() {
         if (origin != null) {
             return Kubeconfigs.translateErrors(() -> origin.context().config(_ -> {}));
         }
-        Config config = connection();
+        Config config = toConnectionConfig();
         if (!token.isEmpty()) {
             config.setOauthToken(token);
         }
@@ -181,7 +181,7 @@ public record ClientConfig(
     }
 
     /** Returns a configuration for fabric8's client that adds none of the {@link #headers}. */
-    Config connection() {
+    Config toConnectionConfig() {
         ConfigBuilder builder = new ConfigBuilder(Config.empty())
                 .withMasterUrl(server.toString())
                 .withTrustCerts(insecure)
@@ -196,7 +196,7 @@ public record ClientConfig(
         }
         Config config = builder.build();
         if (origin != null) {
-            origin.context().cluster().route(config);
+            origin.context().cluster().applyServerNameAndProxy(config);
         }
         return config;
     }

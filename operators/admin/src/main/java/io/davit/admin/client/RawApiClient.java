@@ -38,7 +38,7 @@ public final class RawApiClient implements AutoCloseable {
     private static final int MAX_RETRIES = 10;
     private static final String JSON = "application/json";
 
-    private final Function<ClientConfig, Transport> connect;
+    private final Function<ClientConfig, Transport> transportFactory;
 
     /** By client certificate, because a renewed one needs new connections. */
     private final Map<String, Transport> transports = new ConcurrentHashMap<>();
@@ -47,7 +47,7 @@ public final class RawApiClient implements AutoCloseable {
 
     public RawApiClient(ClientConfig clientConfig) {
         this.clientConfig = clientConfig;
-        this.connect = Transport::to;
+        this.transportFactory = Transport::create;
     }
 
     /**
@@ -55,13 +55,13 @@ public final class RawApiClient implements AutoCloseable {
      */
     public RawApiClient(ClientConfig clientConfig, @Nullable SSLContext tls) {
         this.clientConfig = clientConfig;
-        this.connect = _ -> new DirectTransport(tls);
+        this.transportFactory = _ -> new DirectTransport(tls);
     }
 
     /** A response. The body is a JSON object for every status code. */
     public record ApiResponse(int code, ObjectNode body) {
 
-        public boolean ok() {
+        public boolean isOk() {
             return code == 200;
         }
 
@@ -116,7 +116,7 @@ public final class RawApiClient implements AutoCloseable {
                         NOT_FOUND, Json.object().put("message", "the server could not find the requested resource"));
             }
         }
-        throw withoutJson(response.code());
+        throw nonJsonResponseError(response.code());
     }
 
     /** Reads a stream of JSON objects to its end. The query must set {@code timeoutSeconds} so that the stream ends. */
@@ -136,7 +136,7 @@ public final class RawApiClient implements AutoCloseable {
             throw new ClientException(server() + " answered " + response.code() + ": "
                     + Json.parse(rejection.readAllBytes()).path("message").asString(""));
         } catch (IOException | ApiException e) {
-            throw withoutJson(response.code());
+            throw nonJsonResponseError(response.code());
         }
     }
 
@@ -151,7 +151,7 @@ public final class RawApiClient implements AutoCloseable {
             for (int retries = 0; ; retries++) {
                 ClientConfig used = refreshConfig();
                 Response response = transport(used).send(request(used, method, path, accept, body));
-                Optional<Duration> delay = retries < MAX_RETRIES ? delay(response) : Optional.empty();
+                Optional<Duration> delay = retries < MAX_RETRIES ? retryDelay(response) : Optional.empty();
                 if (response.code() == UNAUTHORIZED && !reauthenticated) {
                     reauthenticated = true;
                     used.onUnauthorized();
@@ -180,7 +180,7 @@ public final class RawApiClient implements AutoCloseable {
     private Transport transport(ClientConfig config) {
         String certificate =
                 config.origin() == null ? "" : config.origin().credentials().certificate();
-        return transports.computeIfAbsent(certificate, _ -> connect.apply(config));
+        return transports.computeIfAbsent(certificate, _ -> transportFactory.apply(config));
     }
 
     private static Request request(
@@ -192,7 +192,7 @@ public final class RawApiClient implements AutoCloseable {
     }
 
     /** Returns how long a 429 response asks to wait, unless that is longer than a user would. */
-    private static Optional<Duration> delay(Response response) {
+    private static Optional<Duration> retryDelay(Response response) {
         return Optional.of(response.retryAfter().strip())
                 .filter(seconds -> response.code() == TOO_MANY_REQUESTS && seconds.matches("[0-9]{1,9}"))
                 .map(seconds -> Duration.ofSeconds(Long.parseLong(seconds)))
@@ -217,7 +217,7 @@ public final class RawApiClient implements AutoCloseable {
         return new ClientException(message, e);
     }
 
-    private ClientException withoutJson(int code) {
+    private ClientException nonJsonResponseError(int code) {
         return new ClientException(
                 code == TOO_MANY_REQUESTS
                         ? server() + " has too many requests: try again later"

@@ -25,7 +25,8 @@ final class RoutedTransport implements Transport {
     RoutedTransport(Config connection) {
         connection.setRequestRetryBackoffLimit(0);
         connection.setUserAgent(null);
-        this.client = Connections.http(connection).newBuilder(connection).build();
+        this.client =
+                Connections.httpClientFactory(connection).newBuilder(connection).build();
     }
 
     @Override

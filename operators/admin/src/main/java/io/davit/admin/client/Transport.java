@@ -29,11 +29,11 @@ sealed interface Transport extends AutoCloseable permits DirectTransport, Routed
     record Response(int code, String retryAfter, InputStream body) {}
 
     /** The JDK's client starts faster than fabric8's, but has no SOCKS proxies and always sends the URL's host with SNI. */
-    static Transport to(ClientConfig config) {
+    static Transport create(ClientConfig config) {
         if (config.proxy() != null || !config.serverName().isEmpty()) {
-            return new RoutedTransport(config.connection());
+            return new RoutedTransport(config.toConnectionConfig());
         }
-        return new DirectTransport(config.server().getScheme().equals("https") ? config.tls() : null);
+        return new DirectTransport(config.server().getScheme().equals("https") ? config.sslContext() : null);
     }
 
     Response send(Request request) throws IOException, InterruptedException;

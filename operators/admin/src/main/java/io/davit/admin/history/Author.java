@@ -31,10 +31,10 @@ record Author(String manager, String operation, String subresource, String time)
      * @param before null if the object was created
      */
     static @Nullable Author of(@Nullable ObjectNode before, ObjectNode after, List<FieldChange> changes) {
-        List<JsonNode> old = before == null ? List.of() : entries(before);
-        List<JsonNode> now = entries(after);
+        List<JsonNode> old = before == null ? List.of() : managedFieldsEntries(before);
+        List<JsonNode> now = managedFieldsEntries(after);
         List<JsonNode> written = now.stream()
-                .filter(entry -> old.stream().noneMatch(other -> sameWrite(entry, other)))
+                .filter(entry -> old.stream().noneMatch(other -> isSameWrite(entry, other)))
                 .toList();
         if (!written.isEmpty()) {
             return written.stream()
@@ -51,8 +51,8 @@ record Author(String manager, String operation, String subresource, String time)
     }
 
     /** Returns the latest timestamp recorded in the object, falling back to its creation time. */
-    static String lastTime(ObjectNode state) {
-        return entries(state).stream()
+    static String latestTimestamp(ObjectNode state) {
+        return managedFieldsEntries(state).stream()
                 .map(entry -> text(entry, "time"))
                 .reduce(Meta.of(state).creationTimestamp(), (one, other) -> one.compareTo(other) < 0 ? other : one);
     }
@@ -62,7 +62,7 @@ record Author(String manager, String operation, String subresource, String time)
                 text(entry, "manager"), text(entry, "operation"), text(entry, "subresource"), text(entry, "time"));
     }
 
-    private static boolean sameWrite(JsonNode entry, JsonNode other) {
+    private static boolean isSameWrite(JsonNode entry, JsonNode other) {
         return List.of("manager", "operation", "subresource", "apiVersion", "time").stream()
                 .allMatch(field -> text(entry, field).equals(text(other, field)));
     }
@@ -76,7 +76,7 @@ record Author(String manager, String operation, String subresource, String time)
     private static boolean owns(JsonNode fields, List<FieldPathSegment> path) {
         JsonNode at = fields;
         for (FieldPathSegment fieldPathSegment : path) {
-            JsonNode next = next(at, fieldPathSegment);
+            JsonNode next = childFields(at, fieldPathSegment);
             if (next.isMissingNode()) {
                 // The owner of an atomic list or map owns everything in it.
                 return at != fields && at.isEmpty();
@@ -86,10 +86,10 @@ record Author(String manager, String operation, String subresource, String time)
         return true;
     }
 
-    private static JsonNode next(JsonNode fields, FieldPathSegment fieldPathSegment) {
+    private static JsonNode childFields(JsonNode fields, FieldPathSegment fieldPathSegment) {
         return switch (fieldPathSegment) {
             case FieldPathSegment.Member member -> fields.path("f:" + member.name());
-            case FieldPathSegment.Index index -> fields.path("i:" + index.at());
+            case FieldPathSegment.Index index -> fields.path("i:" + index.index());
             case FieldPathSegment.Keyed keyed -> fieldsOfElement(fields, keyed.element());
         };
     }
@@ -113,7 +113,7 @@ record Author(String manager, String operation, String subresource, String time)
         }
     }
 
-    private static List<JsonNode> entries(ObjectNode object) {
+    private static List<JsonNode> managedFieldsEntries(ObjectNode object) {
         List<JsonNode> entries = new ArrayList<>();
         if (object.path("metadata").path("managedFields") instanceof ArrayNode all) {
             all.forEach(entries::add);

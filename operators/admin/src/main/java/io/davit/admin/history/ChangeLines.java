@@ -58,7 +58,7 @@ public final class ChangeLines {
         StringBuilder printable = new StringBuilder(text.length());
         text.codePoints().forEach(point -> {
             String character = Character.toString(point);
-            if (isPlain(point) && encoder.canEncode(character)) {
+            if (isPrintable(point) && encoder.canEncode(character)) {
                 printable.append(character);
             } else {
                 character.chars().forEach(unit -> printable.append(String.format("\\u%04x", unit)));
@@ -81,7 +81,7 @@ public final class ChangeLines {
                 : text.substring(0, MAX_LENGTH) + "... (" + text.length() + " characters)";
     }
 
-    private static boolean isPlain(int point) {
+    private static boolean isPrintable(int point) {
         return switch (Character.getType(point)) {
             case Character.CONTROL,
                     Character.FORMAT,

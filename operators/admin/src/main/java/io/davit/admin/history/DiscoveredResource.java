@@ -14,11 +14,11 @@ record DiscoveredResource(String group, String version, String plural, String ki
     /** Returns the collection path. The namespace is ignored for cluster-scoped resources. */
     String path(String namespace) {
         String root = group.isEmpty() ? "/api/" + version : "/apis/" + group + "/" + version;
-        return root + (namespaced ? "/namespaces/" + segment(namespace) : "") + "/" + plural;
+        return root + (namespaced ? "/namespaces/" + encodePathSegment(namespace) : "") + "/" + plural;
     }
 
     String path(String namespace, String name) {
-        return path(namespace) + "/" + segment(name);
+        return path(namespace) + "/" + encodePathSegment(name);
     }
 
     /** Returns whether the objects' values must be redacted. */
@@ -26,7 +26,7 @@ record DiscoveredResource(String group, String version, String plural, String ki
         return group.isEmpty() && plural.equals("secrets");
     }
 
-    static String segment(String text) {
+    static String encodePathSegment(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 }

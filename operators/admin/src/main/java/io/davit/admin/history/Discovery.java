@@ -20,7 +20,7 @@ final class Discovery {
 
     private final RawApiClient api;
     private final ResourceNameMatcher matcher;
-    private @Nullable DiscoveredResource best;
+    private @Nullable DiscoveredResource bestMatch;
     private int bestRank = ResourceNameMatcher.NO_MATCH;
 
     private Discovery(RawApiClient api, String requested) {
@@ -32,7 +32,7 @@ final class Discovery {
         Discovery discovery = new Discovery(api, requested);
         discovery.read("/api");
         discovery.read("/apis");
-        DiscoveredResource resource = discovery.best;
+        DiscoveredResource resource = discovery.bestMatch;
         if (resource == null) {
             throw new ClientException("the server doesn't have a resource type \"" + requested + "\"");
         }
@@ -41,27 +41,27 @@ final class Discovery {
 
     private void read(String path) {
         ApiResponse response = api.get(path, ACCEPT);
-        if (!response.ok()) {
+        if (!response.isOk()) {
             throw new ClientException("API discovery on " + api.server() + " failed: " + response.message());
         }
         for (JsonNode group : response.body().path("items")) {
             String name = group.path("metadata").path("name").asString("");
             for (JsonNode version : group.path("versions")) {
                 for (JsonNode resource : version.path("resources")) {
-                    consider(name, version.path("version").asString(""), resource);
+                    updateBestMatch(name, version.path("version").asString(""), resource);
                 }
             }
         }
     }
 
-    private void consider(String group, String version, JsonNode resource) {
+    private void updateBestMatch(String group, String version, JsonNode resource) {
         if (!matcher.allows(group, version)) {
             return;
         }
         int rank = rank(resource);
         if (rank < bestRank) {
             bestRank = rank;
-            best = new DiscoveredResource(
+            bestMatch = new DiscoveredResource(
                     group,
                     version,
                     resource.path("resource").asString(""),

@@ -21,7 +21,7 @@ record FieldChange(
         path = List.copyOf(path);
     }
 
-    FieldChange kept() {
+    FieldChange redacted() {
         return new FieldChange(path, before, after, true);
     }
 }

@@ -21,10 +21,10 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class FieldDiff {
 
-    private static final Set<String> BOOKKEEPING = Set.of("resourceVersion", "generation", "managedFields");
+    private static final Set<String> IGNORED_METADATA_FIELDS = Set.of("resourceVersion", "generation", "managedFields");
 
     /** Candidate list keys, most likely first. The first one that uniquely identifies every element is used. */
-    private static final List<List<String>> KEYS = List.of(
+    private static final List<List<String>> CANDIDATE_LIST_KEYS = List.of(
             List.of("name"),
             List.of("type"),
             List.of("key"),
@@ -47,14 +47,14 @@ final class FieldDiff {
 
     static List<FieldChange> between(ObjectNode before, ObjectNode after) {
         FieldDiff fieldDiff = new FieldDiff();
-        fieldDiff.compare(withoutBookkeeping(before), withoutBookkeeping(after));
+        fieldDiff.compare(withoutIgnoredFields(before), withoutIgnoredFields(after));
         return List.copyOf(fieldDiff.changes);
     }
 
-    private static ObjectNode withoutBookkeeping(ObjectNode object) {
+    private static ObjectNode withoutIgnoredFields(ObjectNode object) {
         ObjectNode copy = object.deepCopy();
         if (copy.get("metadata") instanceof ObjectNode metadata) {
-            metadata.remove(BOOKKEEPING);
+            metadata.remove(IGNORED_METADATA_FIELDS);
         }
         return copy;
     }
@@ -124,7 +124,7 @@ final class FieldDiff {
     }
 
     private static @Nullable List<String> keys(ArrayNode before, ArrayNode after) {
-        return KEYS.stream()
+        return CANDIDATE_LIST_KEYS.stream()
                 .filter(keys -> areUniqueKeys(keys, before) && areUniqueKeys(keys, after))
                 .findFirst()
                 .orElse(null);

@@ -32,11 +32,11 @@ sealed interface FieldPathSegment {
     }
 
     /** A list element, identified by its index. */
-    record Index(int at) implements FieldPathSegment {
+    record Index(int index) implements FieldPathSegment {
 
         @Override
         public String toString() {
-            return "[" + at + "]";
+            return "[" + index + "]";
         }
     }
 

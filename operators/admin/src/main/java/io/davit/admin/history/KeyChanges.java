@@ -15,18 +15,18 @@ final class KeyChanges implements WatchListener {
 
     private static final int TIMEOUT_SECONDS = 20;
 
-    private final long upTo;
-    private final List<Written> writes = new ArrayList<>();
-    private final CompletableFuture<List<Written>> done = new CompletableFuture<>();
+    private final long endRevision;
+    private final List<KeyWrite> writes = new ArrayList<>();
+    private final CompletableFuture<List<KeyWrite>> done = new CompletableFuture<>();
 
-    record Written(String key, long revision, boolean created, boolean deleted) {}
+    record KeyWrite(String key, long revision, boolean created, boolean deleted) {}
 
-    private KeyChanges(long upTo) {
-        this.upTo = upTo;
+    private KeyChanges(long endRevision) {
+        this.endRevision = endRevision;
     }
 
     /** Returns the writes after revision {@code after}, up to and including {@code upTo}, oldest first. */
-    static List<Written> read(Store store, String prefix, long after, long upTo) {
+    static List<KeyWrite> read(Store store, String prefix, long after, long upTo) {
         KeyChanges changes = new KeyChanges(upTo);
         try (Subscription _ = store.watch(prefix, after, changes)) {
             return changes.done.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
@@ -37,14 +37,14 @@ final class KeyChanges implements WatchListener {
 
     @Override
     public void changed(io.davit.storage.Change change) {
-        if (change.revision() <= upTo && !done.isDone()) {
-            writes.add(new Written(change.key(), change.revision(), change.isCreate(), change.isDelete()));
+        if (change.revision() <= endRevision && !done.isDone()) {
+            writes.add(new KeyWrite(change.key(), change.revision(), change.isCreate(), change.isDelete()));
         }
     }
 
     @Override
     public void progress(long revision) {
-        if (revision >= upTo) {
+        if (revision >= endRevision) {
             done.complete(writes);
         }
     }

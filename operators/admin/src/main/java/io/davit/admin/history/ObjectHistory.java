@@ -22,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ObjectHistory implements AutoCloseable {
 
     /** Extracts the oldest available revision from the end of a 410 Gone message. */
-    private static final Pattern OLDEST = Pattern.compile("\\((\\d+)\\)$");
+    private static final Pattern OLDEST_REVISION_PATTERN = Pattern.compile("\\((\\d+)\\)$");
 
     private final RawApiClient api;
     private final DiscoveredResource resource;
@@ -75,21 +75,21 @@ public final class ObjectHistory implements AutoCloseable {
      */
     boolean emit(long at, int limit, Consumer<Revision> to) {
         int left = limit == 0 ? Integer.MAX_VALUE : limit;
-        ObjectNode state = at == 0 ? newest() : stateAt(at);
+        ObjectNode state = at == 0 ? currentObject() : stateAt(at);
         if (state == null) {
-            Deletion deletion = deletion();
+            Deletion deletion = findLastDeletion();
             to.accept(deletion.revision());
             left--;
-            state = deletion.last();
+            state = deletion.lastState();
         }
         while (left-- > 0) {
-            Predecessor previous = before(state);
+            Predecessor previous = predecessorOf(state);
             to.accept(revision(state, previous));
             switch (previous) {
                 case Predecessor.None none -> {
                     return true;
                 }
-                case Predecessor.Forgotten forgotten -> {
+                case Predecessor.Compacted forgotten -> {
                     return false;
                 }
                 case Predecessor.State before -> state = before.object();
@@ -110,10 +110,10 @@ public final class ObjectHistory implements AutoCloseable {
 
         record None() implements Predecessor {}
 
-        record Forgotten() implements Predecessor {}
+        record Compacted() implements Predecessor {}
     }
 
-    private record Deletion(Revision revision, ObjectNode last) {}
+    private record Deletion(Revision revision, ObjectNode lastState) {}
 
     private Revision revision(ObjectNode state, Predecessor previous) {
         ObjectNode before = previous instanceof Predecessor.State known ? known.object() : null;
@@ -122,10 +122,10 @@ public final class ObjectHistory implements AutoCloseable {
         Event event = switch (previous) {
             case Predecessor.State known -> Event.CHANGED;
             case Predecessor.None none -> Event.CREATED;
-            case Predecessor.Forgotten forgotten -> Event.OLDEST_KEPT;
+            case Predecessor.Compacted forgotten -> Event.OLDEST_KEPT;
         };
         String time = event == Event.CREATED ? Meta.of(state).creationTimestamp() : author == null ? "" : author.time();
-        String notBefore = time.isEmpty() ? Author.lastTime(before == null ? state : before) : "";
+        String notBefore = time.isEmpty() ? Author.latestTimestamp(before == null ? state : before) : "";
         return new Revision(revision(state), event, time, notBefore, author, changes);
     }
 
@@ -134,15 +134,15 @@ public final class ObjectHistory implements AutoCloseable {
         return resource.isSecret() ? SecretRedaction.redactChanges(changes) : changes;
     }
 
-    private Predecessor before(ObjectNode state) {
+    private Predecessor predecessorOf(ObjectNode state) {
         long revision = revision(state);
         if (revision <= 1) {
             return new Predecessor.None();
         }
-        ApiResponse response = api.get(exactly(revision - 1));
+        ApiResponse response = api.get(pathAtRevision(revision - 1));
         return switch (response.code()) {
             case 404 -> new Predecessor.None();
-            case 410 -> new Predecessor.Forgotten();
+            case 410 -> new Predecessor.Compacted();
             case 200 -> {
                 if (revision(response.body()) >= revision) {
                     throw new ClientException(
@@ -156,26 +156,26 @@ public final class ObjectHistory implements AutoCloseable {
     }
 
     /** Returns the current object, or null if it does not exist. */
-    private @Nullable ObjectNode newest() {
+    private @Nullable ObjectNode currentObject() {
         ApiResponse response = api.get(resource.path(namespace, name));
-        if (!response.ok() && response.code() != 404) {
+        if (!response.isOk() && response.code() != 404) {
             throw new ClientException(response.message());
         }
-        return response.ok() ? response.body() : null;
+        return response.isOk() ? response.body() : null;
     }
 
     private ObjectNode stateAt(long revision) {
-        ApiResponse response = api.get(exactly(revision));
+        ApiResponse response = api.get(pathAtRevision(revision));
         if (response.code() == 404) {
             throw new ClientException(displayName() + " did not exist at resourceVersion " + revision);
         }
         if (response.code() == 410) {
-            throw new ClientException("resourceVersion " + revision + " has been compacted" + oldest(response));
+            throw new ClientException("resourceVersion " + revision + " has been compacted" + oldestRevision(response));
         }
         if (response.code() == 504) {
             throw new ClientException("resourceVersion " + revision + " is in the future");
         }
-        if (!response.ok()) {
+        if (!response.isOk()) {
             throw new ClientException(response.message());
         }
         if (revision(response.body()) > revision) {
@@ -187,13 +187,13 @@ public final class ObjectHistory implements AutoCloseable {
     }
 
     /** Finds the object's most recent deletion by watching from the oldest available revision. */
-    private Deletion deletion() {
-        ApiResponse response = api.get(exactly(1));
-        Matcher oldest = OLDEST.matcher(response.message());
+    private Deletion findLastDeletion() {
+        ApiResponse response = api.get(pathAtRevision(1));
+        Matcher oldest = OLDEST_REVISION_PATTERN.matcher(response.message());
         long from = response.code() == 410 && oldest.find() ? Math.max(1, Long.parseLong(oldest.group(1)) - 1) : 1;
         ObjectNode deleted = null;
         for (JsonNode event : api.stream(resource.path(namespace) + "?watch=true&timeoutSeconds=1&resourceVersion="
-                + from + "&fieldSelector=metadata.name%3D" + DiscoveredResource.segment(name))) {
+                + from + "&fieldSelector=metadata.name%3D" + DiscoveredResource.encodePathSegment(name))) {
             if (event.path("type").asString("").equals("DELETED")
                     && event.path("object") instanceof ObjectNode object) {
                 deleted = object;
@@ -205,11 +205,11 @@ public final class ObjectHistory implements AutoCloseable {
         long revision = revision(deleted);
         ObjectNode last = stateAt(revision - 1);
         String time = Meta.of(last).deletionTimestamp();
-        String notBefore = time.isEmpty() ? Author.lastTime(last) : "";
+        String notBefore = time.isEmpty() ? Author.latestTimestamp(last) : "";
         return new Deletion(new Revision(revision, Event.DELETED, time, notBefore, null, List.of()), last);
     }
 
-    private String exactly(long revision) {
+    private String pathAtRevision(long revision) {
         return resource.path(namespace, name) + "?resourceVersion=" + revision + "&resourceVersionMatch=Exact";
     }
 
@@ -217,8 +217,8 @@ public final class ObjectHistory implements AutoCloseable {
         return resource.qualifiedName() + " \"" + name + "\"" + (resource.namespaced() ? " in " + namespace : "");
     }
 
-    private static String oldest(ApiResponse expired) {
-        Matcher oldest = OLDEST.matcher(expired.message());
+    private static String oldestRevision(ApiResponse expired) {
+        Matcher oldest = OLDEST_REVISION_PATTERN.matcher(expired.message());
         return oldest.find() ? ": the oldest available is " + oldest.group(1) : "";
     }
 

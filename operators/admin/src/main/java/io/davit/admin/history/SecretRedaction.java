@@ -11,8 +11,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** Redacts Secret values in a diff, while still showing which keys changed. */
 final class SecretRedaction {
 
-    private static final Set<String> SECRET = Set.of("data", "stringData");
-    private static final String APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
+    private static final Set<String> SECRET_FIELDS = Set.of("data", "stringData");
+    private static final String LAST_APPLIED_ANNOTATION = "kubectl.kubernetes.io/last-applied-configuration";
 
     private SecretRedaction() {}
 
@@ -20,7 +20,7 @@ final class SecretRedaction {
         List<FieldChange> retained = new ArrayList<>();
         for (FieldChange change : changes) {
             String root = name(change.path(), 0);
-            if (SECRET.contains(root)) {
+            if (SECRET_FIELDS.contains(root)) {
                 redactEachKey(change, retained);
             } else if (root.equals("metadata") && name(change.path(), 1).equals("annotations")) {
                 redactAnnotations(change, retained);
@@ -34,26 +34,26 @@ final class SecretRedaction {
     /** Splits an added or removed data map into one change per key. */
     private static void redactEachKey(FieldChange change, List<FieldChange> to) {
         if (change.path().size() > 1 || !(isMap(change.before()) && isMap(change.after()))) {
-            to.add(change.kept());
+            to.add(change.redacted());
             return;
         }
-        for (FieldChange each : members(change)) {
-            to.add(each.kept());
+        for (FieldChange each : splitByKey(change)) {
+            to.add(each.redacted());
         }
     }
 
     /** The last-applied-configuration annotation also contains the data. */
     private static void redactAnnotations(FieldChange change, List<FieldChange> to) {
         List<FieldChange> each = change.path().size() == 2 && isMap(change.before()) && isMap(change.after())
-                ? members(change)
+                ? splitByKey(change)
                 : List.of(change);
         for (FieldChange one : each) {
             String name = name(one.path(), 2);
-            to.add(name.equals(APPLIED) || name.isEmpty() ? one.kept() : one);
+            to.add(name.equals(LAST_APPLIED_ANNOTATION) || name.isEmpty() ? one.redacted() : one);
         }
     }
 
-    private static List<FieldChange> members(FieldChange change) {
+    private static List<FieldChange> splitByKey(FieldChange change) {
         Set<String> names = new LinkedHashSet<>();
         for (JsonNode side : new JsonNode[] {orEmpty(change.before()), orEmpty(change.after())}) {
             names.addAll(side.propertyNames());

@@ -40,17 +40,17 @@ final class StructuredReport implements Report {
         ObjectNode node = revisions.addObject();
         node.put("resourceVersion", Long.toString(revision.resourceVersion()));
         node.put("event", event(revision.event()));
-        put(node, "time", revision.time());
-        put(node, "notBefore", revision.notBefore());
+        putIfNotEmpty(node, "time", revision.time());
+        putIfNotEmpty(node, "notBefore", revision.notBefore());
         Author author = revision.author();
         if (author != null) {
-            put(node, "manager", author.manager());
-            put(node, "operation", author.operation());
-            put(node, "subresource", author.subresource());
+            putIfNotEmpty(node, "manager", author.manager());
+            putIfNotEmpty(node, "operation", author.operation());
+            putIfNotEmpty(node, "subresource", author.subresource());
         }
         if (revision.event() == Revision.Event.CHANGED) {
             ArrayNode changes = node.putArray("changes");
-            revision.changes().forEach(change -> changes.add(tree(change)));
+            revision.changes().forEach(change -> changes.add(toJson(change)));
         }
     }
 
@@ -58,14 +58,14 @@ final class StructuredReport implements Report {
     public void finish(boolean complete) {
         root.put("complete", complete);
         Encoding encoding = format == OutputFormat.YAML ? Encoding.YAML : Encoding.JSON;
-        byte[] bytes = ResponseSerializer.bytes(root, new NegotiatedFormat(encoding, Transform.NONE, true));
+        byte[] bytes = ResponseSerializer.serialize(root, new NegotiatedFormat(encoding, Transform.NONE, true));
         out.print(new String(bytes, StandardCharsets.UTF_8));
         if (encoding == Encoding.JSON) {
             out.println();
         }
     }
 
-    private static ObjectNode tree(FieldChange change) {
+    private static ObjectNode toJson(FieldChange change) {
         ObjectNode node = Json.object().put("path", FieldPathSegment.text(change.path()));
         if (change.secret()) {
             return node.put("secret", true);
@@ -87,7 +87,7 @@ final class StructuredReport implements Report {
         };
     }
 
-    private static void put(ObjectNode node, String field, String value) {
+    private static void putIfNotEmpty(ObjectNode node, String field, String value) {
         if (!value.isEmpty()) {
             node.put(field, value);
         }

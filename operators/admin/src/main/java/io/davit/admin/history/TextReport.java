@@ -26,12 +26,12 @@ final class TextReport implements Report {
                     + (namespace.isEmpty() ? "" : " in " + namespace)));
         }
         out.println();
-        out.println(lines.printable(head(revision)));
+        out.println(lines.printable(headerLine(revision)));
         switch (revision.event()) {
             case CREATED -> out.println("  created");
             case DELETED -> out.println("  deleted");
             case OLDEST_KEPT -> out.println("  (changes unknown: the previous revision has been compacted)");
-            case CHANGED -> changes(revision);
+            case CHANGED -> printChanges(revision);
         }
         out.flush();
     }
@@ -44,7 +44,7 @@ final class TextReport implements Report {
         }
     }
 
-    private void changes(Revision revision) {
+    private void printChanges(Revision revision) {
         if (revision.changes().isEmpty()) {
             out.println("  (only field ownership changed)");
         }
@@ -53,7 +53,7 @@ final class TextReport implements Report {
         }
     }
 
-    private static String head(Revision revision) {
+    private static String headerLine(Revision revision) {
         return revision.resourceVersion() + "  " + formatTime(revision) + formatAuthor(revision);
     }
 

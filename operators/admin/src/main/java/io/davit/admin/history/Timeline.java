@@ -1,6 +1,6 @@
 package io.davit.admin.history;
 
-import io.davit.admin.history.KeyChanges.Written;
+import io.davit.admin.history.KeyChanges.KeyWrite;
 import io.davit.apiserver.request.Query;
 import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
@@ -34,9 +34,9 @@ public final class Timeline {
     private static final int MAX_FIELDS = 4;
 
     /** The size of the first revision window that a request scans. Later windows grow. */
-    private static final int FIRST_WINDOW = 1_000;
+    private static final int INITIAL_WINDOW_SIZE = 1_000;
 
-    private static final int LAST_WINDOW = 64_000;
+    private static final int MAX_WINDOW_SIZE = 64_000;
 
     /** A revision without a timestamp inherits that of a revision at most this far before it. */
     private static final int MAX_TIMESTAMP_DISTANCE = 100;
@@ -45,7 +45,7 @@ public final class Timeline {
     private static final String LEASES = "leases.coordination.k8s.io";
 
     /** The user name prefixes of controllers, service accounts and bundled operators. */
-    private static final List<String> PROGRAMS = List.of("system:", "davit-");
+    private static final List<String> SYSTEM_USER_PREFIXES = List.of("system:", "davit-");
 
     private static final String EVENTS = "events";
     private static final String SECRETS = "secrets";
@@ -53,7 +53,7 @@ public final class Timeline {
     private final Registry registry;
     private final Store store;
     private final TreeMap<String, StoredResource> byPrefix = new TreeMap<>();
-    private final Map<Action, Boolean> allowed = new HashMap<>();
+    private final Map<Action, Boolean> authorizationCache = new HashMap<>();
     private final ChangeLines lines = new ChangeLines(StandardCharsets.UTF_8);
 
     /** Creates a timeline for a single request. */
@@ -69,9 +69,9 @@ public final class Timeline {
      * The request's filter. Empty components match everything.
      *
      * @param resource a qualified resource name, such as {@code deployments.apps}
-     * @param people whether to exclude writes by controllers and service accounts
+     * @param humansOnly whether to exclude writes by controllers and service accounts
      */
-    private record Filter(String namespace, String resource, String name, boolean people) {}
+    private record Filter(String namespace, String resource, String name, boolean humansOnly) {}
 
     private record ObjectKey(StoredResource stored, String resource, String namespace, String name) {}
 
@@ -103,10 +103,10 @@ public final class Timeline {
         ObjectNode response = Json.object().put("to", to);
         ArrayNode items = response.putArray("items");
         try {
-            for (int window = FIRST_WINDOW;
-                    to > from && window <= LAST_WINDOW && items.size() < PAGE_SIZE;
+            for (int window = INITIAL_WINDOW_SIZE;
+                    to > from && window <= MAX_WINDOW_SIZE && items.size() < PAGE_SIZE;
                     window *= 4) {
-                to = fill(items, filter, caller, Math.max(from, to - window), to);
+                to = fillPage(items, filter, caller, Math.max(from, to - window), to);
             }
         } catch (CompactedException e) {
             return response;
@@ -115,8 +115,8 @@ public final class Timeline {
     }
 
     /** Adds changes until the page is full, and returns the newest revision not yet scanned. */
-    private long fill(ArrayNode items, Filter filter, Caller caller, long after, long upTo) {
-        for (Written written :
+    private long fillPage(ArrayNode items, Filter filter, Caller caller, long after, long upTo) {
+        for (KeyWrite written :
                 KeyChanges.read(store, prefix(filter), after, upTo).reversed()) {
             if (items.size() == PAGE_SIZE) {
                 return written.revision();
@@ -152,7 +152,7 @@ public final class Timeline {
                 key.substring(stored.keyPrefix(namespace).length()));
     }
 
-    private boolean matches(Filter filter, ObjectKey objectKey, Written written) {
+    private boolean matches(Filter filter, ObjectKey objectKey, KeyWrite written) {
         boolean isTheNamespace =
                 objectKey.resource().equals("namespaces") && objectKey.name().equals(filter.namespace());
         boolean isNoise =
@@ -160,13 +160,13 @@ public final class Timeline {
         return (filter.namespace().isEmpty() || filter.namespace().equals(objectKey.namespace()) || isTheNamespace)
                 && (filter.resource().isEmpty() ? !isNoise : filter.resource().equals(objectKey.resource()))
                 && (filter.name().isEmpty() || filter.name().equals(objectKey.name()))
-                && (!filter.people() || isByPerson(written));
+                && (!filter.humansOnly() || isHumanWrite(written));
     }
 
-    private boolean isByPerson(Written written) {
+    private boolean isHumanWrite(KeyWrite written) {
         return registry.authors()
                 .of(written.revision())
-                .filter(write -> PROGRAMS.stream().noneMatch(write.user()::startsWith))
+                .filter(write -> SYSTEM_USER_PREFIXES.stream().noneMatch(write.user()::startsWith))
                 .isPresent();
     }
 
@@ -182,13 +182,13 @@ public final class Timeline {
                 "",
                 objectKey.namespace(),
                 filter.name());
-        return allowed.computeIfAbsent(
+        return authorizationCache.computeIfAbsent(
                 action, _ -> registry.authorizer().decide(caller, action).allowed());
     }
 
-    private ObjectNode describe(ObjectKey objectKey, Written written) {
-        ObjectNode before = written.created() ? null : state(objectKey, written.key(), written.revision() - 1);
-        ObjectNode after = written.deleted() ? null : state(objectKey, written.key(), written.revision());
+    private ObjectNode describe(ObjectKey objectKey, KeyWrite written) {
+        ObjectNode before = written.created() ? null : objectAt(objectKey, written.key(), written.revision() - 1);
+        ObjectNode after = written.deleted() ? null : objectAt(objectKey, written.key(), written.revision());
         ObjectNode item = Json.object()
                 .put("revision", written.revision())
                 .put("verb", verb(written, before, after))
@@ -222,7 +222,7 @@ public final class Timeline {
     }
 
     /** A graceful deletion takes two writes, and the first one identifies who requested it. */
-    private static String verb(Written written, @Nullable ObjectNode before, @Nullable ObjectNode after) {
+    private static String verb(KeyWrite written, @Nullable ObjectNode before, @Nullable ObjectNode after) {
         if (written.created() || written.deleted()) {
             return written.created() ? "created" : "deleted";
         }
@@ -234,7 +234,7 @@ public final class Timeline {
     }
 
     /** Returns the object at a revision, or null if it was compacted or cannot be decrypted. */
-    private static @Nullable ObjectNode state(ObjectKey objectKey, String key, long revision) {
+    private static @Nullable ObjectNode objectAt(ObjectKey objectKey, String key, long revision) {
         try {
             return objectKey
                     .stored()

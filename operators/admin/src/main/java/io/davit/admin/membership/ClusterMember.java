@@ -30,15 +30,16 @@ public final class ClusterMember implements AutoCloseable {
     /** The renewal interval. Certificates are valid for a year, and etcd reloads them on each handshake. */
     private static final Duration RENEWAL_INTERVAL = Duration.ofDays(30);
 
-    private static final String REMOVED =
+    private static final String REMOVED_MESSAGE =
             "this server was removed from its cluster: to rejoin, start with an empty data directory";
 
     private final MemberSettings settings;
     private final MemberDirectory directory;
     private final Consumer<String> reporter;
     private final CompletableFuture<StoreException> failure = new CompletableFuture<>();
-    private final Thread keeper = Thread.ofVirtual().name("etcd").unstarted(this::supervise);
-    private final Thread renewal = Thread.ofVirtual().name("etcd-certificates").unstarted(this::renew);
+    private final Thread supervisorThread = Thread.ofVirtual().name("etcd").unstarted(this::supervise);
+    private final Thread renewalThread =
+            Thread.ofVirtual().name("etcd-certificates").unstarted(this::renewCertificates);
 
     private volatile EtcdProcess process;
     private volatile boolean closed;
@@ -48,7 +49,7 @@ public final class ClusterMember implements AutoCloseable {
         this.settings = settings;
         this.directory = directory;
         this.reporter = reporter;
-        this.process = run(firstCommand());
+        this.process = run(initialCommand());
     }
 
     /**
@@ -72,9 +73,9 @@ public final class ClusterMember implements AutoCloseable {
             throw new ClusterException("cannot start etcd: " + e.getMessage(), e);
         }
         try {
-            member.awaitVote();
-            member.keeper.start();
-            member.renewal.start();
+            member.awaitVotingMember();
+            member.supervisorThread.start();
+            member.renewalThread.start();
             return member;
         } catch (RuntimeException e) {
             member.close();
@@ -83,7 +84,7 @@ public final class ClusterMember implements AutoCloseable {
     }
 
     /** Returns the etcd connection settings for the local API server. */
-    public EtcdOptions etcd() {
+    public EtcdOptions etcdOptions() {
         return directory.localEtcd();
     }
 
@@ -106,13 +107,13 @@ public final class ClusterMember implements AutoCloseable {
     }
 
     private EtcdCommandLine commandLine() {
-        return new EtcdCommandLine(settings.etcd(), directory.member(), settings.bind(), directory);
+        return new EtcdCommandLine(settings.etcdExecutable(), directory.member(), settings.bindAddress(), directory);
     }
 
-    private List<String> firstCommand() throws IOException {
+    private List<String> initialCommand() throws IOException {
         if (directory.isImportPending()) {
-            EtcdProcess.endLeftover(commandLine().data(), directory.etcdDirectory());
-            forget(commandLine().dataDirectory());
+            EtcdProcess.stopOrphan(commandLine().dataDirFlag(), directory.etcdDirectory());
+            deletePartialImport(commandLine().dataDirectory());
         }
         if (Files.exists(commandLine().dataDirectory().resolve("member"))) {
             return settings.forceNewCluster()
@@ -121,19 +122,19 @@ public final class ClusterMember implements AutoCloseable {
         }
         MemberFile member = directory.member();
         if (!member.hasJoined()) {
-            return commandLine().first(UUID.randomUUID().toString());
+            return commandLine().forFirstMember(UUID.randomUUID().toString());
         }
-        try (Membership others = Membership.of(directory.etcdAt(member.otherMembers()))) {
-            LearnerJoin learnerJoin = new LearnerJoin(others, member.peer(), directory::isReachable);
+        try (Membership others = Membership.of(directory.etcdOptions(member.otherMembers()))) {
+            LearnerJoin learnerJoin = new LearnerJoin(others, member.peerUrl(), directory::isReachable);
             if (!settings.replacedMember().isEmpty()) {
-                learnerJoin.replace(settings.replacedMember());
+                learnerJoin.removeLostMember(settings.replacedMember());
             }
-            Optional<String> conflict = learnerJoin.conflict();
+            Optional<String> conflict = learnerJoin.peerConflict();
             if (conflict.isPresent()) {
                 MemberFile.delete(directory.etcdDirectory()); // the next start chooses another address
                 throw new ClusterException(conflict.get());
             }
-            learnerJoin.add(reporter);
+            learnerJoin.addLearner(reporter);
             String name = learnerJoin.name(member.name());
             member.withName(name).write(directory.etcdDirectory());
             return commandLine().forJoin(learnerJoin.initialCluster(name));
@@ -141,7 +142,7 @@ public final class ClusterMember implements AutoCloseable {
     }
 
     /** Deletes the data left by an unfinished import. */
-    private static void forget(Path data) throws IOException {
+    private static void deletePartialImport(Path data) throws IOException {
         if (Files.exists(data)) {
             try (Stream<Path> files = Files.walk(data)) {
                 for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
@@ -152,18 +153,18 @@ public final class ClusterMember implements AutoCloseable {
     }
 
     private EtcdProcess run(List<String> command) throws IOException {
-        return EtcdProcess.start(command, commandLine().data(), directory.etcdDirectory());
+        return EtcdProcess.start(command, commandLine().dataDirFlag(), directory.etcdDirectory());
     }
 
-    private void awaitVote() {
-        try (Membership local = Membership.of(etcd())) {
+    private void awaitVotingMember() {
+        try (Membership local = Membership.of(etcdOptions())) {
             if (!awaitResponse(local)) {
                 return;
             }
         }
         try (Membership others =
-                Membership.of(directory.etcdAt(directory.member().otherMembers()))) {
-            new LearnerJoin(others, directory.member().peer(), directory::isReachable)
+                Membership.of(directory.etcdOptions(directory.member().otherMembers()))) {
+            new LearnerJoin(others, directory.member().peerUrl(), directory::isReachable)
                     .promote(this::requireRunning, reporter);
         }
     }
@@ -188,7 +189,9 @@ public final class ClusterMember implements AutoCloseable {
         if (!process.isAlive()) {
             EtcdLog log = process.log();
             throw new ClusterException(
-                    log.showsMemberRemoved() ? REMOVED : "etcd exited: " + log.reason() + " (see " + log.file() + ")");
+                    log.showsMemberRemoved()
+                            ? REMOVED_MESSAGE
+                            : "etcd exited: " + log.reason() + " (see " + log.file() + ")");
         }
     }
 
@@ -197,12 +200,12 @@ public final class ClusterMember implements AutoCloseable {
         try {
             while (true) {
                 long startTime = System.nanoTime();
-                process.await();
+                process.awaitExit();
                 if (closed) {
                     return;
                 }
                 if (process.log().showsMemberRemoved()) {
-                    failure.complete(new StoreException(REMOVED));
+                    failure.complete(new StoreException(REMOVED_MESSAGE));
                     return;
                 }
                 boolean elapsed = System.nanoTime() - startTime > MAX_BACKOFF.toNanos();
@@ -231,7 +234,7 @@ public final class ClusterMember implements AutoCloseable {
         }
     }
 
-    private void renew() {
+    private void renewCertificates() {
         try {
             while (true) {
                 Thread.sleep(RENEWAL_INTERVAL);
@@ -247,8 +250,8 @@ public final class ClusterMember implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
-        keeper.interrupt();
-        renewal.interrupt();
+        supervisorThread.interrupt();
+        renewalThread.interrupt();
         process.close();
     }
 }

@@ -15,20 +15,20 @@ final class EtcdCommandLine {
     /** The backend quota. Above this size, etcd warns of slow startup. */
     private static final long QUOTA_BYTES = 8L << 30;
 
-    private final Path program;
+    private final Path executable;
     private final MemberFile member;
-    private final String bind;
+    private final String bindAddress;
     private final MemberDirectory directory;
 
-    EtcdCommandLine(Path program, MemberFile member, String bind, MemberDirectory directory) {
-        this.program = program;
+    EtcdCommandLine(Path executable, MemberFile member, String bindAddress, MemberDirectory directory) {
+        this.executable = executable;
         this.member = member;
-        this.bind = bind;
+        this.bindAddress = bindAddress;
         this.directory = directory;
     }
 
     /** Returns the data directory flag, which uniquely identifies this etcd process. */
-    String data() {
+    String dataDirFlag() {
         return "--data-dir=" + dataDirectory();
     }
 
@@ -39,15 +39,16 @@ final class EtcdCommandLine {
     /** Returns the command that restarts etcd with its existing data. */
     List<String> forRestart() {
         List<String> line = new ArrayList<>(List.of(
-                program.toString(),
-                data(),
+                executable.toString(),
+                dataDirFlag(),
                 "--name=" + member.name(),
-                "--listen-client-urls=" + clients(),
-                "--advertise-client-urls=" + member.client(),
-                "--listen-peer-urls=" + MemberSettings.url(bind, member.peer().getPort()),
-                "--initial-advertise-peer-urls=" + member.peer()));
-        line.addAll(security("", "etcd/server"));
-        line.addAll(security("peer-", "etcd/peer"));
+                "--listen-client-urls=" + listenClientUrls(),
+                "--advertise-client-urls=" + member.clientUrl(),
+                "--listen-peer-urls="
+                        + MemberSettings.url(bindAddress, member.peerUrl().getPort()),
+                "--initial-advertise-peer-urls=" + member.peerUrl()));
+        line.addAll(tlsFlags("", "etcd/server"));
+        line.addAll(tlsFlags("peer-", "etcd/peer"));
         line.addAll(List.of(
                 "--logger=zap", "--log-level=warn", "--snapshot-count=10000", "--quota-backend-bytes=" + QUOTA_BYTES));
         return line;
@@ -61,18 +62,18 @@ final class EtcdCommandLine {
     }
 
     /** Returns the command for the first member of a new cluster. */
-    List<String> first(String cluster) {
-        return with("new", member.name() + "=" + member.peer(), "--initial-cluster-token=" + cluster);
+    List<String> forFirstMember(String cluster) {
+        return withInitialCluster("new", member.name() + "=" + member.peerUrl(), "--initial-cluster-token=" + cluster);
     }
 
     /**
      * @param members the existing cluster's members with their peer URLs
      */
     List<String> forJoin(String members) {
-        return with("existing", members);
+        return withInitialCluster("existing", members);
     }
 
-    private List<String> with(String state, String members, String... more) {
+    private List<String> withInitialCluster(String state, String members, String... more) {
         List<String> line = forRestart();
         line.add("--initial-cluster-state=" + state);
         line.add("--initial-cluster=" + members);
@@ -81,15 +82,15 @@ final class EtcdCommandLine {
     }
 
     /** Returns the client URLs to listen on. The local API server always connects over loopback. */
-    private String clients() {
-        int port = member.client().getPort();
-        URI all = MemberSettings.url(bind, port);
-        boolean coversLoopback = Set.of("127.0.0.1", "0.0.0.0", "::", "::1").contains(bind);
+    private String listenClientUrls() {
+        int port = member.clientUrl().getPort();
+        URI all = MemberSettings.url(bindAddress, port);
+        boolean coversLoopback = Set.of("127.0.0.1", "0.0.0.0", "::", "::1").contains(bindAddress);
         return coversLoopback ? all.toString() : all + "," + MemberSettings.url("127.0.0.1", port);
     }
 
-    private List<String> security(String prefix, String pair) {
-        Path pki = directory.certificates().toAbsolutePath();
+    private List<String> tlsFlags(String prefix, String pair) {
+        Path pki = directory.pkiDirectory().toAbsolutePath();
         return List.of(
                 "--" + prefix + "cert-file=" + pki.resolve(pair + ".crt"),
                 "--" + prefix + "key-file=" + pki.resolve(pair + ".key"),

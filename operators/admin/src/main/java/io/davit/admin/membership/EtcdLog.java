@@ -27,7 +27,7 @@ final class EtcdLog {
     }
 
     /** Appends to the log file, or rotates it first if it is large. The previous file is kept. */
-    static EtcdLog after(Path file) throws IOException {
+    static EtcdLog open(Path file) throws IOException {
         long size = Files.exists(file) ? Files.size(file) : 0;
         if (size > MAX_BYTES) {
             Files.move(file, file.resolveSibling(file.getFileName() + ".old"), StandardCopyOption.REPLACE_EXISTING);
@@ -49,7 +49,7 @@ final class EtcdLog {
     String reason() {
         List<String> lines = lines();
         for (String line : lines.reversed()) {
-            JsonNode entry = entry(line);
+            JsonNode entry = parseEntry(line);
             String error = entry.path("error").asString("");
             if (!error.isEmpty()) {
                 return entry.path("msg").asString("") + ": " + error;
@@ -58,7 +58,7 @@ final class EtcdLog {
         return lines.isEmpty() ? "its log is empty" : lines.getFirst();
     }
 
-    private static JsonNode entry(String line) {
+    private static JsonNode parseEntry(String line) {
         try {
             return line.startsWith("{") ? Json.parse(line) : MissingNode.getInstance();
         } catch (ApiException cutOff) {

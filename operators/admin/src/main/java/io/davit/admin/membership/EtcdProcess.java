@@ -33,8 +33,8 @@ final class EtcdProcess implements AutoCloseable {
             exit "$code"
             """;
 
-    private static final String NUMBER = "pid";
-    private static final long TIMEOUT = 15;
+    private static final String PID_FILE = "pid";
+    private static final long TIMEOUT_SECONDS = 15;
 
     private final Process shell;
     private final Optional<ProcessHandle> etcd;
@@ -52,12 +52,12 @@ final class EtcdProcess implements AutoCloseable {
      * @param home the directory for the log and the PID file
      */
     static EtcdProcess start(List<String> command, String data, Path home) throws IOException {
-        endLeftover(data, home);
+        stopOrphan(data, home);
         List<String> line = new ArrayList<>();
         Executables.find("setsid").ifPresent(own -> line.add(own.toString()));
         line.addAll(List.of("sh", "-c", EXIT_WITH_PARENT, "etcd"));
         line.addAll(command);
-        EtcdLog log = EtcdLog.after(home.resolve("etcd.log"));
+        EtcdLog log = EtcdLog.open(home.resolve("etcd.log"));
         Process shell = new ProcessBuilder(line)
                 .redirectError(ProcessBuilder.Redirect.appendTo(log.file().toFile()))
                 .start();
@@ -65,13 +65,13 @@ final class EtcdProcess implements AutoCloseable {
         if (pid == null) {
             throw new IOException("cannot start a shell: " + log.reason());
         }
-        Files.writeString(home.resolve(NUMBER), pid);
+        Files.writeString(home.resolve(PID_FILE), pid);
         return new EtcdProcess(shell, ProcessHandle.of(Long.parseLong(pid)), log);
     }
 
     /** Stops an orphaned etcd that is still using the data directory. */
-    static void endLeftover(String data, Path home) throws IOException {
-        Path number = home.resolve(NUMBER);
+    static void stopOrphan(String data, Path home) throws IOException {
+        Path number = home.resolve(PID_FILE);
         if (!Files.exists(number)) {
             return;
         }
@@ -88,7 +88,7 @@ final class EtcdProcess implements AutoCloseable {
     private static void terminate(ProcessHandle process) {
         process.destroy();
         try {
-            process.onExit().get(TIMEOUT, TimeUnit.SECONDS);
+            process.onExit().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException frozen) {
             process.destroyForcibly();
             process.onExit().join();
@@ -104,7 +104,7 @@ final class EtcdProcess implements AutoCloseable {
     }
 
     /** Waits until the process exits. */
-    void await() throws InterruptedException {
+    void awaitExit() throws InterruptedException {
         shell.waitFor();
     }
 
@@ -117,7 +117,7 @@ final class EtcdProcess implements AutoCloseable {
     public void close() {
         try {
             shell.getOutputStream().close();
-            if (!shell.waitFor(TIMEOUT, TimeUnit.SECONDS)) {
+            if (!shell.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 etcd.ifPresent(ProcessHandle::destroyForcibly);
                 shell.waitFor();
             }

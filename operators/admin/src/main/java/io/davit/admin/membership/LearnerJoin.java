@@ -26,22 +26,22 @@ final class LearnerJoin {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final Membership cluster;
-    private final URI peer;
+    private final URI peerUrl;
     private final Predicate<Belonging> isRunning;
 
     /**
      * @param cluster the membership API of the voting members
-     * @param peer the new member's peer URL
+     * @param peerUrl the new member's peer URL
      * @param isRunning tests whether a member is reachable
      */
-    LearnerJoin(Membership cluster, URI peer, Predicate<Belonging> isRunning) {
+    LearnerJoin(Membership cluster, URI peerUrl, Predicate<Belonging> isRunning) {
         this.cluster = cluster;
-        this.peer = peer;
+        this.peerUrl = peerUrl;
         this.isRunning = isRunning;
     }
 
     /** Removes a lost member. */
-    void replace(String name) {
+    void removeLostMember(String name) {
         List<Belonging> all = cluster.list();
         Belonging lost = all.stream()
                 .filter(each -> each.name().equals(name))
@@ -55,15 +55,15 @@ final class LearnerJoin {
     }
 
     /** Returns why the new member cannot use its peer address, if there is a conflict. */
-    Optional<String> conflict() {
+    Optional<String> peerConflict() {
         return find().filter(Belonging::hasStarted).flatMap(before -> {
             if (isRunning.test(before)) {
-                return Optional.of("the address " + peer.getHost() + " belongs to " + before.name()
+                return Optional.of("the address " + peerUrl.getHost() + " belongs to " + before.name()
                         + ": specify this machine's address with --advertise-address");
             }
             return before.learner()
                     ? Optional.empty()
-                    : Optional.of(peer.getRawAuthority() + " is the address of " + before.name()
+                    : Optional.of(peerUrl.getRawAuthority() + " is the address of " + before.name()
                             + ", which is unreachable: start it, or pass --replace " + before.name()
                             + " if it is lost");
         });
@@ -73,7 +73,7 @@ final class LearnerJoin {
      * Adds the new member as a learner, unless it was already added. An earlier learner at the same address is assumed
      * to have lost its data.
      */
-    void add(Consumer<String> reporter) {
+    void addLearner(Consumer<String> reporter) {
         Optional<Belonging> before = find();
         if (before.isPresent()) {
             if (!before.get().hasStarted()) {
@@ -82,17 +82,17 @@ final class LearnerJoin {
             cluster.remove(before.get().id());
         }
         await(
-                () -> cluster.addLearner(peer),
+                () -> cluster.addLearner(peerUrl),
                 TIMEOUT,
                 () -> reporter.accept("Waiting for the cluster to accept a new member"),
-                this::hindrance);
+                this::blockingReason);
     }
 
     /**
      * Explains why the member cannot be added: etcd accepts one learner at a time, and none while a voting member is
      * unreachable.
      */
-    String hindrance() {
+    String blockingReason() {
         List<Belonging> all = cluster.list();
         String learners = all.stream()
                 .filter(Belonging::learner)
@@ -115,7 +115,7 @@ final class LearnerJoin {
     /** Returns a unique member name based on the preferred one. */
     String name(String wished) {
         Set<String> used = cluster.list().stream()
-                .filter(each -> !each.peer().equals(peer))
+                .filter(each -> !each.peer().equals(peerUrl))
                 .map(Belonging::name)
                 .collect(Collectors.toSet());
         String name = wished;
@@ -128,7 +128,7 @@ final class LearnerJoin {
     /** Returns all members in the format of etcd's {@code --initial-cluster} flag. */
     String initialCluster(String ownName) {
         return cluster.list().stream()
-                .map(each -> (each.peer().equals(peer) ? ownName : nameOf(each)) + "=" + each.peer())
+                .map(each -> (each.peer().equals(peerUrl) ? ownName : nameOf(each)) + "=" + each.peer())
                 .collect(Collectors.joining(","));
     }
 
@@ -153,7 +153,9 @@ final class LearnerJoin {
     }
 
     private Optional<Belonging> find() {
-        return cluster.list().stream().filter(each -> each.peer().equals(peer)).findFirst();
+        return cluster.list().stream()
+                .filter(each -> each.peer().equals(peerUrl))
+                .findFirst();
     }
 
     private static void await(BooleanSupplier done, Duration timeout, Runnable waiting, Supplier<String> late) {

@@ -33,7 +33,7 @@ public record MemberDirectory(Path data) {
         return data.resolve("etcd");
     }
 
-    Path certificates() {
+    Path pkiDirectory() {
         return data.resolve("pki");
     }
 
@@ -43,20 +43,20 @@ public record MemberDirectory(Path data) {
 
     /** Returns the IP address at which the other members reach this one. */
     public InetAddress address() {
-        return InetAddress.ofLiteral(member().peer().getHost().replaceAll("[\\[\\]]", ""));
+        return InetAddress.ofLiteral(member().peerUrl().getHost().replaceAll("[\\[\\]]", ""));
     }
 
     /** Generates the etcd certificates, renewing any that exist. */
     void generateCertificates(HostNames hosts) {
-        CertificateDirectory.open(certificates(), Clock.systemUTC()).makeForEtcd(hosts);
+        CertificateDirectory.open(pkiDirectory(), Clock.systemUTC()).makeForEtcd(hosts);
     }
 
     /** Returns whether the directory contains the embedded store of a standalone server. */
     boolean hasStore() {
-        return Files.exists(store());
+        return Files.exists(storeDirectory());
     }
 
-    private Path store() {
+    private Path storeDirectory() {
         return data.resolve("store");
     }
 
@@ -64,35 +64,36 @@ public record MemberDirectory(Path data) {
     void markImportPending() {
         try {
             Files.createDirectories(etcdDirectory());
-            Files.writeString(copyMarker(), "");
+            Files.writeString(importMarker(), "");
         } catch (IOException e) {
-            throw new ClusterException("cannot write " + copyMarker() + ": " + e.getMessage(), e);
+            throw new ClusterException("cannot write " + importMarker() + ": " + e.getMessage(), e);
         }
     }
 
-    private Path copyMarker() {
+    private Path importMarker() {
         return etcdDirectory().resolve("copying");
     }
 
     /** Returns whether the embedded store still has to be imported. */
     boolean isImportPending() {
-        return Files.exists(copyMarker());
+        return Files.exists(importMarker());
     }
 
     /** Records that the import has finished. The embedded store is moved aside, not deleted. */
     void finishImport() {
         Path retained = data.resolve("store-before-cluster");
         try {
-            Files.delete(copyMarker());
-            Files.move(store(), retained, StandardCopyOption.ATOMIC_MOVE);
+            Files.delete(importMarker());
+            Files.move(storeDirectory(), retained, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
-            throw new ClusterException("cannot move " + store() + " to " + retained + ": " + e.getMessage(), e);
+            throw new ClusterException(
+                    "cannot move " + storeDirectory() + " to " + retained + ": " + e.getMessage(), e);
         }
     }
 
     /** Returns the settings for connecting to the given etcd members. */
-    EtcdOptions etcdAt(List<URI> members) {
-        Path pki = certificates();
+    EtcdOptions etcdOptions(List<URI> members) {
+        Path pki = pkiDirectory();
         return new EtcdOptions(
                 members,
                 pki.resolve("etcd/ca.crt"),
@@ -103,9 +104,9 @@ public record MemberDirectory(Path data) {
 
     /** Returns the settings for the local API server, which only connects to its own etcd member. */
     EtcdOptions localEtcd() {
-        URI client = member().client();
+        URI client = member().clientUrl();
         boolean six = client.getHost().equals("[::1]");
-        return etcdAt(List.of(MemberSettings.url(six ? "::1" : "127.0.0.1", client.getPort())));
+        return etcdOptions(List.of(MemberSettings.url(six ? "::1" : "127.0.0.1", client.getPort())));
     }
 
     /** Returns the cluster membership as seen by the local member, which must be running. */
@@ -123,15 +124,15 @@ public record MemberDirectory(Path data) {
      *
      * @param kubeconfig the admin kubeconfig
      */
-    public JoinCredentials invite(Path kubeconfig) {
+    public JoinCredentials createJoinCredentials(Path kubeconfig) {
         try (Membership membership = membership()) {
             List<URI> members = membership.list().stream()
                     .filter(each -> !each.learner())
                     .map(Belonging::clients)
                     .flatMap(List::stream)
                     .toList();
-            return SharedCredentials.offer(
-                    new SharedCredentials(CommonFiles.read(certificates()), members),
+            return SharedCredentials.upload(
+                    new SharedCredentials(CommonFiles.read(pkiDirectory()), members),
                     ClientConfig.read(kubeconfig),
                     Clock.systemUTC());
         }
@@ -142,7 +143,7 @@ public record MemberDirectory(Path data) {
         if (member.clients().isEmpty()) {
             return false;
         }
-        try (Membership direct = Membership.of(etcdAt(member.clients()))) {
+        try (Membership direct = Membership.of(etcdOptions(member.clients()))) {
             var _ = direct.isLearner();
             return true;
         } catch (UnavailableException e) {

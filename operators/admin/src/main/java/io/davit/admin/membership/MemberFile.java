@@ -17,11 +17,11 @@ import tools.jackson.databind.node.ObjectNode;
  * The file that marks a data directory as a cluster member's and stores the member's identity.
  *
  * @param name the member name, unique within the cluster
- * @param peer the etcd peer URL
- * @param client the etcd client URL
+ * @param peerUrl the etcd peer URL
+ * @param clientUrl the etcd client URL
  * @param otherMembers the members' URLs at the time of joining; empty for the first member
  */
-record MemberFile(String name, URI peer, URI client, List<URI> otherMembers) {
+record MemberFile(String name, URI peerUrl, URI clientUrl, List<URI> otherMembers) {
 
     private static final String FILE = "member.json";
 
@@ -50,7 +50,7 @@ record MemberFile(String name, URI peer, URI client, List<URI> otherMembers) {
     /** Writes the file atomically. */
     void write(Path home) {
         ObjectNode content =
-                Json.object().put("name", name).put("peer", peer.toString()).put("client", client.toString());
+                Json.object().put("name", name).put("peer", peerUrl.toString()).put("client", clientUrl.toString());
         ArrayNode list = content.putArray("others");
         otherMembers.forEach(each -> list.add(each.toString()));
         Path file = home.resolve(FILE);
@@ -74,7 +74,7 @@ record MemberFile(String name, URI peer, URI client, List<URI> otherMembers) {
     }
 
     MemberFile withName(String other) {
-        return new MemberFile(other, peer, client, otherMembers);
+        return new MemberFile(other, peerUrl, clientUrl, otherMembers);
     }
 
     boolean hasJoined() {

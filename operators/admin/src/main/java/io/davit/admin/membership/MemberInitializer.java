@@ -23,7 +23,7 @@ final class MemberInitializer {
 
     /** Initializes the directory, reusing any files left by a crashed attempt. */
     static void initialize(MemberSettings settings, MemberDirectory directory) {
-        JoinCredentials joinCredentials = settings.invitation();
+        JoinCredentials joinCredentials = settings.joinCredentials();
         if (joinCredentials != null && directory.hasStore()) {
             throw new ClusterException(
                     directory.data()
@@ -31,19 +31,19 @@ final class MemberInitializer {
         }
         List<URI> others = List.of();
         if (joinCredentials != null) {
-            SharedCredentials common = SharedCredentials.accept(joinCredentials);
-            CommonFiles.write(directory.certificates(), common.files());
-            others = common.members();
+            SharedCredentials common = SharedCredentials.download(joinCredentials);
+            CommonFiles.write(directory.pkiDirectory(), common.files());
+            others = common.etcdEndpoints();
         }
-        var _ = Keyring.open(directory.certificates(), settings.hosts(), Clock.systemUTC());
+        var _ = Keyring.open(directory.pkiDirectory(), settings.hosts(), Clock.systemUTC());
         if (directory.hasStore()) {
             directory.markImportPending();
         }
-        int port = freePorts(settings.bind());
+        int port = findFreePortPair(settings.bindAddress());
         new MemberFile(
                         host(),
-                        MemberSettings.url(settings.address(), port + 1),
-                        MemberSettings.url(settings.address(), port),
+                        MemberSettings.url(settings.advertiseAddress(), port + 1),
+                        MemberSettings.url(settings.advertiseAddress(), port),
                         others)
                 .write(directory.etcdDirectory());
     }
@@ -57,7 +57,7 @@ final class MemberInitializer {
     }
 
     /** Returns the first of two free ports: the client port, which is also bound on loopback, and the peer port. */
-    static int freePorts(String bind) {
+    static int findFreePortPair(String bind) {
         for (int port = FIRST_PORT; port < LAST_PORT; port += 2) {
             if (isFree(bind, port) && isFree("127.0.0.1", port) && isFree(bind, port + 1)) {
                 return port;

@@ -6,23 +6,23 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings for starting a cluster member. {@code address} and {@code invitation} only apply to a new data
+ * The settings for starting a cluster member. {@code advertiseAddress} and {@code joinCredentials} only apply to a new data
  * directory.
  *
- * @param etcd the etcd executable
- * @param bind the IP address to listen on
+ * @param etcdExecutable the etcd executable
+ * @param bindAddress the IP address to listen on
  * @param hosts the names and addresses for the member's certificates
- * @param address the IP address advertised to other members
- * @param invitation the credentials for joining an existing cluster; null to create a new cluster
+ * @param advertiseAddress the IP address advertised to other members
+ * @param joinCredentials the credentials for joining an existing cluster; null to create a new cluster
  * @param replacedMember the name of a lost member to replace, or empty
  * @param forceNewCluster whether to force a new cluster without the other members
  */
 public record MemberSettings(
-        Path etcd,
-        String bind,
+        Path etcdExecutable,
+        String bindAddress,
         HostNames hosts,
-        String address,
-        @Nullable JoinCredentials invitation,
+        String advertiseAddress,
+        @Nullable JoinCredentials joinCredentials,
         String replacedMember,
         boolean forceNewCluster) {
 

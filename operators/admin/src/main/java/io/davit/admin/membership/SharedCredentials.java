@@ -30,46 +30,49 @@ import tools.jackson.databind.node.ObjectNode;
  * encrypted with a key that the cluster does not store.
  *
  * @param files the keyring's files
- * @param members the etcd client URLs
+ * @param etcdEndpoints the etcd client URLs
  * @see <a href="https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/high-availability/">kubeadm,
  *     which copies certificates in the same way</a>
  */
-record SharedCredentials(Map<String, String> files, List<URI> members) {
+record SharedCredentials(Map<String, String> files, List<URI> etcdEndpoints) {
 
     /** The same lifetime as kubeadm's uploaded certificates. */
     private static final Duration TTL = Duration.ofHours(2);
 
     /** The token ID is fixed, so each new token replaces the previous one. */
-    private static final String ID = "davit0";
+    private static final String TOKEN_ID = "davit0";
 
-    private static final String NAME = "bootstrap-token-" + ID;
+    private static final String SECRET_NAME = "bootstrap-token-" + TOKEN_ID;
     private static final String ROLE = "davit:join";
-    private static final String CORE = "/api/v1/namespaces/kube-system/";
-    private static final String PERMISSIONS = "/apis/rbac.authorization.k8s.io/v1/namespaces/kube-system/";
-    private static final String SEALED = "sealed-keys";
-    private static final String LETTERS = "abcdefghijklmnopqrstuvwxyz0123456789";
+    private static final String CORE_API_PATH = "/api/v1/namespaces/kube-system/";
+    private static final String RBAC_API_PATH = "/apis/rbac.authorization.k8s.io/v1/namespaces/kube-system/";
+    private static final String SEALED_KEYS_FIELD = "sealed-keys";
+    private static final String TOKEN_ALPHABET = "abcdefghijklmnopqrstuvwxyz0123456789";
 
     /**
      * Uploads the credentials so that another machine can download them for a limited time.
      *
      * @param administrator admin access to a server, at an address that the other machine can also reach
      */
-    static JoinCredentials offer(SharedCredentials secrets, ClientConfig administrator, Clock clock) {
+    static JoinCredentials upload(SharedCredentials secrets, ClientConfig administrator, Clock clock) {
         String token = new SecureRandom()
-                .ints(16, 0, LETTERS.length())
-                .mapToObj(letter -> LETTERS.substring(letter, letter + 1))
+                .ints(16, 0, TOKEN_ALPHABET.length())
+                .mapToObj(letter -> TOKEN_ALPHABET.substring(letter, letter + 1))
                 .collect(Collectors.joining());
         String key = StringEncryption.newKey();
         try (RawApiClient api = new RawApiClient(administrator)) {
-            apply(api, PERMISSIONS + "roles/" + ROLE, role());
-            apply(api, PERMISSIONS + "rolebindings/" + ROLE, binding());
+            apply(api, RBAC_API_PATH + "roles/" + ROLE, role());
+            apply(api, RBAC_API_PATH + "rolebindings/" + ROLE, binding());
             String end =
                     clock.instant().plus(TTL).truncatedTo(ChronoUnit.SECONDS).toString();
-            apply(api, CORE + "secrets/" + NAME, secret(token, end, StringEncryption.seal(secrets.text(), key)));
+            apply(
+                    api,
+                    CORE_API_PATH + "secrets/" + SECRET_NAME,
+                    secret(token, end, StringEncryption.encrypt(secrets.toJson(), key)));
         }
         return new JoinCredentials(
                 administrator.server(),
-                ID + "." + token,
+                TOKEN_ID + "." + token,
                 PinnedAuthority.hash(administrator.caCertificates().getFirst()),
                 key);
     }
@@ -82,11 +85,11 @@ record SharedCredentials(Map<String, String> files, List<URI> members) {
     }
 
     private static ObjectNode secret(String token, String end, String sealed) {
-        ObjectNode secret = object("v1", "Secret", NAME).put("type", "bootstrap.kubernetes.io/token");
+        ObjectNode secret = object("v1", "Secret", SECRET_NAME).put("type", "bootstrap.kubernetes.io/token");
         ObjectNode data = secret.putObject("data");
         Map.of(
                         "token-id",
-                        ID,
+                        TOKEN_ID,
                         "token-secret",
                         token,
                         "expiration",
@@ -95,7 +98,7 @@ record SharedCredentials(Map<String, String> files, List<URI> members) {
                         "true",
                         "description",
                         "join token for servers: davit up --join",
-                        SEALED,
+                        SEALED_KEYS_FIELD,
                         sealed)
                 .forEach((name, text) ->
                         data.put(name, Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8))));
@@ -107,7 +110,7 @@ record SharedCredentials(Map<String, String> files, List<URI> members) {
         ObjectNode rule = role.putArray("rules").addObject();
         rule.putArray("apiGroups").add("");
         rule.putArray("resources").add("secrets");
-        rule.putArray("resourceNames").add(NAME);
+        rule.putArray("resourceNames").add(SECRET_NAME);
         rule.putArray("verbs").add("get");
         return role;
     }
@@ -122,7 +125,7 @@ record SharedCredentials(Map<String, String> files, List<URI> members) {
                 .addObject()
                 .put("apiGroup", "rbac.authorization.k8s.io")
                 .put("kind", "User")
-                .put("name", "system:bootstrap:" + ID);
+                .put("name", "system:bootstrap:" + TOKEN_ID);
         return binding;
     }
 
@@ -133,20 +136,21 @@ record SharedCredentials(Map<String, String> files, List<URI> members) {
     }
 
     /** Downloads and decrypts the credentials from the server to join. */
-    static SharedCredentials accept(JoinCredentials joinCredentials) {
+    static SharedCredentials download(JoinCredentials joinCredentials) {
         ClientConfig clientConfig = new ClientConfig(
                 joinCredentials.server(), List.of(), false, null, joinCredentials.token(), "kube-system");
         try (RawApiClient api = new RawApiClient(clientConfig, ClientTls.trustingAuthority(joinCredentials.caHash()))) {
-            RawApiClient.ApiResponse response = api.get(CORE + "secrets/" + NAME);
-            if (!response.ok()) {
+            RawApiClient.ApiResponse response = api.get(CORE_API_PATH + "secrets/" + SECRET_NAME);
+            if (!response.isOk()) {
                 throw new ClusterException(joinCredentials.server()
                         + (response.code() == 401
                                 ? " rejected --token: run ./davit member add on that server to get a new join command"
                                 : " rejected the join request: " + response.message()));
             }
             byte[] sealed = Base64.getDecoder()
-                    .decode(response.body().path("data").path(SEALED).asString(""));
-            return read(StringEncryption.open(new String(sealed, StandardCharsets.US_ASCII), joinCredentials.key()));
+                    .decode(response.body().path("data").path(SEALED_KEYS_FIELD).asString(""));
+            return fromJson(
+                    StringEncryption.decrypt(new String(sealed, StandardCharsets.US_ASCII), joinCredentials.key()));
         } catch (ClientException e) {
             if (e.getCause() instanceof SSLException) {
                 throw new ClusterException(
@@ -162,16 +166,16 @@ record SharedCredentials(Map<String, String> files, List<URI> members) {
         }
     }
 
-    private String text() {
+    private String toJson() {
         ObjectNode all = Json.object();
         ObjectNode filesNode = all.putObject("files");
         files.forEach(filesNode::put);
         ArrayNode urls = all.putArray("members");
-        members.forEach(each -> urls.add(each.toString()));
+        etcdEndpoints.forEach(each -> urls.add(each.toString()));
         return Json.text(all);
     }
 
-    private static SharedCredentials read(String text) {
+    private static SharedCredentials fromJson(String text) {
         JsonNode all = Json.parse(text);
         Map<String, String> files = new TreeMap<>();
         all.path("files").forEachEntry((name, content) -> files.put(name, content.asString()));
@@ -183,6 +187,6 @@ record SharedCredentials(Map<String, String> files, List<URI> members) {
     /** Omits the credentials. */
     @Override
     public String toString() {
-        return "CommonSecrets[" + members + "]";
+        return "CommonSecrets[" + etcdEndpoints + "]";
     }
 }

@@ -21,11 +21,11 @@ final class StringEncryption {
 
     /** Generates a key in hexadecimal, like kubeadm's {@code --certificate-key}. */
     static String newKey() {
-        return HexFormat.of().formatHex(random(32));
+        return HexFormat.of().formatHex(randomBytes(32));
     }
 
-    static String seal(String text, String key) {
-        byte[] nonce = random(NONCE_LENGTH);
+    static String encrypt(String text, String key) {
+        byte[] nonce = randomBytes(NONCE_LENGTH);
         try {
             byte[] sealed = cipher(Cipher.ENCRYPT_MODE, key, nonce).doFinal(text.getBytes(StandardCharsets.UTF_8));
             byte[] all = Arrays.copyOf(nonce, NONCE_LENGTH + sealed.length);
@@ -39,7 +39,7 @@ final class StringEncryption {
     /**
      * @throws GeneralSecurityException if the key is wrong or the ciphertext was modified
      */
-    static String open(String sealed, String key) throws GeneralSecurityException {
+    static String decrypt(String sealed, String key) throws GeneralSecurityException {
         byte[] all = Base64.getDecoder().decode(sealed);
         if (all.length < NONCE_LENGTH) {
             throw new GeneralSecurityException("the ciphertext is too short");
@@ -56,7 +56,7 @@ final class StringEncryption {
         return cipher;
     }
 
-    private static byte[] random(int length) {
+    private static byte[] randomBytes(int length) {
         byte[] bytes = new byte[length];
         RANDOM.nextBytes(bytes);
         return bytes;

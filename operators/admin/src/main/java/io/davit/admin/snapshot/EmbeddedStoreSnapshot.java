@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class EmbeddedStoreSnapshot implements Snapshot {
 
     /** The file that identifies a directory as a Davit store. */
-    private static final String FORMAT = "format";
+    private static final String FORMAT_FILE = "format";
 
     private static final int PAGE_SIZE = 500;
 
@@ -38,9 +38,9 @@ final class EmbeddedStoreSnapshot implements Snapshot {
         this.temporaryDirectory = temporaryDirectory;
     }
 
-    static EmbeddedStoreSnapshot in(Path directory) {
+    static EmbeddedStoreSnapshot openDirectory(Path directory) {
         for (Path location : List.of(directory, directory.resolve("store"))) {
-            if (Files.exists(location.resolve(FORMAT))) {
+            if (Files.exists(location.resolve(FORMAT_FILE))) {
                 return new EmbeddedStoreSnapshot(directory, EmbeddedStore.open(location), null);
             }
         }
@@ -51,7 +51,7 @@ final class EmbeddedStoreSnapshot implements Snapshot {
         Path location = Files.createTempDirectory("davit-snapshot-");
         try (InputStream in = Files.newInputStream(archive)) {
             Archive.read(in, location);
-            if (Files.notExists(location.resolve(FORMAT))) {
+            if (Files.notExists(location.resolve(FORMAT_FILE))) {
                 throw new SnapshotException(archive + " is an archive, but not a Davit snapshot");
             }
             return new EmbeddedStoreSnapshot(archive, EmbeddedStore.open(location), location);

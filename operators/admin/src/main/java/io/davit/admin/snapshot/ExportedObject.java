@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class ExportedObject {
 
-    private static final List<String> BOOKKEEPING = List.of(
+    private static final List<String> SERVER_POPULATED_FIELDS = List.of(
             "creationTimestamp",
             "deletionGracePeriodSeconds",
             "deletionTimestamp",
@@ -24,10 +24,10 @@ public final class ExportedObject {
             "ownerReferences");
     private static final List<String> ANNOTATIONS =
             List.of("kubectl.kubernetes.io/last-applied-configuration", "deployment.kubernetes.io/revision");
-    private static final List<String> LABELS_OF_JOBS = List.of("controller-uid", "batch.kubernetes.io/controller-uid");
+    private static final List<String> JOB_LABELS = List.of("controller-uid", "batch.kubernetes.io/controller-uid");
 
     /** Deliberately invalid base64, so that it cannot be applied by mistake. */
-    private static final String HIDDEN = "(hidden)";
+    private static final String REDACTED = "(hidden)";
 
     private ExportedObject() {}
 
@@ -38,15 +38,15 @@ public final class ExportedObject {
         ObjectNode plain = stored.deepCopy();
         plain.remove("status");
         if (plain.get("metadata") instanceof ObjectNode metadata) {
-            metadata.remove(BOOKKEEPING);
+            metadata.remove(SERVER_POPULATED_FIELDS);
             remove(metadata, "annotations", ANNOTATIONS);
         }
         if (plain.get("spec") instanceof ObjectNode spec) {
             removeAllocated(name, spec);
         }
         if (hide && name.isSecret()) {
-            hide(plain, "data");
-            hide(plain, "stringData");
+            redact(plain, "data");
+            redact(plain, "stringData");
         }
         return plain;
     }
@@ -70,7 +70,7 @@ public final class ExportedObject {
                 if (!spec.path("manualSelector").asBoolean(false)) {
                     spec.remove("selector");
                     if (spec.path("template").path("metadata") instanceof ObjectNode metadata) {
-                        remove(metadata, "labels", LABELS_OF_JOBS);
+                        remove(metadata, "labels", JOB_LABELS);
                     }
                 }
             }
@@ -89,10 +89,10 @@ public final class ExportedObject {
         }
     }
 
-    private static void hide(ObjectNode secret, String map) {
+    private static void redact(ObjectNode secret, String map) {
         if (secret.get(map) instanceof ObjectNode values) {
             ObjectNode hidden = Json.object();
-            values.propertyNames().forEach(key -> hidden.put(key, HIDDEN));
+            values.propertyNames().forEach(key -> hidden.put(key, REDACTED));
             secret.set(map, hidden);
         }
     }

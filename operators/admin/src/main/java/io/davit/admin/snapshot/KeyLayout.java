@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeyLayout {
 
-    private static final List<String> LANDMARKS = List.of("/namespaces/default", "/namespaces/kube-system");
+    private static final List<String> WELL_KNOWN_KEYS = List.of("/namespaces/default", "/namespaces/kube-system");
 
     /** The legacy key paths that kube-apiserver still uses for renamed resources. */
     private static final Map<String, String> LEGACY_PREFIXES = Map.of(
@@ -27,19 +27,19 @@ final class KeyLayout {
             "ingress", "ingresses");
 
     private final String root;
-    private final Map<String, GroupResource> builtIn = new HashMap<>();
+    private final Map<String, GroupResource> builtInResources = new HashMap<>();
 
     private KeyLayout(String root, List<ResourceDefinition> definitions) {
         this.root = root;
-        definitions.forEach(each -> builtIn.putIfAbsent(each.plural(), each.groupResource()));
+        definitions.forEach(each -> builtInResources.putIfAbsent(each.plural(), each.groupResource()));
     }
 
     /**
-     * @param keys all keys, or at least the {@linkplain #isLandmark landmarks}
+     * @param keys all keys, or at least the {@linkplain #isWellKnownKey landmarks}
      */
     static KeyLayout of(Collection<String> keys, List<ResourceDefinition> definitions) {
         String root = keys.stream()
-                .flatMap(key -> LANDMARKS.stream()
+                .flatMap(key -> WELL_KNOWN_KEYS.stream()
                         .filter(key::endsWith)
                         .map(end -> key.substring(0, key.length() - end.length() + 1)))
                 .min(Comparator.comparingInt(String::length))
@@ -48,8 +48,8 @@ final class KeyLayout {
     }
 
     /** Returns whether the key prefix can be derived from this key. */
-    static boolean isLandmark(String key) {
-        return LANDMARKS.stream().anyMatch(key::endsWith);
+    static boolean isWellKnownKey(String key) {
+        return WELL_KNOWN_KEYS.stream().anyMatch(key::endsWith);
     }
 
     /** Returns the object stored under a key, or empty for other data such as IP allocation ranges. */
@@ -64,10 +64,10 @@ final class KeyLayout {
                 return name(new GroupResource(parts[0], parts[1]), parts, 2);
             }
             if (LEGACY_PREFIXES.containsKey(two) && parts.length == 4) {
-                return name(builtIn.get(LEGACY_PREFIXES.get(two)), parts, 2);
+                return name(builtInResources.get(LEGACY_PREFIXES.get(two)), parts, 2);
             }
         }
-        return name(builtIn.get(LEGACY_PREFIXES.getOrDefault(parts[0], parts[0])), parts, 1);
+        return name(builtInResources.get(LEGACY_PREFIXES.getOrDefault(parts[0], parts[0])), parts, 1);
     }
 
     private static Optional<ObjectName> name(@Nullable GroupResource resource, String[] parts, int from) {

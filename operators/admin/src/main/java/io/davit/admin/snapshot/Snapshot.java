@@ -24,7 +24,7 @@ public sealed interface Snapshot extends AutoCloseable permits EtcdFile, Embedde
         }
         try {
             if (Files.isDirectory(path)) {
-                return EmbeddedStoreSnapshot.in(path);
+                return EmbeddedStoreSnapshot.openDirectory(path);
             }
             return isArchive(path) ? EmbeddedStoreSnapshot.unpack(path) : EtcdFile.open(path);
         } catch (IOException e) {

@@ -60,11 +60,11 @@ public final class SnapshotDifferences {
             removed++;
             out.accept(lines.printable("- " + name));
         } else if (!Arrays.equals(old.bytes().get(), now.bytes().get())) {
-            change(name);
+            printChange(name);
         }
     }
 
-    private void change(ObjectName name) {
+    private void printChange(ObjectName name) {
         String description;
         try {
             ObjectNode old = before.read(name);

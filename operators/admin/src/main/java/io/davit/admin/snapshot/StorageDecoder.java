@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Decodes objects from an API server's storage formats, JSON and protobuf, and detects encrypted ones. */
 final class StorageDecoder {
 
-    private static final String ENCRYPTED = "k8s:enc:";
+    private static final String ENCRYPTION_PREFIX = "k8s:enc:";
 
     /** The number of colon-terminated fields in the encryption prefix: provider, version and key name. */
     private static final int PREFIX_FIELDS = 3;
@@ -24,28 +24,28 @@ final class StorageDecoder {
      */
     static ObjectNode read(ObjectName name, StoredValue value) {
         byte[] bytes = value.bytes().get();
-        Optional<String> provider = provider(bytes);
+        Optional<String> provider = encryptionProvider(bytes);
         if (provider.isPresent()) {
             throw new SnapshotException(name + " is encrypted at rest by " + provider.get()
                     + ": only an API server with that key can read it");
         }
         try {
-            return Protobuf.is(bytes) ? Protobuf.decode(bytes) : Json.parseObject(bytes);
+            return Protobuf.isProtobuf(bytes) ? Protobuf.decode(bytes) : Json.parseObject(bytes);
         } catch (ApiException e) {
             throw new SnapshotException(name + " cannot be read: " + e.getMessage(), e);
         }
     }
 
     /** Returns the encryption provider, such as {@code aesgcm:v1:key1}, or empty if the value is not encrypted. */
-    private static Optional<String> provider(byte[] bytes) {
+    private static Optional<String> encryptionProvider(byte[] bytes) {
         String start = new String(bytes, 0, Math.min(bytes.length, MAX_LENGTH), StandardCharsets.ISO_8859_1);
-        if (!start.startsWith(ENCRYPTED)) {
+        if (!start.startsWith(ENCRYPTION_PREFIX)) {
             return Optional.empty();
         }
-        int end = ENCRYPTED.length() - 1;
+        int end = ENCRYPTION_PREFIX.length() - 1;
         for (int word = 0; word < PREFIX_FIELDS && end >= 0; word++) {
             end = start.indexOf(':', end + 1);
         }
-        return Optional.of(end < 0 ? "an unknown provider" : start.substring(ENCRYPTED.length(), end));
+        return Optional.of(end < 0 ? "an unknown provider" : start.substring(ENCRYPTION_PREFIX.length(), end));
     }
 }

@@ -16,17 +16,16 @@ import tools.jackson.databind.node.ObjectNode;
 /** The objects in a snapshot at a revision. */
 public final class StoredObjects {
 
-    private static final GroupResource DEFINITIONS =
-            new GroupResource("apiextensions.k8s.io", "customresourcedefinitions");
+    private static final GroupResource CRDS = new GroupResource("apiextensions.k8s.io", "customresourcedefinitions");
 
     private final Path path;
-    private final List<ResourceDefinition> builtIn;
+    private final List<ResourceDefinition> builtInResources;
     private final SortedMap<ObjectName, StoredValue> all = new TreeMap<>();
     private final List<StoredValue> otherValues = new ArrayList<>();
 
-    private StoredObjects(Path path, List<ResourceDefinition> builtIn) {
+    private StoredObjects(Path path, List<ResourceDefinition> builtInResources) {
         this.path = path;
-        this.builtIn = builtIn;
+        this.builtInResources = builtInResources;
     }
 
     public static StoredObjects all(Snapshot snapshot, Path path, long revision) {
@@ -39,15 +38,15 @@ public final class StoredObjects {
                 snapshot,
                 path,
                 key -> key.endsWith("/" + name)
-                        || KeyLayout.isLandmark(key)
-                        || key.contains("/" + DEFINITIONS.resource() + "/"),
+                        || KeyLayout.isWellKnownKey(key)
+                        || key.contains("/" + CRDS.resource() + "/"),
                 revision);
     }
 
     private static StoredObjects of(Snapshot snapshot, Path path, Predicate<String> desired, long revision) {
         StoredObjects objects = new StoredObjects(path, BuiltInKinds.load().resources());
         List<StoredValue> values = snapshot.values(desired, revision);
-        KeyLayout layout = KeyLayout.of(values.stream().map(StoredValue::key).toList(), objects.builtIn);
+        KeyLayout layout = KeyLayout.of(values.stream().map(StoredValue::key).toList(), objects.builtInResources);
         for (StoredValue value : values) {
             Optional<ObjectName> name = layout.name(value.key());
             if (name.isPresent()) {
@@ -112,8 +111,8 @@ public final class StoredObjects {
     }
 
     private ResourceDefinition definition(String requested) {
-        return ResourceLookup.find(requested, builtIn)
-                .or(() -> ResourceLookup.find(requested, custom()))
+        return ResourceLookup.find(requested, builtInResources)
+                .or(() -> ResourceLookup.find(requested, customResources()))
                 .orElseThrow(() -> new SnapshotException(path + " has no resource type \"" + requested + "\""));
     }
 
@@ -122,17 +121,17 @@ public final class StoredObjects {
      * once.
      */
     private GroupResource storageResource(ResourceDefinition definition) {
-        return builtIn.stream()
+        return builtInResources.stream()
                 .filter(each -> !definition.custom() && each.plural().equals(definition.plural()))
                 .findFirst()
                 .orElse(definition)
                 .groupResource();
     }
 
-    private List<ResourceDefinition> custom() {
+    private List<ResourceDefinition> customResources() {
         List<ResourceDefinition> custom = new ArrayList<>();
         all.forEach((name, value) -> {
-            if (name.resource().equals(DEFINITIONS)) {
+            if (name.resource().equals(CRDS)) {
                 custom.addAll(ResourceLookup.versionsOf(StorageDecoder.read(name, value)));
             }
         });

@@ -23,8 +23,9 @@ class ClusterTest {
     void listsInPagesAndOnlyOnce() {
         Cluster cluster = clusterWith(page("a", "x/y="), page("b", ""));
 
-        assertThat(cluster.all(AuditedResource.NODES).map(ClusterObject::name)).containsExactly("a", "b");
-        assertThat(cluster.all(AuditedResource.NODES)).hasSize(2);
+        assertThat(cluster.listAll(AuditedResource.NODES).map(ClusterObject::name))
+                .containsExactly("a", "b");
+        assertThat(cluster.listAll(AuditedResource.NODES)).hasSize(2);
         assertThat(requests)
                 .containsExactly("/version", "/api/v1/nodes?limit=500", "/api/v1/nodes?limit=500&continue=x%2Fy%3D");
     }
@@ -33,14 +34,16 @@ class ClusterTest {
     void restartsAnExpiredList() {
         Cluster cluster = clusterWith(page("a", "next"), status(410), page("b", ""));
 
-        assertThat(cluster.all(AuditedResource.NODES).map(ClusterObject::name)).containsExactly("b");
+        assertThat(cluster.listAll(AuditedResource.NODES).map(ClusterObject::name))
+                .containsExactly("b");
     }
 
     @Test
     void discardsAPartialList() {
         Cluster cluster = clusterWith(page("a", "next"), status(503));
 
-        assertThatThrownBy(() -> cluster.all(AuditedResource.NODES)).isInstanceOf(Cluster.Unreadable.class);
+        assertThatThrownBy(() -> cluster.listAll(AuditedResource.NODES))
+                .isInstanceOf(Cluster.UnreadableException.class);
     }
 
     @Test
@@ -48,14 +51,15 @@ class ClusterTest {
         Cluster cluster = clusterWith(status(404), status(404));
 
         assertThat(cluster.serves(AuditedResource.BACKUPS)).isFalse();
-        assertThatThrownBy(() -> cluster.all(AuditedResource.NODES)).isInstanceOf(Cluster.Unreadable.class);
+        assertThatThrownBy(() -> cluster.listAll(AuditedResource.NODES))
+                .isInstanceOf(Cluster.UnreadableException.class);
     }
 
     @Test
     void rejectedCredentialsEndTheAudit() {
         Cluster cluster = clusterWith(status(401));
 
-        assertThatThrownBy(() -> cluster.all(AuditedResource.NODES))
+        assertThatThrownBy(() -> cluster.listAll(AuditedResource.NODES))
                 .isInstanceOf(ClientException.class)
                 .hasMessageContaining("credentials");
     }

@@ -15,7 +15,8 @@ class SkewPolicyTest {
         "1.24.0, 1.26.0, 1.26.0, true", "1.25.0, 1.28.0, 1.28.0, true"
     })
     void kubeletsMayBeOlderButNeverNewer(String kubelet, String oldest, String newest, boolean supported) {
-        assertThat(SkewPolicy.ofNodeAgent(of(kubelet), of(oldest), of(newest)).isEmpty())
+        assertThat(SkewPolicy.checkNodeAgent(of(kubelet), of(oldest), of(newest))
+                        .isEmpty())
                 .isEqualTo(supported);
     }
 
@@ -24,10 +25,10 @@ class SkewPolicyTest {
         ComponentVersion older = of("1.35.2");
         ComponentVersion newer = of("1.36.0");
 
-        assertThat(SkewPolicy.ofControlPlane(newer, older, newer, true)).isEmpty();
-        assertThat(SkewPolicy.ofControlPlane(newer, older, newer, false))
+        assertThat(SkewPolicy.checkControlPlane(newer, older, newer, true)).isEmpty();
+        assertThat(SkewPolicy.checkControlPlane(newer, older, newer, false))
                 .hasValue("1.36.0 is newer than the API server 1.35.2");
-        assertThat(SkewPolicy.ofControlPlane(older, older, newer, true).orElseThrow())
+        assertThat(SkewPolicy.checkControlPlane(older, older, newer, true).orElseThrow())
                 .contains("during an upgrade");
     }
 
@@ -40,7 +41,7 @@ class SkewPolicyTest {
         "3.6.0, 1.36, true"
     })
     void etcdHasAMinimumVersion(String etcd, String kubernetes, boolean supported) {
-        assertThat(SkewPolicy.ofEtcd(of(etcd), of(kubernetes)).isEmpty()).isEqualTo(supported);
+        assertThat(SkewPolicy.checkEtcd(of(etcd), of(kubernetes)).isEmpty()).isEqualTo(supported);
     }
 
     @ParameterizedTest
@@ -57,7 +58,7 @@ class SkewPolicyTest {
         "docker, 20.10.7, 1.24, false"
     })
     void runtimesHaveAMinimumVersion(String runtime, String version, String kubelet, boolean supported) {
-        assertThat(SkewPolicy.ofRuntime(runtime, of(version), of(kubelet)).isEmpty())
+        assertThat(SkewPolicy.checkRuntime(runtime, of(version), of(kubelet)).isEmpty())
                 .isEqualTo(supported);
     }
 

@@ -28,7 +28,7 @@ class ClientConfigTest {
     }
 
     @Test
-    void runsNoPrograms() throws IOException {
+    void runsNoCredentialPlugins() throws IOException {
         Path kubeconfig = kubeconfig("exec: {command: login}");
 
         assertThatExceptionOfType(ClientException.class)
@@ -37,7 +37,7 @@ class ClientConfigTest {
     }
 
     @Test
-    void rejectsImpersonationInTheFilesOfAServer() throws IOException {
+    void rejectsImpersonationInServerKubeconfigs() throws IOException {
         Path kubeconfig = kubeconfig("token: admin, as: carol");
 
         assertThatExceptionOfType(ClientException.class)

@@ -25,7 +25,7 @@ class CredentialPluginTest {
     Path directory;
 
     @Test
-    void getsArgumentsVariablesAndTheCluster() throws IOException {
+    void receivesArgsEnvAndClusterInfo() throws IOException {
         Path kubeconfig = kubeconfig("""
                 echo "$KUBERNETES_EXEC_INFO" > "$0.request"
                 echo '{"kind":"ExecCredential","status":{"token":"'$1-$REGION'"}}'""");
@@ -52,7 +52,7 @@ class CredentialPluginTest {
     }
 
     @Test
-    void isNotRunForTheFilesOfAServer() throws IOException {
+    void isNotRunForServerKubeconfigs() throws IOException {
         Path kubeconfig = kubeconfig("touch \"$0.ran\"");
 
         assertThatThrownBy(() -> ClientConfig.read(kubeconfig)).hasMessageContaining("uses an exec credential plugin");
@@ -75,7 +75,7 @@ class CredentialPluginTest {
     }
 
     @Test
-    void aMissingOneIsReportedWithItsHint() throws IOException {
+    void reportsAMissingPluginWithItsInstallHint() throws IOException {
         Path kubeconfig = kubeconfig("");
         Files.delete(directory.resolve("login"));
 

@@ -29,11 +29,11 @@ class RawApiClientTest {
     }
 
     @Test
-    void repeatsAThrottledRequestAfterTheDelay() {
-        try (RawApiClient api = throttled(1, "1")) {
+    void retriesAThrottledRequestAfterTheDelay() {
+        try (RawApiClient api = throttledClient(1, "1")) {
             long start = System.nanoTime();
 
-            assertThat(api.create("/things", Json.object().put("a", 1)).ok()).isTrue();
+            assertThat(api.create("/things", Json.object().put("a", 1)).isOk()).isTrue();
 
             assertThat(System.nanoTime() - start).isGreaterThanOrEqualTo(1_000_000_000L);
             assertThat(bodies).containsExactly("{\"a\":1}", "{\"a\":1}");
@@ -43,14 +43,14 @@ class RawApiClientTest {
     @ParameterizedTest
     @CsvSource({"0, 11", "3600, 1", "soon, 1"})
     void givesUpIfTheServerKeepsThrottling(String retryAfter, int requests) {
-        try (RawApiClient api = throttled(Integer.MAX_VALUE, retryAfter)) {
+        try (RawApiClient api = throttledClient(Integer.MAX_VALUE, retryAfter)) {
             assertThatThrownBy(() -> api.get("/things")).hasMessageEndingWith("has too many requests: try again later");
             assertThat(bodies).hasSize(requests);
         }
     }
 
     /** Rejects the first requests in plain text, as kube-apiserver does. */
-    private RawApiClient throttled(int times, String retryAfter) {
+    private RawApiClient throttledClient(int times, String retryAfter) {
         server.createContext("/", exchange -> {
             try (exchange) {
                 bodies.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));

@@ -34,7 +34,7 @@ class FieldDiffTest {
                 "{'a':[{'x':1}]} | {'a':[]} | .a: [{'x':1}] to []",
                 "{'metadata':{'resourceVersion':'1','generation':1,'managedFields':[]}} | {'metadata':{'resourceVersion':'2','generation':2}} | ",
             })
-    void namesTheFieldsThatDiffer(String before, String after, String expected) {
+    void listsChangedFields(String before, String after, String expected) {
         List<FieldChange> changes = FieldDiff.between(object(before), object(after));
 
         assertThat(changes.stream().map(FieldDiffTest::text).toList())

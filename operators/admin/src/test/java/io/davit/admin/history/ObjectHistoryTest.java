@@ -40,7 +40,7 @@ import tools.jackson.databind.JsonNode;
 @Tag("e2e")
 class ObjectHistoryTest {
 
-    private static final String MAPS = "/api/v1/namespaces/default/configmaps";
+    private static final String CONFIG_MAPS_PATH = "/api/v1/namespaces/default/configmaps";
     private static final String DEPLOYMENT = """
             {"metadata":{"name":"web"},"spec":{"replicas":%d,"selector":{"matchLabels":{"a":"b"}},\
             "template":{"metadata":{"labels":{"a":"b"}},"spec":{"containers":[{"name":"c","image":"%s"}]}}}}""";
@@ -61,7 +61,7 @@ class ObjectHistoryTest {
         Path kubeconfig = temp.resolve("kubeconfig");
         new Kubeconfig(server.url(), keyring.authority(), keyring.administrator()).writeTo(kubeconfig);
         clientConfig = ClientConfig.read(kubeconfig);
-        client = HttpClient.newBuilder().sslContext(clientConfig.tls()).build();
+        client = HttpClient.newBuilder().sslContext(clientConfig.sslContext()).build();
     }
 
     @AfterEach
@@ -110,9 +110,9 @@ class ObjectHistoryTest {
 
     @Test
     void findsADeletedObject() throws Exception {
-        write("POST", MAPS, map("1"));
-        write("PUT", MAPS + "/m", map("2"));
-        write("DELETE", MAPS + "/m", "");
+        write("POST", CONFIG_MAPS_PATH, configMap("1"));
+        write("PUT", CONFIG_MAPS_PATH + "/m", configMap("2"));
+        write("DELETE", CONFIG_MAPS_PATH + "/m", "");
 
         assertThat(text("cm", "m"))
                 .containsSubsequence("  deleted", "  .data.v: \"1\" → \"2\"", "  created")
@@ -121,9 +121,9 @@ class ObjectHistoryTest {
 
     @Test
     void startsAtTheRequestedRevision() throws Exception {
-        write("POST", MAPS, map("1"));
-        long second = write("PUT", MAPS + "/m", map("2"));
-        write("PUT", MAPS + "/m", map("3"));
+        write("POST", CONFIG_MAPS_PATH, configMap("1"));
+        long second = write("PUT", CONFIG_MAPS_PATH + "/m", configMap("2"));
+        write("PUT", CONFIG_MAPS_PATH + "/m", configMap("3"));
 
         String told = render(OutputFormat.TEXT, "configmaps", "m", second, 1);
         assertThat(told).contains("\"1\" → \"2\"").doesNotContain("\"3\"", "created");
@@ -135,9 +135,9 @@ class ObjectHistoryTest {
 
     @Test
     void reportsWhereHistoryIsCompacted() throws Exception {
-        write("POST", MAPS, map("1"));
-        long second = write("PUT", MAPS + "/m", map("2"));
-        long third = write("PUT", MAPS + "/m", map("3"));
+        write("POST", CONFIG_MAPS_PATH, configMap("1"));
+        long second = write("PUT", CONFIG_MAPS_PATH + "/m", configMap("2"));
+        long third = write("PUT", CONFIG_MAPS_PATH + "/m", configMap("3"));
         store.compact(second - 1);
 
         assertThat(text("cm", "m"))
@@ -154,8 +154,8 @@ class ObjectHistoryTest {
 
     @Test
     void structuredOutputIsOneDocument() throws Exception {
-        write("POST", MAPS + "?fieldManager=maker", map("1"));
-        write("PUT", MAPS + "/m?fieldManager=editor", map("2"));
+        write("POST", CONFIG_MAPS_PATH + "?fieldManager=maker", configMap("1"));
+        write("PUT", CONFIG_MAPS_PATH + "/m?fieldManager=editor", configMap("2"));
 
         JsonNode root = Json.parse(render(OutputFormat.JSON, "cm", "m", 0, 0));
         assertThat(root.get("resource").asString()).isEqualTo("configmaps");
@@ -170,8 +170,8 @@ class ObjectHistoryTest {
 
     @Test
     void escapesTerminalControlCharacters() throws Exception {
-        write("POST", MAPS, map("1"));
-        write("PUT", MAPS + "/m", map("\\u001b[2J\\u009b\\u202e"));
+        write("POST", CONFIG_MAPS_PATH, configMap("1"));
+        write("PUT", CONFIG_MAPS_PATH + "/m", configMap("\\u001b[2J\\u009b\\u202e"));
 
         assertThat(render(OutputFormat.TEXT, "cm", "m", 0, 1))
                 .contains("\\u001B[2J\\u009b\\u202e")
@@ -272,7 +272,7 @@ class ObjectHistoryTest {
         return out.toString();
     }
 
-    private static String map(String value) {
+    private static String configMap(String value) {
         return "{\"metadata\":{\"name\":\"m\"},\"data\":{\"v\":\"" + value + "\"}}";
     }
 

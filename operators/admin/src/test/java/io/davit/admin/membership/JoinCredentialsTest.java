@@ -41,12 +41,12 @@ class JoinCredentialsTest {
     @Test
     void decryptsOnlyWithTheSameKey() throws Exception {
         String key = StringEncryption.newKey();
-        String sealed = StringEncryption.seal("secret", key);
+        String sealed = StringEncryption.encrypt("secret", key);
 
-        assertThat(StringEncryption.open(sealed, key)).isEqualTo("secret");
-        assertThat(StringEncryption.seal("secret", key)).isNotEqualTo(sealed);
-        assertThatThrownBy(() -> StringEncryption.open(sealed, StringEncryption.newKey()))
+        assertThat(StringEncryption.decrypt(sealed, key)).isEqualTo("secret");
+        assertThat(StringEncryption.encrypt("secret", key)).isNotEqualTo(sealed);
+        assertThatThrownBy(() -> StringEncryption.decrypt(sealed, StringEncryption.newKey()))
                 .isInstanceOf(GeneralSecurityException.class);
-        assertThatThrownBy(() -> StringEncryption.open("", key)).isInstanceOf(GeneralSecurityException.class);
+        assertThatThrownBy(() -> StringEncryption.decrypt("", key)).isInstanceOf(GeneralSecurityException.class);
     }
 }

@@ -26,11 +26,11 @@ class LearnerJoinTest {
                 Membership cluster = Membership.of(EtcdOptions.at(etcd.url()))) {
             Belonging stopped = cluster.list().getFirst();
 
-            assertThat(new LearnerJoin(cluster, stopped.peer(), member -> false).conflict())
+            assertThat(new LearnerJoin(cluster, stopped.peer(), member -> false).peerConflict())
                     .hasValue(stopped.peer().getRawAuthority() + " is the address of " + stopped.name()
                             + ", which is unreachable: start it, or pass --replace " + stopped.name()
                             + " if it is lost");
-            assertThat(new LearnerJoin(cluster, stopped.peer(), member -> true).conflict())
+            assertThat(new LearnerJoin(cluster, stopped.peer(), member -> true).peerConflict())
                     .hasValueSatisfying(reason -> assertThat(reason).contains("--advertise-address"));
         }
     }
@@ -43,15 +43,15 @@ class LearnerJoinTest {
             URI peer = URI.create("http://127.0.0.1:" + silent.getLocalPort());
             LearnerJoin learnerJoin = new LearnerJoin(cluster, peer, member -> false);
             String name = cluster.list().getFirst().name();
-            assertThat(learnerJoin.hindrance()).contains("is unreachable: start " + name + ", or");
+            assertThat(learnerJoin.blockingReason()).contains("is unreachable: start " + name + ", or");
 
-            learnerJoin.add(said -> {});
+            learnerJoin.addLearner(said -> {});
             String learner = cluster.list().stream()
                     .filter(Belonging::learner)
                     .map(each -> Long.toHexString(each.id()))
                     .findFirst()
                     .orElseThrow();
-            assertThat(learnerJoin.hindrance()).endsWith("./davit member remove " + learner);
+            assertThat(learnerJoin.blockingReason()).endsWith("./davit member remove " + learner);
         }
     }
 }

@@ -13,9 +13,9 @@ class MemberInitializerTest {
     @Test
     @EnabledOnOs(value = OS.LINUX, disabledReason = "elsewhere there is one loopback address")
     void avoidsALoopbackPortOfAnotherEtcd() throws Exception {
-        int port = MemberInitializer.freePorts("127.0.0.2");
+        int port = MemberInitializer.findFreePortPair("127.0.0.2");
         try (ServerSocket other = new ServerSocket(port, 1, InetAddress.ofLiteral("127.0.0.1"))) {
-            assertThat(MemberInitializer.freePorts("127.0.0.2")).isNotEqualTo(other.getLocalPort());
+            assertThat(MemberInitializer.findFreePortPair("127.0.0.2")).isNotEqualTo(other.getLocalPort());
         }
     }
 }

@@ -16,10 +16,10 @@ import java.util.zip.GZIPOutputStream;
 final class Assets {
 
     private static final String RESOURCE_ROOT = "io/davit/console/";
-    private static final String LIBRARIES = "lib/";
-    private static final Pattern NAME = Pattern.compile("([a-z]+/)?[a-z-]+\\.(html|js|css|svg)");
+    private static final String LIBRARY_PREFIX = "lib/";
+    private static final Pattern NAME_PATTERN = Pattern.compile("([a-z]+/)?[a-z-]+\\.(html|js|css|svg)");
 
-    private static final Map<String, String> TYPES = Map.of(
+    private static final Map<String, String> CONTENT_TYPES = Map.of(
             "html", "text/html; charset=utf-8",
             "js", "text/javascript; charset=utf-8",
             "css", "text/css; charset=utf-8",
@@ -29,14 +29,14 @@ final class Assets {
 
     /** A static file, ready to be served. */
     static final class Asset {
-        final String type;
-        final String tag;
+        final String contentType;
+        final String etag;
         final byte[] uncompressed;
         final byte[] gzipped;
 
         private Asset(String name, byte[] content) {
-            this.type = TYPES.getOrDefault(name.substring(name.lastIndexOf('.') + 1), "");
-            this.tag = "W/\"" + RandomSecrets.digest(content).substring(0, 20) + "\"";
+            this.contentType = CONTENT_TYPES.getOrDefault(name.substring(name.lastIndexOf('.') + 1), "");
+            this.etag = "W/\"" + RandomSecrets.digest(content).substring(0, 20) + "\"";
             this.uncompressed = content;
             this.gzipped = gzip(content);
         }
@@ -44,7 +44,7 @@ final class Assets {
 
     /** Finds a file by its relative path, such as {@code views/list.js}. */
     Optional<Asset> find(String name) {
-        if (!NAME.matcher(name).matches()) {
+        if (!NAME_PATTERN.matcher(name).matches()) {
             return Optional.empty();
         }
         return Optional.ofNullable(cache.computeIfAbsent(
@@ -53,8 +53,8 @@ final class Assets {
     }
 
     private static Optional<byte[]> content(String name) {
-        return name.startsWith(LIBRARIES)
-                ? library(name.substring(LIBRARIES.length()))
+        return name.startsWith(LIBRARY_PREFIX)
+                ? library(name.substring(LIBRARY_PREFIX.length()))
                 : read(RESOURCE_ROOT + "page/" + name);
     }
 

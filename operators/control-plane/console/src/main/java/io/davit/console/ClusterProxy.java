@@ -41,7 +41,7 @@ final class ClusterProxy implements AutoCloseable {
     private static final List<String> RESPONSE_HEADERS = List.of("Content-Type", "Warning", "Retry-After");
     private static final int MAX_FRAME_BYTES = 1 << 20;
 
-    private final Upstream cluster;
+    private final Upstream upstream;
     private final HttpClient baseClient;
     private final ConnectionProvider connections = ConnectionProvider.builder("davit-console")
             .maxConnections(200)
@@ -51,9 +51,9 @@ final class ClusterProxy implements AutoCloseable {
     private @Nullable SSLContext tls;
     private HttpClient client;
 
-    ClusterProxy(Upstream cluster) {
-        this.cluster = cluster;
-        URI proxy = cluster.proxy();
+    ClusterProxy(Upstream upstream) {
+        this.upstream = upstream;
+        URI proxy = upstream.proxy();
         HttpClient direct = HttpClient.create(connections);
         this.baseClient = proxy == null ? direct : direct.proxy(spec -> configureProxy(proxy, spec));
         this.client = baseClient;
@@ -84,19 +84,19 @@ final class ClusterProxy implements AutoCloseable {
     Mono<Void> forward(Visit visit, String token) {
         // any other target could extend the cluster's host name
         if (!visit.target().startsWith("/")) {
-            return Responses.reject(visit, Statuses.noSuchPath());
+            return Responses.reject(visit, Statuses.pathNotFound());
         }
-        String url = cluster.server() + visit.target();
+        String url = upstream.server() + visit.target();
         return attempt(visit, url, token, visit.request().method().equals(HttpMethod.GET))
-                .onErrorResume(failure -> unreachable(visit, failure));
+                .onErrorResume(failure -> respondUnreachable(visit, failure));
     }
 
     private Mono<Void> attempt(Visit visit, String url, String token, boolean repeatable) {
         boolean isSocket = visit.request().requestHeaders().contains(HttpHeaderNames.UPGRADE, "websocket", true);
         return ConsoleRoutes.runBlocking(() ->
-                        token.isEmpty() ? cluster.access() : cluster.access().withToken(token))
+                        token.isEmpty() ? upstream.access() : upstream.access().withToken(token))
                 .flatMap(access -> isSocket
-                        ? socket(authorizedClient(access), visit, url)
+                        ? proxyWebSocket(authorizedClient(access), visit, url)
                         : request(access, visit, url, token, repeatable));
     }
 
@@ -120,7 +120,7 @@ final class ClusterProxy implements AutoCloseable {
     private Mono<Void> request(Access access, Visit visit, String url, String token, boolean repeatable) {
         HttpServerRequest request = visit.request();
         HttpClient.RequestSender sender = authorizedClient(access)
-                .headers(headers -> copy(REQUEST_HEADERS, request.requestHeaders(), headers))
+                .headers(headers -> copyHeaders(REQUEST_HEADERS, request.requestHeaders(), headers))
                 .request(request.method())
                 .uri(url);
         return (request.method().equals(HttpMethod.GET)
@@ -128,12 +128,12 @@ final class ClusterProxy implements AutoCloseable {
                         : sender.send(request.receive().retain()))
                 .response((response, body) -> {
                     if (response.status().equals(HttpResponseStatus.UNAUTHORIZED)) {
-                        access.rejected().run();
+                        access.onUnauthorized().run();
                         if (repeatable) {
                             return body.then().then(attempt(visit, url, token, false));
                         }
                     }
-                    copy(
+                    copyHeaders(
                             RESPONSE_HEADERS,
                             response.responseHeaders(),
                             visit.response().responseHeaders());
@@ -147,7 +147,7 @@ final class ClusterProxy implements AutoCloseable {
                 .then();
     }
 
-    private static Mono<Void> socket(HttpClient client, Visit visit, String url) {
+    private static Mono<Void> proxyWebSocket(HttpClient client, Visit visit, String url) {
         String protocol = visit.request().requestHeaders().get(HttpHeaderNames.SEC_WEBSOCKET_PROTOCOL, "");
         return client.websocket(WebsocketClientSpec.builder()
                         .protocols(protocol)
@@ -178,17 +178,17 @@ final class ClusterProxy implements AutoCloseable {
                 .then();
     }
 
-    private Mono<Void> unreachable(Visit visit, Throwable failure) {
+    private Mono<Void> respondUnreachable(Visit visit, Throwable failure) {
         if (visit.response().hasSentHeaders()) {
             return Mono.empty();
         }
         return Responses.reject(
                 visit,
                 new ApiException(
-                        Reason.SERVICE_UNAVAILABLE, "cannot reach " + cluster.server() + ": " + failure.getMessage()));
+                        Reason.SERVICE_UNAVAILABLE, "cannot reach " + upstream.server() + ": " + failure.getMessage()));
     }
 
-    private static void copy(List<String> names, HttpHeaders from, HttpHeaders to) {
+    private static void copyHeaders(List<String> names, HttpHeaders from, HttpHeaders to) {
         names.stream().filter(from::contains).forEach(name -> to.set(name, from.getAll(name)));
     }
 

@@ -36,7 +36,7 @@ public final class Console implements Frontend, Authenticator {
     private final ConsoleRoutes routes;
 
     private Console(QueryHandler queryHandler, @Nullable IdentityProvider provider, ConsoleStorage storage) {
-        this.routes = new ConsoleRoutes(new OnServer(queryHandler), provider, true, CODE_LIFETIME, storage);
+        this.routes = new ConsoleRoutes(new EmbeddedHost(queryHandler), provider, true, CODE_LIFETIME, storage);
     }
 
     /** Returns the server options with the console added. */
@@ -65,7 +65,7 @@ public final class Console implements Frontend, Authenticator {
 
     @Override
     public @Nullable Mono<Void> prepare(Visit visit) {
-        Optional<String> secret = routes.sessions().extract(visit);
+        Optional<String> secret = routes.sessions().extractSecret(visit);
         if (secret.isEmpty()) {
             return null;
         }
@@ -94,7 +94,7 @@ public final class Console implements Frontend, Authenticator {
                 .orElse(null);
     }
 
-    private record OnServer(QueryHandler responses) implements ConsoleRoutes.Host {
+    private record EmbeddedHost(QueryHandler queryHandler) implements ConsoleRoutes.Host {
 
         @Override
         public ObjectNode describe() {
@@ -102,13 +102,13 @@ public final class Console implements Frontend, Authenticator {
         }
 
         @Override
-        public Mono<Visitor> visitor(Visit visit, Visitor ofSession) {
+        public Mono<Visitor> sessionUser(Visit visit, Visitor ofSession) {
             return visit.visitor();
         }
 
         @Override
         public JsonNode handle(String topic, Query query, Visitor visitor) {
-            return responses.handle(topic, query, visitor);
+            return queryHandler.handle(topic, query, visitor);
         }
     }
 }

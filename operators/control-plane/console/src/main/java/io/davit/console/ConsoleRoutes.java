@@ -34,9 +34,9 @@ final class ConsoleRoutes {
     private final Assets assets = new Assets();
     private final Semaphore queryPermits = new Semaphore(MAX_CONCURRENT_QUERIES);
     private final Sessions sessions;
-    private final ExpiringSecretStore codes;
+    private final ExpiringSecretStore signInCodes;
     private final Host host;
-    private final Optional<LoginRoutes> logins;
+    private final Optional<LoginRoutes> loginRoutes;
 
     /** The behavior that differs between the embedded and the standalone console. */
     interface Host extends QueryHandler {
@@ -45,9 +45,9 @@ final class ConsoleRoutes {
         ObjectNode describe();
 
         /** Returns the user of the request's valid session. */
-        Mono<Visitor> visitor(Visit visit, Visitor ofSession);
+        Mono<Visitor> sessionUser(Visit visit, Visitor ofSession);
 
-        default void codeUsed() {}
+        default void onCodeRedeemed() {}
     }
 
     ConsoleRoutes(
@@ -58,8 +58,8 @@ final class ConsoleRoutes {
             ConsoleStorage storage) {
         this.host = host;
         this.sessions = new Sessions(storage, provider, secure);
-        this.logins = Optional.ofNullable(provider).map(each -> new LoginRoutes(each, sessions, storage, secure));
-        this.codes = new ExpiringSecretStore(storage, "codes", codeLifetime);
+        this.loginRoutes = Optional.ofNullable(provider).map(each -> new LoginRoutes(each, sessions, storage, secure));
+        this.signInCodes = new ExpiringSecretStore(storage, "codes", codeLifetime);
     }
 
     Sessions sessions() {
@@ -69,7 +69,7 @@ final class ConsoleRoutes {
     /** Returns a one-time code that signs a browser in as this user. Blocks. */
     String newCode(Visitor visitor) {
         String code = RandomSecrets.code();
-        codes.add(RandomSecrets.normalize(code), Session.of(visitor));
+        signInCodes.add(RandomSecrets.normalize(code), Session.of(visitor));
         return code;
     }
 
@@ -112,38 +112,42 @@ final class ConsoleRoutes {
         }
         return switch (method + " " + name) {
             case "GET session" ->
-                visitor(visit)
+                sessionUser(visit)
                         .hasElement()
                         // A session outlasts an outage of its provider, and the page shows the error of each request.
                         .onErrorReturn(
                                 failure ->
                                         failure instanceof ApiException e && e.reason() == Reason.SERVICE_UNAVAILABLE,
                                 true)
-                        .flatMap(known -> Responses.json(visit, describe().put("signedIn", known)));
+                        .flatMap(known -> Responses.sendJson(visit, describe().put("signedIn", known)));
             case "POST session" -> signIn(visit);
             case "DELETE session" -> signOut(visit);
             case "POST login" ->
-                logins.orElseThrow(Statuses::noSuchPath)
+                loginRoutes
+                        .orElseThrow(Statuses::pathNotFound)
                         .start(visit, query.flag("silent"))
-                        .flatMap(next -> Responses.json(visit, next));
-            case "POST " + LoginRoutes.CALLBACK ->
-                logins.orElseThrow(Statuses::noSuchPath).complete(visit).flatMap(next -> Responses.json(visit, next));
+                        .flatMap(next -> Responses.sendJson(visit, next));
+            case "POST " + LoginRoutes.CALLBACK_PATH ->
+                loginRoutes
+                        .orElseThrow(Statuses::pathNotFound)
+                        .complete(visit)
+                        .flatMap(next -> Responses.sendJson(visit, next));
             case "POST code" -> issueCode(visit);
             default -> {
                 if (!method.equals("GET") && !method.equals("HEAD")) {
-                    throw Statuses.noSuchMethod();
+                    throw Statuses.methodNotAllowed();
                 }
-                boolean isPage = name.isEmpty() || name.equals(LoginRoutes.CALLBACK);
+                boolean isPage = name.isEmpty() || name.equals(LoginRoutes.CALLBACK_PATH);
                 yield runBlocking(
-                                () -> assets.find(isPage ? "index.html" : name).orElseThrow(Statuses::noSuchPath))
-                        .flatMap(asset -> Responses.asset(visit, asset));
+                                () -> assets.find(isPage ? "index.html" : name).orElseThrow(Statuses::pathNotFound))
+                        .flatMap(asset -> Responses.sendAsset(visit, asset));
             }
         };
     }
 
     private ObjectNode describe() {
         ObjectNode description = host.describe();
-        logins.ifPresent(each -> description.put("provider", each.providerName()));
+        loginRoutes.ifPresent(each -> description.put("provider", each.providerName()));
         return description;
     }
 
@@ -151,23 +155,24 @@ final class ConsoleRoutes {
         String code = visit.request().requestHeaders().get(CODE_HEADER);
         return (code == null ? authenticate(visit).map(Session::of) : runBlocking(() -> redeem(code)))
                 .flatMap(session -> runBlocking(() -> sessions.create(visit, session)))
-                .flatMap(session -> Responses.json(visit, session));
+                .flatMap(session -> Responses.sendJson(visit, session));
     }
 
     private Session redeem(String code) {
-        Session session = codes.consume(RandomSecrets.normalize(code))
+        Session session = signInCodes
+                .consume(RandomSecrets.normalize(code))
                 .orElseThrow(
                         () -> new ApiException(Reason.UNAUTHORIZED, "the code is invalid, already used or expired"));
-        host.codeUsed();
+        host.onCodeRedeemed();
         return session;
     }
 
     private Mono<Void> signOut(Visit visit) {
-        Mono<Optional<String>> next = runBlocking(() -> sessions.extract(visit)
+        Mono<Optional<String>> next = runBlocking(() -> sessions.extractSecret(visit)
                 .flatMap(secret -> sessions.invalidate(visit, secret))
                 .map(Session::tokens)
-                .flatMap(tokens -> logins.flatMap(each -> each.endSession(visit, tokens))));
-        return next.flatMap(location -> Responses.json(
+                .flatMap(tokens -> loginRoutes.flatMap(each -> each.endSession(visit, tokens))));
+        return next.flatMap(location -> Responses.sendJson(
                 visit,
                 location.isEmpty() ? Statuses.success(null) : Json.object().put("location", location.get())));
     }
@@ -175,7 +180,7 @@ final class ConsoleRoutes {
     private Mono<Void> issueCode(Visit visit) {
         return authenticate(visit)
                 .flatMap(visitor -> runBlocking(() -> newCode(visitor)))
-                .flatMap(code -> Responses.json(visit, Json.object().put("code", code)));
+                .flatMap(code -> Responses.sendJson(visit, Json.object().put("code", code)));
     }
 
     /**
@@ -189,17 +194,17 @@ final class ConsoleRoutes {
     }
 
     /** Returns the session's user; empty if there is no session or the token that created it is no longer valid. */
-    Mono<Visitor> visitor(Visit visit) {
-        return sessions.extract(visit)
-                .map(secret -> authorize(visit, secret).flatMap(user -> host.visitor(visit, user)))
+    Mono<Visitor> sessionUser(Visit visit) {
+        return sessions.extractSecret(visit)
+                .map(secret -> authorize(visit, secret).flatMap(user -> host.sessionUser(visit, user)))
                 .orElseGet(Mono::empty);
     }
 
     private Mono<Void> handleQuery(Visit visit, String topic, Query query) {
-        return visitor(visit)
+        return sessionUser(visit)
                 .switchIfEmpty(Mono.error(Statuses::unauthorized))
                 .flatMap(visitor -> runLimited(queryPermits, () -> host.handle(topic, query, visitor)))
-                .flatMap(response -> Responses.json(visit, response));
+                .flatMap(response -> Responses.sendJson(visit, response));
     }
 
     /** Runs blocking work if a permit is available, and otherwise rejects the request. */
@@ -229,6 +234,6 @@ final class ConsoleRoutes {
         if (!(failure instanceof ApiException)) {
             LOG.error("console request failed", failure);
         }
-        return Responses.reject(visit, Statuses.rejection(failure));
+        return Responses.reject(visit, Statuses.toApiException(failure));
     }
 }

@@ -22,7 +22,7 @@ import tools.jackson.databind.JsonNode;
  */
 final class ExpiringSecretStore {
 
-    static final int MAX_OF_A_USER = 32;
+    static final int MAX_PER_USER = 32;
 
     private final Store store;
     private final String clusterId;
@@ -31,7 +31,7 @@ final class ExpiringSecretStore {
     private final Clock clock;
 
     /** A session as it was read at a revision. */
-    record Stored(Session session, Instant expiry, long revision) {}
+    record StoredSession(Session session, Instant expiry, long revision) {}
 
     ExpiringSecretStore(ConsoleStorage storage, String name, Duration lifetime) {
         this.store = storage.store();
@@ -48,30 +48,30 @@ final class ExpiringSecretStore {
         write(secret, session, notAfter.isBefore(end) ? notAfter : end, 0);
     }
 
-    Optional<Stored> find(String secret) {
+    Optional<StoredSession> find(String secret) {
         return store.get(key(secret)).flatMap(entry -> {
             JsonNode value = Json.parse(entry.value());
             return encryptor(secret)
                     .decrypt(value.path("session").asString(""), Session.class)
-                    .map(session -> new Stored(session, expiry(value), entry.modRevision()))
+                    .map(session -> new StoredSession(session, expiry(value), entry.modRevision()))
                     .filter(stored -> !stored.expiry().isBefore(clock.instant()));
         });
     }
 
     /** Replaces a session. Returns empty if it has changed or ended since it was read. */
-    Optional<Stored> replace(String secret, Stored read, Session session) {
+    Optional<StoredSession> replace(String secret, StoredSession read, Session session) {
         return write(secret, session, read.expiry(), read.revision()) instanceof Outcome.Committed committed
-                ? Optional.of(new Stored(session, read.expiry(), committed.revision()))
+                ? Optional.of(new StoredSession(session, read.expiry(), committed.revision()))
                 : Optional.empty();
     }
 
     /** Looks up a secret and invalidates it. Only one of several concurrent callers gets the session. */
     Optional<Session> consume(String secret) {
         while (true) {
-            Optional<Stored> stored = find(secret);
+            Optional<StoredSession> stored = find(secret);
             if (stored.isEmpty()
                     || store.compareAndSet(key(secret), stored.get().revision(), null) instanceof Outcome.Committed) {
-                return stored.map(Stored::session);
+                return stored.map(StoredSession::session);
             }
         }
     }
@@ -92,7 +92,7 @@ final class ExpiringSecretStore {
         for (Entry entry : newestFirst) {
             JsonNode value = Json.parse(entry.value());
             if (expiry(value).isBefore(clock.instant())
-                    || (value.path("user").asString("").equals(user) && ++count >= MAX_OF_A_USER)) {
+                    || (value.path("user").asString("").equals(user) && ++count >= MAX_PER_USER)) {
                 store.compareAndSet(entry.key(), entry.modRevision(), null);
             }
         }

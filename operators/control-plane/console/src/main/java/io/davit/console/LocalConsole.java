@@ -43,7 +43,7 @@ public final class LocalConsole implements AutoCloseable {
     private final ConsoleRoutes routes;
     private final ClusterProxy clusterProxy;
     private final DisposableServer server;
-    private final Consumer<String> nextCode;
+    private final Consumer<String> onNewCode;
 
     /**
      * A cluster that is reached directly, with a client certificate or a token.
@@ -75,12 +75,12 @@ public final class LocalConsole implements AutoCloseable {
             Upstream cluster,
             int port,
             QueryHandler queryHandler,
-            Consumer<String> nextCode,
+            Consumer<String> onNewCode,
             @Nullable IdentityProvider provider) {
-        this.nextCode = nextCode;
+        this.onNewCode = onNewCode;
         String id = port == 0 ? RandomSecrets.token() : Integer.toString(port);
         ConsoleStorage storage = new ConsoleStorage(sessions, RandomSecrets.digest(id), Clock.systemUTC());
-        this.routes = new ConsoleRoutes(new OnLoopback(queryHandler), provider, false, CODE_LIFETIME, storage);
+        this.routes = new ConsoleRoutes(new LoopbackHost(queryHandler), provider, false, CODE_LIFETIME, storage);
         this.clusterProxy = new ClusterProxy(cluster);
         this.server = HttpServer.create()
                 .host(LOOPBACK)
@@ -106,7 +106,7 @@ public final class LocalConsole implements AutoCloseable {
 
     /** Returns the URI to which an identity provider redirects the browser. */
     public URI redirectUri() {
-        return url().resolve(LoginRoutes.CALLBACK);
+        return url().resolve(LoginRoutes.CALLBACK_PATH);
     }
 
     /** Returns a new one-time sign-in code. */
@@ -123,7 +123,7 @@ public final class LocalConsole implements AutoCloseable {
         if (handled != null) {
             return handled;
         }
-        return routes.visitor(visit)
+        return routes.sessionUser(visit)
                 .switchIfEmpty(Mono.error(Statuses::unauthorized))
                 .onErrorResume(
                         ApiException.class,
@@ -138,11 +138,11 @@ public final class LocalConsole implements AutoCloseable {
         sessions.close();
     }
 
-    private final class OnLoopback implements ConsoleRoutes.Host {
+    private final class LoopbackHost implements ConsoleRoutes.Host {
 
         private final QueryHandler queryHandler;
 
-        OnLoopback(QueryHandler queryHandler) {
+        LoopbackHost(QueryHandler queryHandler) {
             this.queryHandler = queryHandler;
         }
 
@@ -152,13 +152,13 @@ public final class LocalConsole implements AutoCloseable {
         }
 
         @Override
-        public Mono<Visitor> visitor(Visit visit, Visitor ofSession) {
+        public Mono<Visitor> sessionUser(Visit visit, Visitor ofSession) {
             return Mono.just(ofSession);
         }
 
         @Override
-        public void codeUsed() {
-            nextCode.accept(newCode());
+        public void onCodeRedeemed() {
+            onNewCode.accept(newCode());
         }
 
         @Override

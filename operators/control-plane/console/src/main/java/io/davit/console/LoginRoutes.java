@@ -29,7 +29,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class LoginRoutes {
 
     /** The redirect URI, relative to the console's root. It serves the page. */
-    static final String CALLBACK = "callback";
+    static final String CALLBACK_PATH = "callback";
 
     private static final String PENDING_HEADER = "Davit-Console-Login";
     private static final String RESPONSE_HEADER = "Davit-Console-Callback";
@@ -37,7 +37,7 @@ final class LoginRoutes {
     /** Unauthenticated clients can start logins, and each calls the provider. */
     private static final int MAX_CONCURRENT_CALLS = 32;
 
-    private final Semaphore calls = new Semaphore(MAX_CONCURRENT_CALLS);
+    private final Semaphore callPermits = new Semaphore(MAX_CONCURRENT_CALLS);
     private final IdentityProvider provider;
     private final Sessions sessions;
     private final PendingLogins pendingLogins;
@@ -65,7 +65,7 @@ final class LoginRoutes {
     }
 
     Mono<JsonNode> start(Visit visit, boolean silent) {
-        return callProvider(visit, () -> describe(provider.start(consoleUrl(visit) + CALLBACK, silent)));
+        return callProvider(visit, () -> describe(provider.start(consoleUrl(visit) + CALLBACK_PATH, silent)));
     }
 
     Mono<JsonNode> complete(Visit visit) {
@@ -110,6 +110,6 @@ final class LoginRoutes {
                         Reason.CONFLICT,
                         "a client certificate or proxy already authenticates this browser as "
                                 + Json.quote(visitor.caller().name()) + ", which takes precedence")))
-                .switchIfEmpty(ConsoleRoutes.runLimited(calls, call));
+                .switchIfEmpty(ConsoleRoutes.runLimited(callPermits, call));
     }
 }

@@ -16,18 +16,19 @@ import tools.jackson.databind.JsonNode;
 /** Sends the console's own responses, with security headers. */
 final class Responses {
 
-    private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self';"
-            + " connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
-            + " require-trusted-types-for 'script'; trusted-types 'none'";
+    private static final String CONTENT_SECURITY_POLICY =
+            "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self';"
+                    + " connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
+                    + " require-trusted-types-for 'script'; trusted-types 'none'";
 
     private Responses() {}
 
-    static Mono<Void> json(Visit visit, JsonNode body) {
-        return json(visit, HttpResponseStatus.OK.code(), body);
+    static Mono<Void> sendJson(Visit visit, JsonNode body) {
+        return sendJson(visit, HttpResponseStatus.OK.code(), body);
     }
 
     static Mono<Void> reject(Visit visit, ApiException rejection) {
-        return json(visit, rejection.code(), Statuses.of(rejection));
+        return sendJson(visit, rejection.code(), Statuses.of(rejection));
     }
 
     static Mono<Void> redirect(Visit visit, String location) {
@@ -37,21 +38,21 @@ final class Responses {
                 .send();
     }
 
-    static Mono<Void> asset(Visit visit, Asset asset) {
+    static Mono<Void> sendAsset(Visit visit, Asset asset) {
         HttpHeaders headers = visit.request().requestHeaders();
         HttpServerResponse response = withSecurityHeaders(visit)
                 .header(HttpHeaderNames.CACHE_CONTROL, "no-cache")
-                .header(HttpHeaderNames.ETAG, asset.tag)
+                .header(HttpHeaderNames.ETAG, asset.etag)
                 .header(HttpHeaderNames.VARY, HttpHeaderNames.ACCEPT_ENCODING);
-        if (asset.tag.equals(headers.get(HttpHeaderNames.IF_NONE_MATCH))) {
+        if (asset.etag.equals(headers.get(HttpHeaderNames.IF_NONE_MATCH))) {
             return response.status(HttpResponseStatus.NOT_MODIFIED).send();
         }
         return headers.get(HttpHeaderNames.ACCEPT_ENCODING, "").contains("gzip")
-                ? send(response.header(HttpHeaderNames.CONTENT_ENCODING, "gzip"), asset.type, asset.gzipped)
-                : send(response, asset.type, asset.uncompressed);
+                ? send(response.header(HttpHeaderNames.CONTENT_ENCODING, "gzip"), asset.contentType, asset.gzipped)
+                : send(response, asset.contentType, asset.uncompressed);
     }
 
-    private static Mono<Void> json(Visit visit, int code, JsonNode body) {
+    private static Mono<Void> sendJson(Visit visit, int code, JsonNode body) {
         HttpServerResponse response =
                 withSecurityHeaders(visit).status(code).header(HttpHeaderNames.CACHE_CONTROL, "no-store");
         return send(response, "application/json", Json.bytes(body));
@@ -66,7 +67,7 @@ final class Responses {
 
     private static HttpServerResponse withSecurityHeaders(Visit visit) {
         return visit.response()
-                .header(HttpHeaderNames.CONTENT_SECURITY_POLICY, POLICY)
+                .header(HttpHeaderNames.CONTENT_SECURITY_POLICY, CONTENT_SECURITY_POLICY)
                 .header(HttpHeaderNames.X_FRAME_OPTIONS, "DENY")
                 .header("X-Content-Type-Options", "nosniff")
                 .header("Referrer-Policy", "no-referrer")

@@ -31,7 +31,7 @@ final class Sessions {
     private static final String KEY_PROTOCOL = "key.console.davit.io.";
 
     private static final Logger LOG = LoggerFactory.getLogger(Sessions.class);
-    private static final String TOKEN = "davit-console.";
+    private static final String TOKEN_PREFIX = "davit-console.";
 
     private final ExpiringSecretStore store;
     private final Optional<TokenRefresher> refresher;
@@ -53,7 +53,7 @@ final class Sessions {
     ObjectNode create(Visit visit, Session session) {
         String cookie = RandomSecrets.token();
         String key = RandomSecrets.token();
-        store.add(TOKEN + cookie + "." + key, session);
+        store.add(TOKEN_PREFIX + cookie + "." + key, session);
         setCookie(visit, cookie, "");
         LOG.info("signed in to the console user={}", session.visitor().caller().name());
         return Json.object().put("key", key);
@@ -70,7 +70,7 @@ final class Sessions {
      * Removes both halves of the secret from a request, so that they never reach a pod or an extension server. Returns
      * empty unless the console sent the request.
      */
-    Optional<String> extract(Visit visit) {
+    Optional<String> extractSecret(Visit visit) {
         HttpHeaders headers = visit.request().requestHeaders();
         String key = headers.get(KEY_HEADER);
         if (key == null) {
@@ -86,12 +86,12 @@ final class Sessions {
                 .findFirst()
                 .orElse("");
         headers.remove(KEY_HEADER).remove(HttpHeaderNames.COOKIE);
-        return Optional.of(TOKEN + cookie + "." + key);
+        return Optional.of(TOKEN_PREFIX + cookie + "." + key);
     }
 
     /** Returns whether a bearer token has the form of a session secret. */
     static boolean isSecret(String token) {
-        return token.startsWith(TOKEN);
+        return token.startsWith(TOKEN_PREFIX);
     }
 
     /**

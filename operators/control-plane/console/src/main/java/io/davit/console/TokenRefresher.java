@@ -1,7 +1,7 @@
 package io.davit.console;
 
 import io.davit.apiserver.security.Frontend.Visitor;
-import io.davit.console.ExpiringSecretStore.Stored;
+import io.davit.console.ExpiringSecretStore.StoredSession;
 import io.davit.console.IdentityProvider.Tokens;
 import io.davit.console.Session.Refresh;
 import io.davit.model.error.ApiException;
@@ -48,9 +48,9 @@ final class TokenRefresher {
      *
      * @throws ApiException if the provider is unavailable, which does not end the session
      */
-    Optional<Visitor> user(String secret, Stored stored) {
+    Optional<Visitor> user(String secret, StoredSession stored) {
         try {
-            return current(secret, stored)
+            return currentTokens(secret, stored)
                     .map(tokens -> new Visitor(provider.user(tokens), tokens.idToken(), Instant.MAX));
         } catch (ApiException e) {
             if (e.reason() != Reason.UNAUTHORIZED) {
@@ -65,8 +65,8 @@ final class TokenRefresher {
         }
     }
 
-    private Optional<Tokens> current(String secret, Stored first) {
-        for (Optional<Stored> read = Optional.of(first); read.isPresent(); read = store.find(secret)) {
+    private Optional<Tokens> currentTokens(String secret, StoredSession first) {
+        for (Optional<StoredSession> read = Optional.of(first); read.isPresent(); read = store.find(secret)) {
             Session session = read.get().session();
             Tokens tokens = Objects.requireNonNull(session.tokens());
             Instant now = clock.instant();
@@ -93,7 +93,7 @@ final class TokenRefresher {
     }
 
     /** Returns empty if the session has changed or ended in the meantime. */
-    private Optional<Tokens> refresh(String secret, Stored locked, Tokens tokens) {
+    private Optional<Tokens> refresh(String secret, StoredSession locked, Tokens tokens) {
         try {
             Tokens refreshed = provider.refresh(tokens);
             if (store.replace(secret, locked, locked.session().with(refreshed)).isPresent()) {

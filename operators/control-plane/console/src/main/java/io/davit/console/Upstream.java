@@ -15,9 +15,9 @@ public interface Upstream {
      *
      * @param tls null for plain HTTP; another instance opens new connections
      * @param headers authenticate the request, and name the identity to impersonate
-     * @param rejected called after a 401 response; must not block
+     * @param onUnauthorized called after a 401 response; must not block
      */
-    record Access(@Nullable SSLContext tls, Map<String, List<String>> headers, Runnable rejected) {
+    record Access(@Nullable SSLContext tls, Map<String, List<String>> headers, Runnable onUnauthorized) {
 
         Access withToken(String token) {
             Map<String, List<String>> all = new HashMap<>(headers);

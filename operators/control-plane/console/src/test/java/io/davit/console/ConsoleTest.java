@@ -33,16 +33,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 @SuppressWarnings("NullAway.Init")
 class ConsoleTest {
 
-    private static final String MAPS = "/api/v1/namespaces/default/configmaps";
+    private static final String CONFIG_MAPS_PATH = "/api/v1/namespaces/default/configmaps";
     private static final String QUERY_PATH = "/console/ask/who";
-    private static final String SESSION = "/console/session";
+    private static final String SESSION_PATH = "/console/session";
     private static final Set<String> TOKENS = ConcurrentHashMap.newKeySet();
 
     private static Store store;
     private static Keyring keyring;
     private static DavitServer server;
     private static HttpClient browser;
-    private static HttpClient administrator;
+    private static HttpClient adminClient;
 
     @BeforeAll
     static void start() {
@@ -58,7 +58,7 @@ class ConsoleTest {
         browser = HttpClient.newBuilder()
                 .sslContext(ClientTls.trusting(List.of(keyring.authority()), null))
                 .build();
-        administrator = HttpClient.newBuilder()
+        adminClient = HttpClient.newBuilder()
                 .sslContext(ClientTls.trusting(List.of(keyring.authority()), keyring.administrator()))
                 .build();
     }
@@ -66,13 +66,13 @@ class ConsoleTest {
     @AfterAll
     static void stop() {
         browser.close();
-        administrator.close();
+        adminClient.close();
         server.close();
         store.close();
     }
 
     @Test
-    void servesThePageToEverybodyUnderAStrictPolicy() {
+    void servesThePageAnonymouslyWithAStrictCsp() {
         HttpResponse<String> page = send(browser, "GET", "/console/");
 
         assertThat(page.body()).contains("<script type=\"module\" src=\"main.js\">");
@@ -94,24 +94,28 @@ class ConsoleTest {
     }
 
     @Test
-    void aCodeSignsInOnceAsTheOwnerOfTheCertificate() {
-        String code = code();
+    void aOneTimeCodeSignsInAsTheClientCertificateUser() {
+        String code = requestCode();
 
-        HttpResponse<String> signedIn = withCode(code.toLowerCase(Locale.ROOT).replace("-", ""));
+        HttpResponse<String> signedIn =
+                signInWithCode(code.toLowerCase(Locale.ROOT).replace("-", ""));
 
         assertThat(header(signedIn, "Set-Cookie"))
                 .startsWith("__Host-")
                 .contains("HttpOnly", "SameSite=Strict", "Secure");
-        assertThat(send(browser, "GET", MAPS, session(signedIn)).statusCode()).isEqualTo(200);
-        assertThat(send(browser, "GET", QUERY_PATH, session(signedIn)).body()).contains("kubernetes-admin");
-        assertThat(withCode(code).statusCode()).isEqualTo(401);
+        assertThat(send(browser, "GET", CONFIG_MAPS_PATH, sessionHeaders(signedIn))
+                        .statusCode())
+                .isEqualTo(200);
+        assertThat(send(browser, "GET", QUERY_PATH, sessionHeaders(signedIn)).body())
+                .contains("kubernetes-admin");
+        assertThat(signInWithCode(code).statusCode()).isEqualTo(401);
     }
 
     @Test
     void rejectsUnauthenticatedRequests() {
         assertThat(send(browser, "POST", Console.CODE_PATH).statusCode()).isEqualTo(401);
-        assertThat(send(browser, "POST", SESSION).statusCode()).isEqualTo(401);
-        assertThat(send(browser, "POST", SESSION, "Authorization", "Bearer wrong")
+        assertThat(send(browser, "POST", SESSION_PATH).statusCode()).isEqualTo(401);
+        assertThat(send(browser, "POST", SESSION_PATH, "Authorization", "Bearer wrong")
                         .statusCode())
                 .isEqualTo(401);
         assertThat(send(browser, "GET", QUERY_PATH).statusCode()).isEqualTo(401);
@@ -119,21 +123,24 @@ class ConsoleTest {
 
     @Test
     void requiresBothSessionCredentials() {
-        String[] session = session(withCode(code()));
+        String[] session = sessionHeaders(signInWithCode(requestCode()));
 
-        assertThat(send(browser, "GET", MAPS, session[0], session[1]).body()).contains("system:anonymous");
-        assertThat(send(browser, "GET", MAPS, session[2], session[3]).statusCode())
+        assertThat(send(browser, "GET", CONFIG_MAPS_PATH, session[0], session[1])
+                        .body())
+                .contains("system:anonymous");
+        assertThat(send(browser, "GET", CONFIG_MAPS_PATH, session[2], session[3])
+                        .statusCode())
                 .isEqualTo(401);
     }
 
     @Test
     void aSessionCannotCreateAnother() {
-        String[] session = session(withCode(code()));
+        String[] session = sessionHeaders(signInWithCode(requestCode()));
         String secret = "davit-console." + session[1].split("=")[1] + "." + session[3];
 
         assertThat(send(browser, "POST", Console.CODE_PATH, session).statusCode())
                 .isEqualTo(401);
-        assertThat(send(browser, "POST", SESSION, "Authorization", "Bearer " + secret)
+        assertThat(send(browser, "POST", SESSION_PATH, "Authorization", "Bearer " + secret)
                         .statusCode())
                 .isEqualTo(401);
     }
@@ -141,66 +148,97 @@ class ConsoleTest {
     @Test
     void aSessionHasThePermissionsOfItsTokenAndEndsWithIt() {
         TOKENS.add("janes");
-        String[] session = session(send(browser, "POST", SESSION, "Authorization", "Bearer janes"));
-        assertThat(send(browser, "GET", MAPS, session).body()).contains("User \\\"jane\\\" cannot list");
+        String[] session = sessionHeaders(send(browser, "POST", SESSION_PATH, "Authorization", "Bearer janes"));
+        assertThat(send(browser, "GET", CONFIG_MAPS_PATH, session).body()).contains("User \\\"jane\\\" cannot list");
 
         TOKENS.remove("janes");
 
-        assertThat(send(browser, "GET", MAPS, session).statusCode()).isEqualTo(401);
+        assertThat(send(browser, "GET", CONFIG_MAPS_PATH, session).statusCode()).isEqualTo(401);
         assertThat(send(browser, "GET", QUERY_PATH, session).statusCode()).isEqualTo(401);
-        assertThat(send(browser, "GET", SESSION, session).body()).contains("\"signedIn\":false");
+        assertThat(send(browser, "GET", SESSION_PATH, session).body()).contains("\"signedIn\":false");
     }
 
     @Test
     void signingOutEndsTheSession() {
-        String[] session = session(withCode(code()));
+        String[] session = sessionHeaders(signInWithCode(requestCode()));
 
-        assertThat(header(send(browser, "DELETE", SESSION, session), "Set-Cookie"))
+        assertThat(header(send(browser, "DELETE", SESSION_PATH, session), "Set-Cookie"))
                 .contains("Max-Age=0");
 
-        assertThat(send(browser, "GET", MAPS, session).statusCode()).isEqualTo(401);
+        assertThat(send(browser, "GET", CONFIG_MAPS_PATH, session).statusCode()).isEqualTo(401);
     }
 
     @Test
-    void otherSitesCannotUseTheCertificateOfABrowser() {
+    void rejectsCrossSiteRequestsWithAClientCertificate() {
         String mozilla = "Mozilla/5.0";
         String own = server.url().toString();
 
         assertThat(List.of(
-                        send(administrator, "POST", MAPS, "Sec-Fetch-Site", "cross-site", "Sec-Fetch-Dest", "document"),
-                        send(administrator, "POST", Console.CODE_PATH, "Sec-Fetch-Site", "same-site"),
-                        send(administrator, "GET", MAPS, "Origin", "https://other.example", "User-Agent", mozilla)))
+                        send(
+                                adminClient,
+                                "POST",
+                                CONFIG_MAPS_PATH,
+                                "Sec-Fetch-Site",
+                                "cross-site",
+                                "Sec-Fetch-Dest",
+                                "document"),
+                        send(adminClient, "POST", Console.CODE_PATH, "Sec-Fetch-Site", "same-site"),
+                        send(
+                                adminClient,
+                                "GET",
+                                CONFIG_MAPS_PATH,
+                                "Origin",
+                                "https://other.example",
+                                "User-Agent",
+                                mozilla)))
                 .allSatisfy(rejected -> assertThat(rejected.body()).contains("cross-site requests are forbidden"));
         assertThat(List.of(
-                        send(administrator, "GET", MAPS, "Sec-Fetch-Site", "cross-site", "Sec-Fetch-Dest", "document"),
-                        send(administrator, "GET", MAPS, "Origin", own, "User-Agent", mozilla),
                         send(
-                                administrator,
+                                adminClient,
                                 "GET",
-                                MAPS,
+                                CONFIG_MAPS_PATH,
+                                "Sec-Fetch-Site",
+                                "cross-site",
+                                "Sec-Fetch-Dest",
+                                "document"),
+                        send(adminClient, "GET", CONFIG_MAPS_PATH, "Origin", own, "User-Agent", mozilla),
+                        send(
+                                adminClient,
+                                "GET",
+                                CONFIG_MAPS_PATH,
                                 "Origin",
                                 "https://proxy.example",
                                 "X-Forwarded-Host",
                                 "proxy.example",
                                 "User-Agent",
                                 mozilla),
-                        send(administrator, "GET", MAPS, "Origin", "http://localhost", "User-Agent", "Go-http-client")))
+                        send(
+                                adminClient,
+                                "GET",
+                                CONFIG_MAPS_PATH,
+                                "Origin",
+                                "http://localhost",
+                                "User-Agent",
+                                "Go-http-client")))
                 .allSatisfy(allowed -> assertThat(allowed.statusCode()).isEqualTo(200));
     }
 
     @Test
     void aLocalConsoleRequiresItsLoginCode() {
         List<String> next = new CopyOnWriteArrayList<>();
-        try (LocalConsole local = local(server.url(), next)) {
+        try (LocalConsole local = startLocalConsole(server.url(), next)) {
             String root = local.url().resolve("/").toString().replaceAll("/$", "");
-            assertThat(send(browser, "GET", root + MAPS).statusCode()).isEqualTo(401);
-            assertThat(send(browser, "POST", root + SESSION).statusCode()).isEqualTo(401);
+            assertThat(send(browser, "GET", root + CONFIG_MAPS_PATH).statusCode())
+                    .isEqualTo(401);
+            assertThat(send(browser, "POST", root + SESSION_PATH).statusCode()).isEqualTo(401);
             assertThat(send(browser, "POST", root + Console.CODE_PATH).statusCode())
                     .isEqualTo(401);
 
-            String[] session = session(send(browser, "POST", root + SESSION, "Davit-Console-Code", local.newCode()));
+            String[] session =
+                    sessionHeaders(send(browser, "POST", root + SESSION_PATH, "Davit-Console-Code", local.newCode()));
 
-            assertThat(send(browser, "GET", root + MAPS, session).body()).contains("ConfigMapList");
+            assertThat(send(browser, "GET", root + CONFIG_MAPS_PATH, session).body())
+                    .contains("ConfigMapList");
             assertThat(send(browser, "POST", root + Console.CODE_PATH, session).statusCode())
                     .isEqualTo(401);
             assertThat(next).hasSize(1);
@@ -208,7 +246,7 @@ class ConsoleTest {
     }
 
     @Test
-    void aLocalConsoleChecksTheNameOfTheCluster() {
+    void aLocalConsoleVerifiesTheApiServerHostname() {
         Keyring other = Keyring.inMemory(HostNames.of(List.of("other.example")), Clock.systemUTC());
         try (Store empty = MemoryStore.create();
                 DavitServer misnamed = DavitServer.start(DavitServerOptions.of(empty, other));
@@ -220,18 +258,18 @@ class ConsoleTest {
                         0,
                         (topic, query, visitor) -> Json.object(),
                         unused -> {})) {
-            String[] session =
-                    session(send(browser, "POST", local.url() + "session", "Davit-Console-Code", local.newCode()));
+            String[] session = sessionHeaders(
+                    send(browser, "POST", local.url() + "session", "Davit-Console-Code", local.newCode()));
 
             HttpResponse<String> rejected =
-                    send(browser, "GET", local.url().resolve(MAPS).toString(), session);
+                    send(browser, "GET", local.url().resolve(CONFIG_MAPS_PATH).toString(), session);
 
             assertThat(rejected.statusCode()).isEqualTo(503);
             assertThat(rejected.body()).contains("cannot reach " + misnamed.url(), "127.0.0.1 found");
         }
     }
 
-    private static LocalConsole local(URI cluster, List<String> next) {
+    private static LocalConsole startLocalConsole(URI cluster, List<String> next) {
         return new LocalConsole(
                 new LocalConsole.Cluster(
                         cluster, ClientTls.trusting(List.of(keyring.authority()), keyring.administrator()), () -> ""),
@@ -240,18 +278,18 @@ class ConsoleTest {
                 next::add);
     }
 
-    private static String code() {
-        return Json.parse(send(administrator, "POST", Console.CODE_PATH).body())
+    private static String requestCode() {
+        return Json.parse(send(adminClient, "POST", Console.CODE_PATH).body())
                 .path("code")
                 .asString();
     }
 
-    private static HttpResponse<String> withCode(String code) {
-        return send(browser, "POST", SESSION, "Davit-Console-Code", code);
+    private static HttpResponse<String> signInWithCode(String code) {
+        return send(browser, "POST", SESSION_PATH, "Davit-Console-Code", code);
     }
 
     /** The headers of a signed-in page. */
-    private static String[] session(HttpResponse<String> signedIn) {
+    private static String[] sessionHeaders(HttpResponse<String> signedIn) {
         return new String[] {
             "Cookie",
             header(signedIn, "Set-Cookie").split(";")[0],

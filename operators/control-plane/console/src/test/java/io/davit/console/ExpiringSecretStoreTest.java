@@ -59,7 +59,7 @@ class ExpiringSecretStoreTest {
     void aUserEvictsOnlyTheirOwnSessions() {
         store.add("joes", session("joe", Instant.MAX));
 
-        for (int each = 0; each <= ExpiringSecretStore.MAX_OF_A_USER; each++) {
+        for (int each = 0; each <= ExpiringSecretStore.MAX_PER_USER; each++) {
             store.add("janes-" + each, session("jane", Instant.MAX));
         }
 

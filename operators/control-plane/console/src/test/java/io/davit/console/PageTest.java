@@ -18,7 +18,7 @@ class PageTest {
     private static final Path PAGE = RESOURCE_ROOT.resolve("page");
     private static final Pattern IMPORT = Pattern.compile("(?:from |import\\()'([^']+)'");
     private static final Pattern MARKUP_SINK = Pattern.compile("(?i)innerHTML|outerHTML|insertAdjacentHTML|https?://");
-    private static final Pattern WORDS_IN_MARKUP =
+    private static final Pattern HARDCODED_UI_STRING =
             Pattern.compile("(?<!=)>[A-Za-z]{2}[^<>$`]*</|(aria-label|title|placeholder)=\"[A-Za-z]");
 
     private final Assets assets = new Assets();
@@ -43,14 +43,14 @@ class PageTest {
         for (String name : scripts()) {
             assertThat(IMPORT.matcher(text(name)).results().map(match -> match.group(1)))
                     .as(name)
-                    .allMatch(target -> assets.find(
-                                    slashed(Path.of(name).resolveSibling(target).normalize()))
+                    .allMatch(target -> assets.find(toUnixPath(
+                                    Path.of(name).resolveSibling(target).normalize()))
                             .isPresent());
         }
     }
 
     @Test
-    void noScriptWritesMarkupOrNamesAHost() throws IOException {
+    void scriptsHaveNoHtmlSinksOrExternalUrls() throws IOException {
         for (String name : scripts()) {
             assertThat(text(name)).as(name).doesNotContainPattern(MARKUP_SINK);
         }
@@ -59,7 +59,7 @@ class PageTest {
     @Test
     void uiStringsAreInOneFile() throws IOException {
         for (String name : scripts()) {
-            assertThat(text(name)).as(name).doesNotContainPattern(WORDS_IN_MARKUP);
+            assertThat(text(name)).as(name).doesNotContainPattern(HARDCODED_UI_STRING);
         }
     }
 
@@ -74,12 +74,12 @@ class PageTest {
     private static List<String> firstPartyFiles() throws IOException {
         try (Stream<Path> files = Files.walk(PAGE)) {
             return files.filter(Files::isRegularFile)
-                    .map(file -> slashed(PAGE.relativize(file)))
+                    .map(file -> toUnixPath(PAGE.relativize(file)))
                     .toList();
         }
     }
 
-    private static String slashed(Path path) {
+    private static String toUnixPath(Path path) {
         return path.toString().replace('\\', '/');
     }
 }

@@ -149,7 +149,7 @@ public final class ControlPlane implements AutoCloseable {
      *
      * @param caData the PEM-encoded CA certificates that verify the server
      * @param token the bearer token for the requests that controllers share
-     * @param http creates the HTTP client for that URL, such as {@link Connections#http}
+     * @param http creates the HTTP client for that URL, such as {@link Connections#httpClientFactory}
      * @param accounts the service account of each controller
      * @param lease the Lease for leader election among several control planes; empty to disable it
      * @param meters the registry for the controllers' metrics
@@ -187,7 +187,7 @@ public final class ControlPlane implements AutoCloseable {
     public static ControlPlane start(Config config, List<Controller> controllers, OperatorClock clock) {
         return start(
                 config,
-                Connections.http(config),
+                Connections.httpClientFactory(config),
                 client -> {},
                 settings(ControllerTokens.SHARED, Optional.empty()),
                 controllers,
@@ -204,7 +204,7 @@ public final class ControlPlane implements AutoCloseable {
             OperatorClock clock,
             Telemetry telemetry) {
         KubernetesJson json = new KubernetesJson();
-        KubernetesClient client = Connections.to(config, json, transport)
+        KubernetesClient client = Connections.connect(config, json, transport)
                 .withHttpClientBuilderConsumer(
                         http -> http.addOrReplaceInterceptor(ApiMetrics.NAME, new ApiMetrics(telemetry.meters())))
                 .build();
@@ -258,14 +258,14 @@ public final class ControlPlane implements AutoCloseable {
     }
 
     List<String> awaitReady(Duration timeout) {
-        List<String> missing = missing();
+        List<String> missing = failingStartupChecks();
         long progress = System.nanoTime();
         try {
             while (!missing.isEmpty()
                     && System.nanoTime() - progress < timeout.toNanos()
                     && !closed.await(STARTUP_POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
                 List<String> before = missing;
-                missing = missing();
+                missing = failingStartupChecks();
                 if (!missing.equals(before)) {
                     progress = System.nanoTime();
                 }
@@ -276,7 +276,7 @@ public final class ControlPlane implements AutoCloseable {
         return missing;
     }
 
-    private List<String> missing() {
+    private List<String> failingStartupChecks() {
         return running().stream()
                 .flatMap(each -> each.failingStartupChecks().stream())
                 .toList();

@@ -23,7 +23,7 @@ public final class ControllerAccounts {
     public static final String NAMESPACE = "kube-system";
 
     /** The accounts whose names differ from their controllers'. */
-    private static final Map<String, String> NAMES = Map.ofEntries(
+    private static final Map<String, String> ACCOUNT_NAME_OVERRIDES = Map.ofEntries(
             Map.entry("addon-controller", ""),
             Map.entry("bootstrap-signer-controller", "bootstrap-signer"),
             Map.entry("certificatesigningrequest-approving-controller", "certificate-controller"),
@@ -87,7 +87,7 @@ public final class ControllerAccounts {
     }
 
     private static Account account(Controller controller, String token) {
-        return new Account(NAMES.getOrDefault(controller.name(), controller.name()), token);
+        return new Account(ACCOUNT_NAME_OVERRIDES.getOrDefault(controller.name(), controller.name()), token);
     }
 
     public Collection<Account> all() {

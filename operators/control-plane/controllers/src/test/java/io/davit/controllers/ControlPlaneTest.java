@@ -54,7 +54,7 @@ class ControlPlaneTest {
                 .create();
     }
 
-    private static ConfigMap map(String namespace, String name, HasMetadata... owners) {
+    private static ConfigMap configMap(String namespace, String name, HasMetadata... owners) {
         ConfigMap map = new ConfigMapBuilder()
                 .withNewMetadata()
                 .withNamespace(namespace)
@@ -92,7 +92,7 @@ class ControlPlaneTest {
                                 .withName("kube-root-ca.crt")
                                 .get()
                         != null);
-        map("life", "one");
+        configMap("life", "one");
 
         client.resource(life).delete();
 
@@ -102,10 +102,10 @@ class ControlPlaneTest {
 
     @Test
     void deletesDependentsWithTheirLastOwner() throws Exception {
-        ConfigMap one = map("default", "one");
-        ConfigMap other = map("default", "other");
-        ConfigMap both = map("default", "both", one, other);
-        ConfigMap child = map("default", "child", both);
+        ConfigMap one = configMap("default", "one");
+        ConfigMap other = configMap("default", "other");
+        ConfigMap both = configMap("default", "both", one, other);
+        ConfigMap child = configMap("default", "child", both);
 
         client.resource(one).delete();
         await(
@@ -123,8 +123,8 @@ class ControlPlaneTest {
 
     @Test
     void foregroundDeletionRemovesTheOwnerLast() throws Exception {
-        ConfigMap owner = map("default", "owner");
-        ConfigMap dependent = map("default", "dependent", owner);
+        ConfigMap owner = configMap("default", "owner");
+        ConfigMap dependent = configMap("default", "dependent", owner);
         dependent.getMetadata().getFinalizers().add("example.com/wait");
         client.resource(dependent).update();
 
@@ -144,8 +144,8 @@ class ControlPlaneTest {
 
     @Test
     void keepsOrphanedDependents() throws Exception {
-        ConfigMap parent = map("default", "parent");
-        ConfigMap orphan = map("default", "orphan", parent);
+        ConfigMap parent = configMap("default", "parent");
+        ConfigMap orphan = configMap("default", "orphan", parent);
 
         client.resource(parent)
                 .withPropagationPolicy(DeletionPropagation.ORPHAN)

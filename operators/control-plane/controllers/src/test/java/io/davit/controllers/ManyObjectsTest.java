@@ -42,7 +42,7 @@ class ManyObjectsTest {
     private static final String FINALIZER = "example.com/hold";
 
     /** Of each kind one object, given its metadata. */
-    private static final List<Function<ObjectMeta, HasMetadata>> KINDS = List.of(
+    private static final List<Function<ObjectMeta, HasMetadata>> OBJECT_FACTORIES = List.of(
             meta -> new ConfigMapBuilder().withMetadata(meta).build(),
             meta -> new SecretBuilder().withMetadata(meta).build(),
             meta -> new ServiceAccountBuilder().withMetadata(meta).build(),
@@ -83,7 +83,7 @@ class ManyObjectsTest {
         client.resource(object).waitUntilCondition(Objects::isNull, 30, TimeUnit.SECONDS);
     }
 
-    private static void release(HasMetadata object) {
+    private static void removeFinalizer(HasMetadata object) {
         object.getMetadata().setFinalizers(List.of());
         object.getMetadata().setResourceVersion(null);
         client.resource(object).update();
@@ -139,7 +139,8 @@ class ManyObjectsTest {
         Namespace crowd = namespace("crowd");
         create(
                 OBJECT_COUNT,
-                number -> KINDS.get(number % KINDS.size())
+                number -> OBJECT_FACTORIES
+                        .get(number % OBJECT_FACTORIES.size())
                         .apply(new ObjectMetaBuilder()
                                 .withNamespace("crowd")
                                 .withName("object-" + number)
@@ -156,10 +157,12 @@ class ManyObjectsTest {
                 crowd,
                 "NamespaceFinalizersRemaining",
                 "Some content in the namespace has finalizers remaining: example.com/hold in 2 resource instances");
-        release(client.configMaps().inNamespace("crowd").withName("object-0").get());
+        removeFinalizer(
+                client.configMaps().inNamespace("crowd").withName("object-0").get());
         awaitMessage(
                 crowd, "NamespaceContentRemaining", "Some resources are remaining: secrets. has 1 resource instances");
-        release(client.secrets().inNamespace("crowd").withName("object-1").get());
+        removeFinalizer(
+                client.secrets().inNamespace("crowd").withName("object-1").get());
         awaitDeleted(crowd);
     }
 
@@ -175,7 +178,7 @@ class ManyObjectsTest {
     }
 
     @Test
-    void deletesObjectsThatNoWatchReports() {
+    void deletesUnwatchedObjects() {
         Namespace quiet = namespace("quiet");
         Event event = client.resource(new EventBuilder()
                         .withNewMetadata()
@@ -196,7 +199,7 @@ class ManyObjectsTest {
                 "NamespaceContentRemaining",
                 "Some resources are remaining: events. has 1 resource instances,"
                         + " events.events.k8s.io has 1 resource instances"); // the same, served by two groups
-        release(event);
+        removeFinalizer(event);
         awaitDeleted(quiet);
     }
 }

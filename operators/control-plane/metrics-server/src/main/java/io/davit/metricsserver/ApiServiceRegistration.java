@@ -27,7 +27,7 @@ final class ApiServiceRegistration {
     }
 
     /** Returns whether no other metrics server is registered. One that a user installs takes precedence. */
-    boolean isFree() {
+    boolean canRegister() {
         APIService existing =
                 client.resources(APIService.class).withName(API_SERVICE).get();
         return existing == null
@@ -35,7 +35,7 @@ final class ApiServiceRegistration {
                         && SERVICE.equals(existing.getSpec().getService().getName()));
     }
 
-    void write(int port, X509Certificate ca) {
+    void register(int port, X509Certificate ca) {
         client.resource(new ServiceBuilder()
                         .withNewMetadata()
                         .withNamespace(NAMESPACE)

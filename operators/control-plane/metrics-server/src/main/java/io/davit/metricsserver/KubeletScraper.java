@@ -32,11 +32,11 @@ final class KubeletScraper {
         this.clock = clock;
     }
 
-    private record ScrapeResult(Instant at, JsonNode summary) {}
+    private record ScrapeResult(Instant time, JsonNode summary) {}
 
     /** Returns the stats summary of each node that responds. */
     Map<String, JsonNode> of(Collection<String> nodes) {
-        responses.values().removeIf(response -> isOld(response));
+        responses.values().removeIf(response -> isExpired(response));
         Map<String, JsonNode> summaries = new HashMap<>();
         Concurrently.map(
                         Set.copyOf(nodes),
@@ -50,8 +50,8 @@ final class KubeletScraper {
         return summaries;
     }
 
-    private boolean isOld(ScrapeResult response) {
-        return response.at().plus(CACHE_TTL).isBefore(clock.get());
+    private boolean isExpired(ScrapeResult response) {
+        return response.time().plus(CACHE_TTL).isBefore(clock.get());
     }
 
     private ScrapeResult scrape(String node) {

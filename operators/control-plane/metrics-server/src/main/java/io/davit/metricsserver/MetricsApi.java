@@ -32,18 +32,18 @@ final class MetricsApi implements HttpHandler {
     private static final Logger LOG = LoggerFactory.getLogger(MetricsApi.class);
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String VERSION = "metrics.k8s.io/v1beta1";
-    private static final String BASE = "/apis/" + VERSION;
+    private static final String BASE_PATH = "/apis/" + VERSION;
     private static final String WINDOW = "10s";
     private static final long KIBI = 1024;
 
     private final KubernetesClient client;
     private final KubeletScraper kubeletScraper;
-    private final RequestHeaderAuthentication proxies;
+    private final RequestHeaderAuthentication authentication;
 
-    MetricsApi(KubernetesClient client, KubeletScraper kubeletScraper, RequestHeaderAuthentication proxies) {
+    MetricsApi(KubernetesClient client, KubeletScraper kubeletScraper, RequestHeaderAuthentication authentication) {
         this.client = client;
         this.kubeletScraper = kubeletScraper;
-        this.proxies = proxies;
+        this.authentication = authentication;
     }
 
     @Override
@@ -71,48 +71,49 @@ final class MetricsApi implements HttpHandler {
     private ObjectNode responseFor(HttpExchange exchange) throws IOException {
         X509Certificate certificate =
                 (X509Certificate) ((HttpsExchange) exchange).getSSLSession().getPeerCertificates()[0];
-        if (!proxies.allow(certificate)) {
+        if (!authentication.isAllowed(certificate)) {
             return status(401, "Unauthorized", "Unauthorized");
         }
         String path = exchange.getRequestURI().getPath();
-        if (path.equals(BASE)) {
-            return resources();
+        if (path.equals(BASE_PATH)) {
+            return apiResourceList();
         }
         if (!exchange.getRequestMethod().equals("GET")) {
             return status(405, "MethodNotAllowed", "the server does not allow this method on the requested resource");
         }
         ListOptions options = options(exchange.getRequestURI().getRawQuery());
-        String[] parts =
-                path.startsWith(BASE + "/") ? path.substring(BASE.length() + 1).split("/") : new String[0];
+        String[] parts = path.startsWith(BASE_PATH + "/")
+                ? path.substring(BASE_PATH.length() + 1).split("/")
+                : new String[0];
         return switch (parts.length == 0 ? "" : parts[0] + parts.length) {
-            case "nodes1" -> nodes(options);
-            case "nodes2" -> one(nodes(byName(parts[1])), "nodes", parts[1]);
-            case "pods1" -> pods("", options);
-            case "namespaces3" -> parts[2].equals("pods") ? pods(parts[1], options) : missing();
+            case "nodes1" -> nodeMetrics(options);
+            case "nodes2" -> singleItem(nodeMetrics(byName(parts[1])), "nodes", parts[1]);
+            case "pods1" -> podMetrics("", options);
+            case "namespaces3" -> parts[2].equals("pods") ? podMetrics(parts[1], options) : notFound();
             case "namespaces4" ->
                 parts[2].equals("pods")
-                        ? one(pods(parts[1], byName(parts[3])), "pods", parts[1] + "/" + parts[3])
-                        : missing();
-            default -> missing();
+                        ? singleItem(podMetrics(parts[1], byName(parts[3])), "pods", parts[1] + "/" + parts[3])
+                        : notFound();
+            default -> notFound();
         };
     }
 
-    private static ObjectNode missing() {
+    private static ObjectNode notFound() {
         return status(404, "NotFound", "the server could not find the requested resource");
     }
 
-    private static ObjectNode resources() {
+    private static ObjectNode apiResourceList() {
         ObjectNode list = JSON.createObjectNode()
                 .put("kind", "APIResourceList")
                 .put("apiVersion", "v1")
                 .put("groupVersion", VERSION);
         ArrayNode resources = list.putArray("resources");
-        resource(resources.addObject(), "nodes", false, "NodeMetrics");
-        resource(resources.addObject(), "pods", true, "PodMetrics");
+        describeResource(resources.addObject(), "nodes", false, "NodeMetrics");
+        describeResource(resources.addObject(), "pods", true, "PodMetrics");
         return list;
     }
 
-    private static void resource(ObjectNode resource, String name, boolean namespaced, String kind) {
+    private static void describeResource(ObjectNode resource, String name, boolean namespaced, String kind) {
         resource.put("name", name)
                 .put("singularName", "")
                 .put("namespaced", namespaced)
@@ -141,7 +142,7 @@ final class MetricsApi implements HttpHandler {
                 .build();
     }
 
-    private ObjectNode nodes(ListOptions options) {
+    private ObjectNode nodeMetrics(ListOptions options) {
         List<Node> nodes = client.nodes().list(options).getItems();
         Map<String, JsonNode> summaries = kubeletScraper.of(
                 nodes.stream().map(node -> node.getMetadata().getName()).toList());
@@ -150,15 +151,15 @@ final class MetricsApi implements HttpHandler {
             JsonNode of = summaries
                     .getOrDefault(node.getMetadata().getName(), JSON.createObjectNode())
                     .path("node");
-            if (isMeasured(of)) {
-                ObjectNode item = item(list, "NodeMetrics", node.getMetadata(), of);
-                use(item.putObject("usage"), of);
+            if (hasMetrics(of)) {
+                ObjectNode item = addItem(list, "NodeMetrics", node.getMetadata(), of);
+                writeUsage(item.putObject("usage"), of);
             }
         }
         return list;
     }
 
-    private ObjectNode pods(String namespace, ListOptions options) {
+    private ObjectNode podMetrics(String namespace, ListOptions options) {
         List<Pod> pods = (namespace.isEmpty()
                         ? client.pods().inAnyNamespace()
                         : client.pods().inNamespace(namespace))
@@ -176,13 +177,13 @@ final class MetricsApi implements HttpHandler {
         ObjectNode list = list("PodMetricsList");
         for (Pod pod : pods) {
             JsonNode of = measured.get(pod.getMetadata().getUid());
-            if (of != null && of.path("containers").valueStream().anyMatch(MetricsApi::isMeasured)) {
-                ObjectNode item = item(list, "PodMetrics", pod.getMetadata(), of);
+            if (of != null && of.path("containers").valueStream().anyMatch(MetricsApi::hasMetrics)) {
+                ObjectNode item = addItem(list, "PodMetrics", pod.getMetadata(), of);
                 ArrayNode containers = item.putArray("containers");
                 of.path("containers")
                         .valueStream()
-                        .filter(MetricsApi::isMeasured)
-                        .forEach(each -> use(
+                        .filter(MetricsApi::hasMetrics)
+                        .forEach(each -> writeUsage(
                                 containers
                                         .addObject()
                                         .put("name", each.path("name").asText())
@@ -193,7 +194,7 @@ final class MetricsApi implements HttpHandler {
         return list;
     }
 
-    private static boolean isMeasured(JsonNode of) {
+    private static boolean hasMetrics(JsonNode of) {
         return of.path("cpu").has("usageNanoCores") && of.path("memory").has("workingSetBytes");
     }
 
@@ -204,7 +205,7 @@ final class MetricsApi implements HttpHandler {
         return list;
     }
 
-    private static ObjectNode item(ObjectNode list, String kind, ObjectMeta of, JsonNode measured) {
+    private static ObjectNode addItem(ObjectNode list, String kind, ObjectMeta of, JsonNode measured) {
         JsonNode time = measured.path("cpu").has("time")
                 ? measured.path("cpu").path("time")
                 : measured.path("containers").path(0).path("cpu").path("time");
@@ -222,13 +223,13 @@ final class MetricsApi implements HttpHandler {
     }
 
     /** Writes the usage in the units that metrics-server uses. */
-    private static void use(ObjectNode usage, JsonNode measured) {
+    private static void writeUsage(ObjectNode usage, JsonNode measured) {
         usage.put("cpu", measured.path("cpu").path("usageNanoCores").asLong() + "n")
                 .put("memory", measured.path("memory").path("workingSetBytes").asLong() / KIBI + "Ki");
     }
 
     /** Returns the only item of a list. */
-    private static ObjectNode one(ObjectNode list, String resource, String name) {
+    private static ObjectNode singleItem(ObjectNode list, String resource, String name) {
         return list.path("items").isEmpty()
                 ? status(404, "NotFound", resource + ".metrics.k8s.io \"" + name + "\" not found")
                 : (ObjectNode) list.path("items").path(0);

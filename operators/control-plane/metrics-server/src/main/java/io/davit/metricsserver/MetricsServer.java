@@ -29,7 +29,7 @@ import javax.net.ssl.SSLParameters;
  */
 public final class MetricsServer implements Controller {
 
-    private static final Key SERVER = new Key(null, "metrics");
+    private static final Key SERVER_KEY = new Key(null, "metrics");
     private static final Key READER_ROLE = new Key(null, "system:davit-metrics-reader");
 
     @Override
@@ -39,13 +39,13 @@ public final class MetricsServer implements Controller {
 
     @Override
     public Reconciler start(Cluster cluster) {
-        cluster.enqueue(SERVER);
+        cluster.enqueue(SERVER_KEY);
         cluster.enqueue(READER_ROLE);
         return key -> {
             ApiServiceRegistration registration = new ApiServiceRegistration(cluster.client());
             if (key.equals(READER_ROLE)) {
                 cluster.api().apply(readerRole(), name());
-            } else if (registration.isFree()) {
+            } else if (registration.canRegister()) {
                 serve(cluster, registration);
             }
             return Result.done();
@@ -89,6 +89,6 @@ public final class MetricsServer implements Controller {
             server.stop(0);
             threads.shutdownNow();
         });
-        registration.write(server.getAddress().getPort(), keyring.authority());
+        registration.register(server.getAddress().getPort(), keyring.authority());
     }
 }

@@ -15,9 +15,9 @@ import java.util.Map;
 /**
  * The front proxy (request header) authentication settings that the API server publishes.
  *
- * @param names the allowed client certificate names; empty allows any
+ * @param allowedNames the allowed client certificate names; empty allows any
  */
-record RequestHeaderAuthentication(List<X509Certificate> caCertificates, List<String> names) {
+record RequestHeaderAuthentication(List<X509Certificate> caCertificates, List<String> allowedNames) {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -39,7 +39,7 @@ record RequestHeaderAuthentication(List<X509Certificate> caCertificates, List<St
     }
 
     /** Returns whether a certificate that one of the CAs signed has an allowed name. */
-    boolean allow(X509Certificate certificate) {
-        return names.isEmpty() || names.contains(Credential.owner(certificate));
+    boolean isAllowed(X509Certificate certificate) {
+        return allowedNames.isEmpty() || allowedNames.contains(Credential.owner(certificate));
     }
 }

@@ -17,13 +17,13 @@ import java.util.Optional;
 
 /** Carries out a scheduling decision. */
 record DecisionExecutor(
-        SchedulingLoop placement,
+        SchedulingLoop schedulingLoop,
         SchedulingQueue queue,
         Binder binder,
-        VolumeBinder volumes,
-        DeviceBinder devices,
-        VictimEvictor victims,
-        PodStatusPatch status) {
+        VolumeBinder volumeBinder,
+        DeviceBinder deviceBinder,
+        VictimEvictor victimEvictor,
+        PodStatusPatch statusPatch) {
 
     private static final Duration RETRY_DELAY = Duration.ofMillis(50);
 
@@ -31,48 +31,49 @@ record DecisionExecutor(
         return switch (decision) {
             case Decision.Chosen(String node) -> onNodeSelected(pod, profile, node);
             case Decision.Unschedulable(String message) -> {
-                placement.idleClaim(pod).ifPresent(devices::release);
+                schedulingLoop.claimToDeallocate(pod).ifPresent(deviceBinder::deallocate);
                 yield requeue(pod, "Unschedulable", message, "");
             }
             case Decision.Failed(String message) -> requeue(pod, "SchedulerError", message, PodInfo.nominatedNode(pod));
-            case Decision.Waiting(String message) -> requeue(pod, "Unschedulable", message, PodInfo.nominatedNode(pod));
+            case Decision.AwaitingVictims(String message) ->
+                requeue(pod, "Unschedulable", message, PodInfo.nominatedNode(pod));
             case Decision.Preempting preempting -> {
-                victims.remove(preempting.victims(), pod, preempting.node());
-                placement
+                victimEvictor.evict(preempting.victims(), pod, preempting.node());
+                schedulingLoop
                         .displacedNominations(pod, preempting.node())
-                        .forEach(other -> status.nominate(other.pod(), ""));
+                        .forEach(other -> statusPatch.nominate(other.pod(), ""));
                 yield requeue(pod, "Unschedulable", preempting.message(), preempting.node());
             }
         };
     }
 
     private Result onNodeSelected(Pod pod, Profile profile, String node) {
-        VolumePlan plan = placement.volumes(pod, node);
-        if (!plan.isDone()) {
-            queue.waitsForClaims(pod);
-            volumes.requestBinding(plan, node);
+        VolumePlan plan = schedulingLoop.volumePlan(pod, node);
+        if (!plan.isFullyBound()) {
+            queue.markWaitingForClaims(pod);
+            volumeBinder.requestBinding(plan, node);
             nominate(pod, node);
             return Result.done(); // the message is about a claim
         }
-        if (!devices.write(placement.assumedClaimsOf(pod))) {
-            placement.undo(pod);
+        if (!deviceBinder.write(schedulingLoop.assumedClaimsOf(pod))) {
+            schedulingLoop.forgetPod(pod);
             return Result.requeueAfter(RETRY_DELAY);
         }
-        placement.confirmClaims(pod);
+        schedulingLoop.confirmClaims(pod);
         try {
-            Optional<Duration> preparation = devices.preparation(placement.claims(pod));
+            Optional<Duration> preparation = deviceBinder.remainingBindingWait(schedulingLoop.resourceClaims(pod));
             if (preparation.isPresent()) {
-                queue.waitsForClaims(pod);
+                queue.markWaitingForClaims(pod);
                 nominate(pod, node);
                 return Result.requeueAfter(preparation.get());
             }
             if (!binder.bind(pod, profile, node)) {
-                placement.undo(pod);
+                schedulingLoop.forgetPod(pod);
                 return Result.requeueAfter(RETRY_DELAY); // retried unless it is deleted or bound by then
             }
             return Result.done();
         } catch (SchedulingException e) {
-            placement.undo(pod);
+            schedulingLoop.forgetPod(pod);
             return requeue(pod, "SchedulerError", String.valueOf(e.getMessage()), "");
         }
     }
@@ -80,13 +81,13 @@ record DecisionExecutor(
     /** Nominates the node, so that the next attempt uses it again. */
     private void nominate(Pod pod, String node) {
         if (!node.equals(PodInfo.nominatedNode(pod))) {
-            status.nominate(pod, node);
+            statusPatch.nominate(pod, node);
         }
     }
 
     private Result requeue(Pod pod, String reason, String message, String nominated) {
         queue.recordFailure(pod, reason.equals("SchedulerError"));
-        binder.report(pod, reason, message, nominated);
+        binder.reportFailure(pod, reason, message, nominated);
         return Result.requeueAfter(queue.backoff(pod));
     }
 }

@@ -27,7 +27,7 @@ import java.util.function.Function;
  */
 public final class Scheduler implements Controller {
 
-    public static final String DEFAULT = "default-scheduler";
+    public static final String DEFAULT_SCHEDULER_NAME = "default-scheduler";
 
     private final SchedulerConfiguration configuration;
     private final Map<String, Profile> profiles;
@@ -54,7 +54,7 @@ public final class Scheduler implements Controller {
 
     @Override
     public Reconciler start(Cluster cluster) {
-        Cache<Pod> pods = cluster.watch(Pod.class, pod -> waits(pod) ? Key.of(pod) : null);
+        Cache<Pod> pods = cluster.watch(Pod.class, pod -> needsScheduling(pod) ? Key.of(pod) : null);
         SchedulingQueue queue =
                 new SchedulingQueue(cluster, configuration.initialBackoff(), configuration.maxBackoff());
         Cache<ResourceClaim> claims = cluster.cache(ResourceClaim.class);
@@ -70,7 +70,7 @@ public final class Scheduler implements Controller {
                 new VictimEvictor(cluster, status),
                 status);
         return key -> {
-            Pod pod = pods.get(key).filter(this::waits).orElse(null);
+            Pod pod = pods.get(key).filter(this::needsScheduling).orElse(null);
             if (pod == null) {
                 queue.forget(key);
                 return Result.done();
@@ -80,8 +80,8 @@ public final class Scheduler implements Controller {
             }
             queue.markInFlight(pod);
             try {
-                if (!schedulingLoop.waitsForClaims(pod).isEmpty()) {
-                    queue.waitsForClaims(pod);
+                if (!schedulingLoop.pendingClaimsReason(pod).isEmpty()) {
+                    queue.markWaitingForClaims(pod);
                     return Result.done();
                 }
                 Profile profile = profiles.get(pod.getSpec().getSchedulerName());
@@ -94,7 +94,7 @@ public final class Scheduler implements Controller {
         };
     }
 
-    private boolean waits(Pod pod) {
+    private boolean needsScheduling(Pod pod) {
         String node = pod.getSpec().getNodeName();
         return (node == null || node.isEmpty())
                 && profiles.containsKey(pod.getSpec().getSchedulerName())

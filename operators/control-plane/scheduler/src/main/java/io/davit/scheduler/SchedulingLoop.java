@@ -42,7 +42,7 @@ final class SchedulingLoop {
     private final SchedulingQueue queue;
     private final SchedulerRandom schedulerRandom;
     private final SchedulerCache schedulerCache = new SchedulerCache();
-    private boolean complete;
+    private boolean initialized;
 
     /** Held during a scheduling decision. Watch events that arrive meanwhile are queued. */
     private final ReentrantLock cycleLock = new ReentrantLock();
@@ -64,13 +64,13 @@ final class SchedulingLoop {
         this.listers = Listers.of(cluster).withResourceClaims(assumedClaims);
         this.queue = queue;
         this.schedulerRandom = schedulerRandom;
-        pods.onChange(this::podChanged);
-        nodes.onChange(this::nodeChanged);
+        pods.onChange(this::onPodChange);
+        nodes.onChange(this::onNodeChange);
         cluster.cache(PersistentVolume.class).onChange(change -> queue.onCapacityChange());
-        cluster.cache(PersistentVolumeClaim.class).onChange(change -> queue.claimChanged(change.object()));
-        cluster.cache(ResourceSlice.class).onChange(change -> queue.devicesChanged());
-        cluster.cache(DeviceClass.class).onChange(change -> queue.devicesChanged());
-        deviceClaims.onChange(change -> queue.deviceClaimChanged(change.object()));
+        cluster.cache(PersistentVolumeClaim.class).onChange(change -> queue.onPvcChange(change.object()));
+        cluster.cache(ResourceSlice.class).onChange(change -> queue.onDeviceChange());
+        cluster.cache(DeviceClass.class).onChange(change -> queue.onDeviceChange());
+        deviceClaims.onChange(change -> queue.onResourceClaimChange(change.object()));
     }
 
     /** Selects a node for the pod and assumes the pod on it, which reserves its resources. */
@@ -81,11 +81,11 @@ final class SchedulingLoop {
             PodInfo demand = PodInfo.of(pod);
             schedulerCache.unassign(demand.uid()); // its resources stay reserved while its volumes are provisioned
             assumedClaims.forget(demand.uid());
-            ClusterSnapshot cluster = schedulerCache.state(listers);
+            ClusterSnapshot cluster = schedulerCache.snapshot(listers);
             Decision decision = Decision.of(demand, cluster, profile, schedulerRandom);
             switch (decision) {
                 case Decision.Chosen(String node) -> {
-                    if (PodResourceClaims.areUsed(pod)) {
+                    if (PodResourceClaims.hasClaims(pod)) {
                         node(node)
                                 .ifPresent(selected ->
                                         assumedClaims.assume(demand.uid(), DevicePlan.of(demand, selected, cluster)));
@@ -95,7 +95,7 @@ final class SchedulingLoop {
                 case Decision.Preempting preempting -> schedulerCache.nominate(demand, preempting.node());
                 case Decision.Unschedulable ignored -> schedulerCache.remove(demand.uid());
                 case Decision.Failed ignored -> schedulerCache.remove(demand.uid());
-                case Decision.Waiting ignored -> {
+                case Decision.AwaitingVictims ignored -> {
                     // Its resources stay reserved on that node.
                 }
             }
@@ -106,10 +106,10 @@ final class SchedulingLoop {
     }
 
     /** Returns the volume bindings and provisioning that the pod needs on the node. */
-    VolumePlan volumes(Pod pod, String node) {
+    VolumePlan volumePlan(Pod pod, String node) {
         cycleLock.lock();
         try {
-            ClusterSnapshot cluster = schedulerCache.state(listers);
+            ClusterSnapshot cluster = schedulerCache.snapshot(listers);
             List<PersistentVolumeClaim> claims = VolumeBindingFilter.delayedBindingClaims(PodInfo.of(pod), cluster);
             return claims.isEmpty()
                     ? VolumePlan.EMPTY
@@ -129,12 +129,12 @@ final class SchedulingLoop {
     }
 
     /** Returns why the pod is waiting for its claims, or an empty string if it can be scheduled. */
-    String waitsForClaims(Pod pod) {
-        return PodResourceClaims.of(pod, assumedClaims).problem();
+    String pendingClaimsReason(Pod pod) {
+        return PodResourceClaims.of(pod, assumedClaims).pendingReason();
     }
 
     /** Returns the pod's ResourceClaims as stored in the API server. */
-    List<ResourceClaim> claims(Pod pod) {
+    List<ResourceClaim> resourceClaims(Pod pod) {
         return PodResourceClaims.of(pod, assumedClaims).all();
     }
 
@@ -149,13 +149,13 @@ final class SchedulingLoop {
     }
 
     /** Returns an allocated but unused ResourceClaim that keeps the pod off nodes where it would fit. */
-    Optional<ResourceClaim> idleClaim(Pod pod) {
-        if (!PodResourceClaims.areUsed(pod)) {
+    Optional<ResourceClaim> claimToDeallocate(Pod pod) {
+        if (!PodResourceClaims.hasClaims(pod)) {
             return Optional.empty();
         }
         cycleLock.lock();
         try {
-            return DynamicResourcesFilter.idle(PodInfo.of(pod), schedulerCache.state(listers));
+            return DynamicResourcesFilter.claimToDeallocate(PodInfo.of(pod), schedulerCache.snapshot(listers));
         } finally {
             cycleLock.unlock();
         }
@@ -167,7 +167,7 @@ final class SchedulingLoop {
         cycleLock.lock();
         try {
             return node(node).stream()
-                    .flatMap(each -> each.nominated().stream())
+                    .flatMap(each -> each.nominatedPods().stream())
                     .filter(other -> other.priority() < priority)
                     .toList();
         } finally {
@@ -176,7 +176,7 @@ final class SchedulingLoop {
     }
 
     /** Forgets an assumed pod that was not bound. */
-    void undo(Pod pod) {
+    void forgetPod(Pod pod) {
         assumedClaims.forget(pod.getMetadata().getUid());
         enqueueChange(() -> schedulerCache.remove(pod.getMetadata().getUid()));
     }
@@ -185,7 +185,7 @@ final class SchedulingLoop {
         pendingChanges.add(change);
         if (cycleLock.tryLock()) {
             try {
-                if (complete) {
+                if (initialized) {
                     applyPendingChanges();
                 } else {
                     pendingChanges.clear(); // the first decision reads everything
@@ -197,17 +197,17 @@ final class SchedulingLoop {
     }
 
     private void applyPendingChanges() {
-        if (!complete) {
+        if (!initialized) {
             nodes.all().forEach(schedulerCache::put);
             pods.all().forEach(schedulerCache::put);
-            complete = true;
+            initialized = true;
         }
         for (Runnable change = pendingChanges.poll(); change != null; change = pendingChanges.poll()) {
             change.run();
         }
     }
 
-    private void podChanged(ObjectChange<Pod> change) {
+    private void onPodChange(ObjectChange<Pod> change) {
         Pod after = change.after();
         Pod before = change.before();
         if (after == null) {
@@ -225,11 +225,11 @@ final class SchedulingLoop {
         if (wasOn && !isOn) {
             queue.onCapacityChange();
         } else if (isOn && !wasOn) {
-            queue.podPlaced();
+            queue.onPodAssigned();
         }
     }
 
-    private void nodeChanged(ObjectChange<Node> change) {
+    private void onNodeChange(ObjectChange<Node> change) {
         Node after = change.after();
         enqueueChange(() -> {
             if (after == null) {
@@ -238,13 +238,13 @@ final class SchedulingLoop {
                 schedulerCache.put(after);
             }
         });
-        if (after != null && (change.before() == null || differ(change.before(), after))) {
+        if (after != null && (change.before() == null || hasRelevantChange(change.before(), after))) {
             queue.onCapacityChange();
         }
     }
 
     /** Returns whether the node changed in more than its heartbeat. */
-    private static boolean differ(Node before, Node after) {
+    private static boolean hasRelevantChange(Node before, Node after) {
         return !Objects.equals(before.getSpec(), after.getSpec())
                 || !Objects.equals(
                         before.getMetadata().getLabels(), after.getMetadata().getLabels())

@@ -40,14 +40,14 @@ final class SchedulingQueue {
      * @param count the number of attempts
      * @param nextAttempt the time of the next attempt, unless a cluster change triggers it earlier
      */
-    private record Attempt(Pod pod, int count, Instant at, Instant nextAttempt) {
+    private record Attempt(Pod pod, int count, Instant attemptedAt, Instant nextAttempt) {
 
         String uid() {
             return pod.getMetadata().getUid();
         }
 
         Attempt withNextAttempt(Instant time) {
-            return new Attempt(pod, count, at, time);
+            return new Attempt(pod, count, attemptedAt, time);
         }
     }
 
@@ -97,7 +97,7 @@ final class SchedulingQueue {
     }
 
     /** Records that the pod only waits for its PVCs or ResourceClaims. */
-    synchronized void waitsForClaims(Pod pod) {
+    synchronized void markWaitingForClaims(Pod pod) {
         Key key = Key.of(pod);
         attempts.put(key, new Attempt(pod, 0, cluster.now(), cluster.now()));
         if (changedInFlight.contains(key)) {
@@ -115,12 +115,12 @@ final class SchedulingQueue {
     }
 
     /** Requeues pods with pod affinity, because another pod was scheduled. */
-    void podPlaced() {
+    void onPodAssigned() {
         requeueMatching(pod -> !AffinityTerms.of(pod.getSpec()).affinity().isEmpty());
     }
 
     /** Requeues the pods of a PVC that may now be bound. Only they wait for it, so no backoff applies. */
-    void claimChanged(PersistentVolumeClaim claim) {
+    void onPvcChange(PersistentVolumeClaim claim) {
         activateNow(
                 claim,
                 pod -> PvcReference.of(pod).stream()
@@ -128,14 +128,14 @@ final class SchedulingQueue {
     }
 
     /** Requeues pods because devices may have become available. */
-    void devicesChanged() {
-        requeueMatching(PodResourceClaims::areUsed);
+    void onDeviceChange() {
+        requeueMatching(PodResourceClaims::hasClaims);
     }
 
     /** Requeues pods that wait for devices or for this ResourceClaim to be created. */
-    void deviceClaimChanged(ResourceClaim claim) {
+    void onResourceClaimChange(ResourceClaim claim) {
         activateNow(claim, pod -> PodResourceClaims.mayUse(pod, claim));
-        devicesChanged();
+        onDeviceChange();
     }
 
     private synchronized void activateNow(HasMetadata claim, Predicate<Pod> uses) {
@@ -173,7 +173,7 @@ final class SchedulingQueue {
 
     private Instant backoffExpiry(Attempt last) {
         Duration delay = initialBackoff.multipliedBy(1L << Math.clamp(last.count() - 1, 0, 10));
-        return last.at().plus(delay.compareTo(maxBackoff) < 0 ? delay : maxBackoff);
+        return last.attemptedAt().plus(delay.compareTo(maxBackoff) < 0 ? delay : maxBackoff);
     }
 
     private static long generation(Pod pod) {

@@ -51,9 +51,9 @@ class SchedulingQueueTest {
         Pod other = pod("other", "logs");
         queue.markInFlight(WEB);
         queue.markInFlight(other);
-        queue.claimChanged(claim("data"));
-        queue.waitsForClaims(WEB);
-        queue.waitsForClaims(other);
+        queue.onPvcChange(claim("data"));
+        queue.markWaitingForClaims(WEB);
+        queue.markWaitingForClaims(other);
 
         assertThat(requeued).containsExactly(Key.of(WEB));
     }

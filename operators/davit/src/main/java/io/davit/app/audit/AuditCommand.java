@@ -45,7 +45,7 @@ public final class AuditCommand implements Callable<Integer> {
             paramLabel = "POINT",
             split = ",",
             description = "Checks to skip, by the IDs in the report.")
-    private Set<String> skipped = new HashSet<>();
+    private Set<String> skippedChecks = new HashSet<>();
 
     @Option(
             names = "--exclude-namespaces",
@@ -53,7 +53,7 @@ public final class AuditCommand implements Callable<Integer> {
             split = ",",
             description =
                     "Namespaces to exclude from workload checks, in addition to kube-system, kube-public and kube-node-lease.")
-    private Set<String> excluded = new HashSet<>();
+    private Set<String> excludedNamespaces = new HashSet<>();
 
     @Option(
             names = "--all",
@@ -71,18 +71,18 @@ public final class AuditCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Logging.verbosity(0);
-        for (String point : skipped) {
-            if (!ProductionAudit.points().contains(point)) {
+        Logging.setVerbosity(0);
+        for (String point : skippedChecks) {
+            if (!ProductionAudit.checkIds().contains(point)) {
                 throw new ParameterException(
                         spec.commandLine(),
                         "--skip: unknown check \"" + point + "\"; valid checks: "
-                                + String.join(", ", ProductionAudit.points()));
+                                + String.join(", ", ProductionAudit.checkIds()));
             }
         }
         ProductionAudit audit;
-        try (RawApiClient api = new RawApiClient(kubeconfig.access())) {
-            audit = ProductionAudit.of(api, skipped, excluded, Instant.now());
+        try (RawApiClient api = new RawApiClient(kubeconfig.clientConfig())) {
+            audit = ProductionAudit.of(api, skippedChecks, excludedNamespaces, Instant.now());
         }
         PrintWriter out = spec.commandLine().getOut();
         out.print(

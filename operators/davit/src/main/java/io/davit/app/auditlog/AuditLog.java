@@ -37,17 +37,17 @@ public final class AuditLog {
     private static final int GZIP_MAGIC = 0x1f8b;
 
     /** An audit log may have a few truncated lines; a file with more invalid lines than this is not an audit log. */
-    private static final int MAX_DAMAGED = 500;
+    private static final int MAX_MALFORMED_LINES = 500;
 
     /** Does not close the source, so that reading can resume after an invalid line. */
-    private static final ObjectReader EVENTS = Json.mapper()
+    private static final ObjectReader EVENT_READER = Json.mapper()
             .reader()
             .without(StreamReadFeature.AUTO_CLOSE_SOURCE)
             .without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
     private final Set<String> fields;
     private final Consumer<ObjectNode> listener;
-    private long events;
+    private long eventCount;
     private long malformedLines;
 
     /**
@@ -60,8 +60,8 @@ public final class AuditLog {
     }
 
     /** Returns the number of events, counting each stage of a request separately. */
-    public long events() {
-        return events;
+    public long eventCount() {
+        return eventCount;
     }
 
     /**
@@ -106,25 +106,27 @@ public final class AuditLog {
     private void readEvents(InputStream in) throws IOException {
         InputStream rest = in;
         while (true) {
-            JsonParser parser = EVENTS.createParser(rest);
+            JsonParser parser = EVENT_READER.createParser(rest);
             try {
                 while (parser.nextToken() != null) {
-                    value(parser);
+                    readValue(parser);
                 }
                 return;
             } catch (StreamReadException e) {
                 malformedLines++;
-                if (malformedLines > MAX_DAMAGED) {
+                if (malformedLines > MAX_MALFORMED_LINES) {
                     throw new ClientException(
-                            "more than %,d lines are not valid JSON: is this an audit log?".formatted(MAX_DAMAGED), e);
+                            "more than %,d lines are not valid JSON: is this an audit log?"
+                                    .formatted(MAX_MALFORMED_LINES),
+                            e);
                 }
-                rest = afterLine(parser, rest);
+                rest = skipLine(parser, rest);
             }
         }
     }
 
     /** Returns the input that follows the line in which the parser failed. */
-    private static InputStream afterLine(JsonParser parser, InputStream in) throws IOException {
+    private static InputStream skipLine(JsonParser parser, InputStream in) throws IOException {
         ByteArrayOutputStream buffered = new ByteArrayOutputStream();
         parser.releaseBuffered(buffered);
         PushbackInputStream rest =
@@ -140,33 +142,33 @@ public final class AuditLog {
         return rest;
     }
 
-    private void value(JsonParser parser) {
+    private void readValue(JsonParser parser) {
         if (parser.currentToken() == JsonToken.START_ARRAY) {
             while (parser.nextToken() != JsonToken.END_ARRAY) {
-                value(parser);
+                readValue(parser);
             }
         } else if (parser.currentToken() == JsonToken.START_OBJECT) {
-            event(parser);
+            readEvent(parser);
         } else {
             malformedLines++;
         }
     }
 
-    private void event(JsonParser parser) {
+    private void readEvent(JsonParser parser) {
         ObjectNode event = Json.object();
         while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
             String name = parser.currentName();
             parser.nextToken();
             if (name.equals("items")) {
-                value(parser);
+                readValue(parser);
             } else if (name.equals("stage") || fields.contains(name)) {
-                event.set(name, EVENTS.readTree(parser));
+                event.set(name, EVENT_READER.readTree(parser));
             } else {
                 parser.skipChildren();
             }
         }
         if (event.has("stage")) {
-            events++;
+            eventCount++;
             if (!event.path("stage").asString("").equals("RequestReceived")) {
                 listener.accept(event);
             }

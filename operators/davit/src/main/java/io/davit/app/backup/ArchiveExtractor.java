@@ -69,7 +69,7 @@ final class ArchiveExtractor {
             while (!open.isEmpty() && (entry = next(tar)) != null) {
                 String name = normalize(entry.getName());
                 if (isSelected(name)) {
-                    missing.removeIf(path -> VolumeReader.contains(path, name));
+                    missing.removeIf(path -> VolumeReader.isSameOrAncestor(path, name));
                     extract(entry, name, tar);
                     if (!entry.isDirectory() && !name.isEmpty()) {
                         open.remove(name);
@@ -103,7 +103,7 @@ final class ArchiveExtractor {
     }
 
     private boolean isSelected(String name) {
-        return selected.isEmpty() || selected.stream().anyMatch(path -> VolumeReader.contains(path, name));
+        return selected.isEmpty() || selected.stream().anyMatch(path -> VolumeReader.isSameOrAncestor(path, name));
     }
 
     private void extract(TarArchiveEntry entry, String name, InputStream content) throws IOException {
@@ -152,7 +152,7 @@ final class ArchiveExtractor {
     boolean discard(String name) throws IOException {
         try {
             return target.deleteFile(name);
-        } catch (TargetDirectory.Rejected | InvalidPathException neverWritten) {
+        } catch (TargetDirectory.UnsafeEntryException | InvalidPathException neverWritten) {
             return false;
         }
     }
@@ -171,7 +171,7 @@ final class ArchiveExtractor {
         try {
             action.run();
             return true;
-        } catch (TargetDirectory.Rejected e) {
+        } catch (TargetDirectory.UnsafeEntryException e) {
             skip(name, String.valueOf(e.getMessage()));
         } catch (InvalidPathException e) {
             skip(name, "its name is not valid in this file system or locale");

@@ -31,10 +31,10 @@ final class BackedUpVolume implements AutoCloseable {
     record ListedFile(String path, boolean directory, int mode, long uid, long gid, long size, Instant modified) {}
 
     private final RunReader run;
-    private final Entry description;
+    private final Entry descriptor;
     private final Entry archive;
     private final @Nullable VolumeReader snapshot;
-    private final Map<String, String> damaged = new LinkedHashMap<>();
+    private final Map<String, String> corruptFiles = new LinkedHashMap<>();
 
     /**
      * @param name {@code NAMESPACE/PVC}
@@ -62,7 +62,7 @@ final class BackedUpVolume implements AutoCloseable {
                                         : volumes.stream()
                                                 .map(DataPath::qualifiedName)
                                                 .collect(Collectors.joining(", ")))));
-        Entry descriptor = entries.get(volume.description());
+        Entry descriptor = entries.get(volume.descriptor());
         Entry data = entries.getOrDefault(volume.data(), entries.get(volume.tree()));
         if (descriptor == null || data == null) {
             throw new CommandException(
@@ -70,13 +70,13 @@ final class BackedUpVolume implements AutoCloseable {
                             .formatted(name));
         }
         this.run = run;
-        this.description = descriptor;
+        this.descriptor = descriptor;
         this.archive = data;
-        this.snapshot = volume.storedIn(run.run()).map(run::open).orElse(null);
+        this.snapshot = volume.findStoredVolume(run.run()).map(run::open).orElse(null);
     }
 
     /** Returns the names of the volumes whose files the run has; at least one. */
-    static List<String> withFiles(RunReader run) {
+    static List<String> namesWithFiles(RunReader run) {
         try (Stream<Entry> entries = run.entries()) {
             Set<String> paths = entries.map(Entry::path)
                     .filter(path -> path.startsWith(DataPath.VOLUMES + "/"))
@@ -133,17 +133,17 @@ final class BackedUpVolume implements AutoCloseable {
             }
         }
         if (isTruncated()) {
-            damaged.put("", "its archive is truncated, so files may be missing");
+            corruptFiles.put("", "its archive is truncated, so files may be missing");
         }
     }
 
     private void onDamage(String path, FormatException cause) {
-        damaged.put(path, String.valueOf(cause.getMessage()));
+        corruptFiles.put(path, String.valueOf(cause.getMessage()));
     }
 
     /** Returns the paths that could not be read so far, with the causes. */
-    Map<String, String> damaged() {
-        return damaged;
+    Map<String, String> corruptFiles() {
+        return corruptFiles;
     }
 
     boolean isTruncated() throws IOException {
@@ -152,7 +152,7 @@ final class BackedUpVolume implements AutoCloseable {
 
     /** Returns the warnings about files that were not archived exactly. */
     List<String> warnings() {
-        return Json.parse(run.read(description))
+        return Json.parse(run.read(descriptor))
                 .path(VolumeArchive.FIELD)
                 .path("warnings")
                 .valueStream()

@@ -79,7 +79,7 @@ final class BackupDeleteCommand implements Runnable {
 
     @Override
     public void run() {
-        Logging.verbosity(0);
+        Logging.setVerbosity(0);
         PrintWriter out = spec.commandLine().getOut();
         RunId id = new RunId(RunOption.series(backup), name);
         try (Repository repository = location.open()) {
@@ -150,8 +150,8 @@ final class BackupDeleteCommand implements Runnable {
     }
 
     private void deleteWithObjects(Repository repository, Run run) {
-        try (OperatorClient client =
-                new OperatorClient(kubeconfig.accessToWrite(spec.commandLine().getErr()))) {
+        try (OperatorClient client = new OperatorClient(
+                kubeconfig.clientConfigForWrite(spec.commandLine().getErr()))) {
             ClusterClient api = client.clusterClient();
             Optional<String> uid = api.get(Namespace.class, null, "kube-system")
                     .map(namespace -> namespace.getMetadata().getUid());

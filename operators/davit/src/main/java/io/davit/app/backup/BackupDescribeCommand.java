@@ -32,7 +32,7 @@ final class BackupDescribeCommand implements Runnable {
 
     @Override
     public void run() {
-        Logging.verbosity(0);
+        Logging.setVerbosity(0);
         PrintWriter out = spec.commandLine().getOut();
         try (Repository repository = location.open()) {
             Run found = run.find(repository);
@@ -40,8 +40,8 @@ final class BackupDescribeCommand implements Runnable {
             out.println("Cluster:    " + found.cluster().orElse("unknown"));
             out.println("Started:    " + found.started());
             out.println("Completed:  " + found.completed());
-            out.println("Size:       " + TextTable.size(found.bytes()) + ", of which "
-                    + TextTable.size(found.storedBytes()) + " were new in the location");
+            out.println("Size:       " + TextTable.formatSize(found.bytes()) + ", of which "
+                    + TextTable.formatSize(found.storedBytes()) + " were new in the location");
             out.println("Verified:   "
                     + found.verification()
                             .map(each -> (each.passed() ? "yes, " : "no, ") + each.time() + ": " + each.message())
@@ -56,7 +56,10 @@ final class BackupDescribeCommand implements Runnable {
                 found.volumes()
                         .forEach(volume -> out.printf(
                                 "  %s: %s, restic snapshot %.8s in %s%n",
-                                volume.name(), TextTable.size(volume.bytes()), volume.snapshot(), volume.repository()));
+                                volume.name(),
+                                TextTable.formatSize(volume.bytes()),
+                                volume.snapshot(),
+                                volume.repository()));
             }
             out.println("Contents:");
             try (RunReader reader = repository.read(found.id())) {

@@ -47,7 +47,7 @@ final class BackupDiffCommand implements Runnable {
 
     @Override
     public void run() {
-        Logging.verbosity(0);
+        Logging.setVerbosity(0);
         PrintWriter out = spec.commandLine().getOut();
         try (Repository repository = location.open()) {
             List<Run> runs = RunOption.of(repository, backup);

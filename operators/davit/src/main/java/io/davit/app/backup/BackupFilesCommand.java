@@ -48,24 +48,25 @@ final class BackupFilesCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        Logging.verbosity(0);
+        Logging.setVerbosity(0);
         PrintWriter out = spec.commandLine().getOut();
         List<String> selected = paths.stream().map(ArchiveExtractor::normalize).toList();
         Set<String> missing = new LinkedHashSet<>(selected);
         List<String> failures = new ArrayList<>();
         try (Repository repository = location.open();
                 RunReader reader = repository.read(run.find(repository).id())) {
-            for (String name : volume == null ? BackedUpVolume.withFiles(reader) : List.of(volume)) {
+            for (String name : volume == null ? BackedUpVolume.namesWithFiles(reader) : List.of(volume)) {
                 try (BackedUpVolume files = new BackedUpVolume(reader, name)) {
                     out.println(name + ":");
                     files.list(selected, file -> {
                         missing.remove(file.path());
                         if (selected.isEmpty()
-                                || selected.stream().anyMatch(path -> VolumeReader.contains(path, file.path()))) {
+                                || selected.stream()
+                                        .anyMatch(path -> VolumeReader.isSameOrAncestor(path, file.path()))) {
                             out.println(line(file));
                         }
                     });
-                    files.damaged().forEach((path, cause) -> failures.add(name + "/" + path + ": " + cause));
+                    files.corruptFiles().forEach((path, cause) -> failures.add(name + "/" + path + ": " + cause));
                 }
             }
         } finally {

@@ -36,11 +36,11 @@ final class BackupListCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Logging.verbosity(0);
+        Logging.setVerbosity(0);
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();
         try (Repository repository = location.open()) {
-            List<Run> runs = backup == null ? repository.runsWithUntested() : RunOption.of(repository, backup);
+            List<Run> runs = backup == null ? repository.readableRuns() : RunOption.of(repository, backup);
             out.print(RunTable.of(runs));
             out.flush();
             List<RepositoryException> problems = repository.problems();

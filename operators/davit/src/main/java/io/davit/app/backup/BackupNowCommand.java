@@ -30,14 +30,14 @@ import tools.jackson.databind.node.ObjectNode;
         mixinStandardHelpOptions = true)
 final class BackupNowCommand implements Callable<Integer> {
 
-    private static final String GROUP = "/apis/davit.io/v1/namespaces/";
+    private static final String API_PATH = "/apis/davit.io/v1/namespaces/";
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     @Parameters(paramLabel = "BACKUP", description = "The name of the Backup.")
     private String name = "";
 
     @Option(names = "--no-wait", description = "Returns as soon as the BackupRun is created.")
-    private boolean ends;
+    private boolean noWait;
 
     @Mixin
     private NamespaceOption namespace = new NamespaceOption();
@@ -50,26 +50,27 @@ final class BackupNowCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        Logging.verbosity(0);
-        ClientConfig clientConfig = kubeconfig.accessToWrite(spec.commandLine().getErr());
-        String location = namespace.or(clientConfig);
+        Logging.setVerbosity(0);
+        ClientConfig clientConfig =
+                kubeconfig.clientConfigForWrite(spec.commandLine().getErr());
+        String location = namespace.resolve(clientConfig);
         try (RawApiClient api = new RawApiClient(clientConfig)) {
-            if (!api.get(GROUP + location + "/backups/" + name).ok()) {
-                throw new CommandException(missing(api, location));
+            if (!api.get(API_PATH + location + "/backups/" + name).isOk()) {
+                throw new CommandException(notFoundMessage(api, location));
             }
             String run = name + "-" + TimeSuffix.of(Instant.now());
-            String path = GROUP + location + "/backupruns/" + run;
+            String path = API_PATH + location + "/backupruns/" + run;
             RawApiClient.ApiResponse created = api.apply(path, run(run));
             if (created.code() >= 300) {
                 throw new CommandException(created.message());
             }
             print("Started " + run);
-            return ends ? ExitCode.OK : awaitCompletion(api, path);
+            return noWait ? ExitCode.OK : awaitCompletion(api, path);
         }
     }
 
-    private String missing(RawApiClient api, String location) {
-        return api.get(GROUP + location + "/backups").ok()
+    private String notFoundMessage(RawApiClient api, String location) {
+        return api.get(API_PATH + location + "/backups").isOk()
                 ? "Backup \"%s\" not found in namespace %s: select another namespace with -n, or see kubectl get backups -A"
                         .formatted(name, location)
                 : api.server() + " serves no Backups that you can read: is the backup operator installed?";
@@ -88,7 +89,7 @@ final class BackupNowCommand implements Callable<Integer> {
                 new RunReporter(spec.commandLine().getOut(), spec.commandLine().getErr())) {
             while (true) {
                 RawApiClient.ApiResponse response = api.get(path);
-                if (!response.ok()) {
+                if (!response.isOk()) {
                     throw new CommandException("cannot read the BackupRun: " + response.message());
                 }
                 OptionalInt exitCode = reporter.report(response.body().path("status"));

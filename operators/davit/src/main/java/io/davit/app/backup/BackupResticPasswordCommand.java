@@ -23,7 +23,7 @@ final class BackupResticPasswordCommand implements Runnable {
 
     @Override
     public void run() {
-        Logging.verbosity(0);
+        Logging.setVerbosity(0);
         try (Repository repository = location.open()) {
             spec.commandLine().getOut().println(repository.resticPassword());
             spec.commandLine().getOut().flush();

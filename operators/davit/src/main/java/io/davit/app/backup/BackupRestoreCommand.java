@@ -62,14 +62,14 @@ final class BackupRestoreCommand implements Callable<Integer> {
             names = "--to",
             paramLabel = "DIR",
             description = "Writes the application data and one YAML file per object into this new directory.")
-    private @Nullable Path files;
+    private @Nullable Path targetDirectory;
 
     @Option(
             names = {"-n", "--namespace"},
             paramLabel = "NAME",
             split = ",",
             description = "Restores only this namespace of the backup. Can be repeated.")
-    private List<String> only = List.of();
+    private List<String> includedNamespaces = List.of();
 
     @Option(
             names = "--object",
@@ -94,7 +94,7 @@ final class BackupRestoreCommand implements Callable<Integer> {
             names = "--map",
             paramLabel = "FROM=TO",
             description = "Restores a namespace under another name. Can be repeated.")
-    private Map<String, String> namespaces = Map.of();
+    private Map<String, String> namespaceMapping = Map.of();
 
     @Option(
             names = "--map-storage-class",
@@ -127,7 +127,7 @@ final class BackupRestoreCommand implements Callable<Integer> {
             defaultValue = "Skip",
             description =
                     "How to handle existing objects that differ: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
-    private Restore.ConflictPolicy conflicts = Restore.ConflictPolicy.Skip;
+    private Restore.ConflictPolicy conflictPolicy = Restore.ConflictPolicy.Skip;
 
     @Option(names = "--dry-run", description = "Changes nothing, and shows what would be changed.")
     private boolean dryRun;
@@ -140,24 +140,24 @@ final class BackupRestoreCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        Logging.verbosity(0);
+        Logging.setVerbosity(0);
         checkOptions();
         List<RestorePatch> patches = patchFile == null ? List.of() : PatchFile.read(patchFile);
         PrintWriter out = spec.commandLine().getOut();
         try (Repository repository = location.open()) {
             Run found = run.find(repository);
             try (RunReader reader = repository.read(found.id())) {
-                SelectedEntries selected = new SelectedEntries(reader, only, objects);
-                selected.requireAll();
-                if (files == null) {
+                SelectedEntries selected = new SelectedEntries(reader, includedNamespaces, objects);
+                selected.requireAllMatched();
+                if (targetDirectory == null) {
                     return restore(found, reader, patches, out);
                 }
                 if (volume != null) {
                     try (BackedUpVolume source = new BackedUpVolume(reader, volume)) {
-                        return extract(source, files, out);
+                        return extract(source, targetDirectory, out);
                     }
                 }
-                out.printf("Wrote %,d files into %s%n", RunExporter.write(selected, files), files);
+                out.printf("Wrote %,d files into %s%n", RunExporter.write(selected, targetDirectory), targetDirectory);
                 if (found.isPartial()) {
                     out.println("Warning: the backup is " + MissingResources.summary(MissingResources.of(found)));
                 }
@@ -169,13 +169,14 @@ final class BackupRestoreCommand implements Callable<Integer> {
     }
 
     private void checkOptions() {
-        if (files != null) {
-            reject("--to", "--map", "--map-storage-class", "--map-registry", "--patches", "--resources", "--dry-run");
+        if (targetDirectory != null) {
+            rejectCombination(
+                    "--to", "--map", "--map-storage-class", "--map-registry", "--patches", "--resources", "--dry-run");
         }
         if (volume != null) {
-            reject("--volume", "--namespace", "--object");
+            rejectCombination("--volume", "--namespace", "--object");
         }
-        if (volume != null && files == null) {
+        if (volume != null && targetDirectory == null) {
             throw new ParameterException(
                     spec.commandLine(),
                     "--volume requires --to DIR; to restore it into the cluster, use --object persistentvolumeclaims/"
@@ -186,7 +187,7 @@ final class BackupRestoreCommand implements Callable<Integer> {
         }
     }
 
-    private void reject(String option, String... others) {
+    private void rejectCombination(String option, String... others) {
         List<String> specified = Stream.of(others)
                 .filter(spec.commandLine().getParseResult()::hasMatchedOption)
                 .toList();
@@ -208,14 +209,14 @@ final class BackupRestoreCommand implements Callable<Integer> {
             });
             try {
                 result = extractor.extract(() -> {
-                    TransferMeter meter = new TransferMeter(InstantSource.system(), each -> show(bar, each));
-                    meter.expect(source.size());
-                    return meter.counting(source.open(
+                    TransferMeter meter = new TransferMeter(InstantSource.system(), each -> showProgress(bar, each));
+                    meter.setExpectedBytes(source.size());
+                    return meter.countingStream(source.open(
                             paths.stream().map(ArchiveExtractor::normalize).toList()));
                 });
             } finally {
                 bar.clear();
-                for (Map.Entry<String, String> damaged : source.damaged().entrySet()) {
+                for (Map.Entry<String, String> damaged : source.corruptFiles().entrySet()) {
                     discarded += extractor.discard(damaged.getKey()) ? 1 : 0;
                     out.println("Failed " + ArchiveExtractor.printable(damaged.getKey() + ": " + damaged.getValue()));
                 }
@@ -233,7 +234,7 @@ final class BackupRestoreCommand implements Callable<Integer> {
             return ExitCode.SOFTWARE;
         }
         boolean onlySkipped = result.written() == 0 && result.skipped() > 0;
-        return result.missing().isEmpty() && source.damaged().isEmpty() && !onlySkipped
+        return result.missing().isEmpty() && source.corruptFiles().isEmpty() && !onlySkipped
                 ? ExitCode.OK
                 : ExitCode.SOFTWARE;
     }
@@ -247,12 +248,12 @@ final class BackupRestoreCommand implements Callable<Integer> {
                 run.id().series(),
                 run.id().name(),
                 null,
-                only,
-                namespaces,
+                includedNamespaces,
+                namespaceMapping,
                 null,
                 resources,
                 null,
-                conflicts,
+                conflictPolicy,
                 null,
                 null,
                 dryRun,
@@ -262,13 +263,13 @@ final class BackupRestoreCommand implements Callable<Integer> {
                 patches,
                 null));
         ClientConfig target = dryRun
-                ? kubeconfig.access()
-                : kubeconfig.accessToWrite(spec.commandLine().getErr());
+                ? kubeconfig.clientConfig()
+                : kubeconfig.clientConfigForWrite(spec.commandLine().getErr());
         try (OperatorClient cluster = new OperatorClient(target);
                 ProgressBar bar = new ProgressBar(spec.commandLine().getErr())) {
             ClusterRestorer restorer = new ClusterRestorer(cluster.client(), cluster.clusterClient());
-            Restore.Status status = (dryRun ? restorer.listingAllChanges() : restorer)
-                    .restore(restore, reader, step -> show(bar, step.transfer()));
+            Restore.Status status = (dryRun ? restorer.withAllChangesListed() : restorer)
+                    .restore(restore, reader, step -> showProgress(bar, step.transfer()));
             bar.clear();
             for (Restore.Change change : Objects.requireNonNullElse(status.changes(), List.<Restore.Change>of())) {
                 out.println(change.action() + " " + change.object()
@@ -283,7 +284,7 @@ final class BackupRestoreCommand implements Callable<Integer> {
         }
     }
 
-    private static void show(ProgressBar bar, @Nullable Transfer transfer) {
+    private static void showProgress(ProgressBar bar, @Nullable Transfer transfer) {
         if (transfer != null) {
             bar.update(transfer.bytesDone(), transfer.totalBytes(), transfer.estimatedCompletionTime());
         }

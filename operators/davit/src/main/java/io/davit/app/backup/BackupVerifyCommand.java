@@ -34,7 +34,7 @@ final class BackupVerifyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Logging.verbosity(0);
+        Logging.setVerbosity(0);
         PrintWriter out = spec.commandLine().getOut();
         try (Repository repository = location.open()) {
             Run found = run.find(repository);
@@ -54,7 +54,7 @@ final class BackupVerifyCommand implements Callable<Integer> {
     /** Read-only credentials are enough to verify a run. */
     private void save(Repository repository, Run run, Verification verification) {
         try {
-            repository.add(run.id(), verification);
+            repository.recordVerification(run.id(), verification);
         } catch (RepositoryException e) {
             if (e.reason() != RepositoryException.Reason.Denied) {
                 throw e;

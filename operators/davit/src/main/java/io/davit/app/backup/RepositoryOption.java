@@ -65,7 +65,7 @@ public final class RepositoryOption {
         if (location != null && location.contains("://")) {
             return objectStore.open(location);
         }
-        Path directory = location == null ? BackupFlags.DEFAULT_PLACE : Path.of(location);
+        Path directory = location == null ? BackupFlags.DEFAULT_LOCATION : Path.of(location);
         if (!Files.isDirectory(directory)) {
             throw new CommandException(directory + " is not a directory: specify the backup location with --location");
         }

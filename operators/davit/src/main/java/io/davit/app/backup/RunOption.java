@@ -34,7 +34,7 @@ final class RunOption {
     /** Returns all runs of the Backup, newest first. */
     static List<Run> of(Repository repository, String backup) {
         String series = series(backup);
-        List<Run> runs = repository.runsWithUntested(series);
+        List<Run> runs = repository.readableRuns(series);
         if (runs.isEmpty()) {
             throw new CommandException("no runs of %s found in this location: see davit backup list".formatted(series));
         }

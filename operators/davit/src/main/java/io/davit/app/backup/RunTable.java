@@ -10,13 +10,13 @@ import java.util.List;
 /** Formats backup runs as a text table. */
 public final class RunTable {
 
-    private static final List<String> HEAD =
+    private static final List<String> HEADER =
             List.of("BACKUP", "RUN", "STARTED", "ENTRIES", "SIZE", "STORED", "VERIFIED");
 
     private RunTable() {}
 
     static String of(List<Run> runs) {
-        List<List<String>> rows = new ArrayList<>(List.of(HEAD));
+        List<List<String>> rows = new ArrayList<>(List.of(HEADER));
         runs.forEach(run -> rows.add(row(run)));
         return format(rows, runs);
     }
@@ -40,9 +40,9 @@ public final class RunTable {
                 run.id().series(),
                 run.id().name(),
                 run.started().truncatedTo(ChronoUnit.SECONDS).toString(),
-                Long.toString(run.entries()),
-                TextTable.size(run.bytes()),
-                TextTable.size(run.storedBytes()),
+                Long.toString(run.entryCount()),
+                TextTable.formatSize(run.bytes()),
+                TextTable.formatSize(run.storedBytes()),
                 run.verification().map(RunTable::result).orElse("not verified")
                         + (run.isPartial() ? " (partial)" : ""));
     }

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param namespaces empty for all
  * @param objects empty for all
  */
-record SelectedEntries(RunReader all, List<String> namespaces, List<String> objects) implements RunReader {
+record SelectedEntries(RunReader delegate, List<String> namespaces, List<String> objects) implements RunReader {
 
     /** @param names the values of {@code --object} that select the entry */
     private record Owner(String namespace, List<String> names) {
@@ -53,13 +53,13 @@ record SelectedEntries(RunReader all, List<String> namespaces, List<String> obje
     }
 
     /** Throws an exception if a namespace or an object selects nothing. */
-    void requireAll() {
+    void requireAllMatched() {
         if (namespaces.isEmpty() && objects.isEmpty()) {
             return;
         }
         Set<String> missingNamespaces = new LinkedHashSet<>(namespaces);
         Set<String> missingObjects = new LinkedHashSet<>(objects);
-        try (Stream<Entry> entries = all.entries()) {
+        try (Stream<Entry> entries = delegate.entries()) {
             entries.map(Owner::of).filter(this::isInNamespaces).forEach(owner -> {
                 missingNamespaces.remove(owner.namespace());
                 owner.names().forEach(missingObjects::remove);
@@ -86,7 +86,7 @@ record SelectedEntries(RunReader all, List<String> namespaces, List<String> obje
 
     @Override
     public Stream<Entry> entries() {
-        return all.entries().filter(entry -> {
+        return delegate.entries().filter(entry -> {
             Owner owner = Owner.of(entry);
             return isInNamespaces(owner)
                     && (objects.isEmpty() || owner.names().stream().anyMatch(objects::contains));
@@ -95,22 +95,22 @@ record SelectedEntries(RunReader all, List<String> namespaces, List<String> obje
 
     @Override
     public Run run() {
-        return all.run();
+        return delegate.run();
     }
 
     @Override
     public byte[] read(Entry entry) {
-        return all.read(entry);
+        return delegate.read(entry);
     }
 
     @Override
     public VolumeReader open(StoredVolume volume) {
-        return all.open(volume);
+        return delegate.open(volume);
     }
 
     @Override
     public InputStream open(Entry entry) {
-        return all.open(entry);
+        return delegate.open(entry);
     }
 
     @Override

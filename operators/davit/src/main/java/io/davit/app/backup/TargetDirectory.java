@@ -32,11 +32,11 @@ final class TargetDirectory {
     private static final int OWNER_PERMISSIONS = 0700;
 
     /** Signals that an entry is not safe to write. */
-    static final class Rejected extends IOException {
+    static final class UnsafeEntryException extends IOException {
 
         private static final long serialVersionUID = 1;
 
-        Rejected(String reason) {
+        UnsafeEntryException(String reason) {
             super(reason);
         }
     }
@@ -70,7 +70,7 @@ final class TargetDirectory {
 
     /** Writes a file with holes in place of blocks of zeros. An incomplete file is deleted. */
     void createFile(String name, InputStream content, int mode, FileTime modified) throws IOException {
-        Path file = unused(name);
+        Path file = resolveNew(name);
         FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         try (channel) {
             long size = 0;
@@ -110,21 +110,22 @@ final class TargetDirectory {
                 || destination.startsWith("/")
                 || up >= name.split("/", -1).length
                 || parts.lastIndexOf("..") >= up) {
-            throw new Rejected(
+            throw new UnsafeEntryException(
                     "it is a symbolic link to %s, which may be outside the target directory".formatted(destination));
         }
         if (!PortableFiles.isPosix(root)) {
-            throw new Rejected("it is a symbolic link to %s, and the file system is not POSIX".formatted(destination));
+            throw new UnsafeEntryException(
+                    "it is a symbolic link to %s, and the file system is not POSIX".formatted(destination));
         }
-        Files.createSymbolicLink(unused(name), root.getFileSystem().getPath(destination));
+        Files.createSymbolicLink(resolveNew(name), root.getFileSystem().getPath(destination));
     }
 
     void createHardLink(String name, String existing) throws IOException {
         Path file = resolve(existing);
         if (!Files.isRegularFile(file, NOFOLLOW_LINKS)) {
-            throw new Rejected(NOT_A_FILE);
+            throw new UnsafeEntryException(NOT_A_FILE);
         }
-        Files.createLink(unused(name), file);
+        Files.createLink(resolveNew(name), file);
     }
 
     boolean deleteFile(String name) throws IOException {
@@ -132,10 +133,10 @@ final class TargetDirectory {
         return Files.isRegularFile(file, NOFOLLOW_LINKS) && Files.deleteIfExists(file);
     }
 
-    private Path unused(String name) throws IOException {
+    private Path resolveNew(String name) throws IOException {
         Path path = resolve(name);
         if (Files.exists(path, NOFOLLOW_LINKS)) {
-            throw new Rejected("another entry has the same name");
+            throw new UnsafeEntryException("another entry has the same name");
         }
         return path;
     }
@@ -144,11 +145,11 @@ final class TargetDirectory {
     private Path resolve(String name) throws IOException {
         List<String> parts = List.of(name.split("/", -1));
         if (parts.contains("..")) {
-            throw new Rejected("its path leaves the target directory");
+            throw new UnsafeEntryException("its path leaves the target directory");
         }
         if (!parts.stream()
                 .allMatch(part -> PortableFiles.escapeName(root, part).equals(part))) {
-            throw new Rejected("its name is not valid in this file system");
+            throw new UnsafeEntryException("its name is not valid in this file system");
         }
         createRoot();
         Path path = root;
@@ -171,7 +172,7 @@ final class TargetDirectory {
             return;
         }
         if (Files.exists(directory, NOFOLLOW_LINKS)) {
-            throw new Rejected("its path leads through a link or a file");
+            throw new UnsafeEntryException("its path leads through a link or a file");
         }
         Files.createDirectory(directory);
     }

@@ -117,7 +117,7 @@ public final class BenchCommand implements Callable<Integer> {
             split = ",",
             description =
                     "Runs only these benchmarks: server, cold, security, admission, store, operators, webhooks, scheduler, autoscalers, workloads, controllers.")
-    private @Nullable List<Part> only;
+    private @Nullable List<Part> selectedParts;
 
     @Option(
             names = "--etcd-servers",
@@ -147,15 +147,15 @@ public final class BenchCommand implements Callable<Integer> {
         CONTROLLERS;
 
         /** These take minutes even at a small scale. */
-        static final Set<Part> LONG = Set.of(COLD, SECURITY, ADMISSION, AUTOSCALERS, CONTROLLERS);
+        static final Set<Part> SLOW_PARTS = Set.of(COLD, SECURITY, ADMISSION, AUTOSCALERS, CONTROLLERS);
     }
 
     @Override
     public Integer call() throws Exception {
-        Logging.verbosity(0);
+        Logging.setVerbosity(0);
         PrintWriter out = spec.commandLine().getOut();
         for (Part part : Part.values()) {
-            if (only == null ? !(shortRun && Part.LONG.contains(part)) : only.contains(part)) {
+            if (selectedParts == null ? !(shortRun && Part.SLOW_PARTS.contains(part)) : selectedParts.contains(part)) {
                 System.err.println(part.name().toLowerCase(Locale.ROOT));
                 out.println(measure(part, System.err));
                 out.flush();
@@ -181,13 +181,13 @@ public final class BenchCommand implements Callable<Integer> {
                         + AutoscalingBench.run(AUTOSCALERS, progress);
             case WORKLOADS ->
                 String.format(Locale.ROOT, "workloads on %,d simulated nodes%n", scale.nodes())
-                        + againstServer(
+                        + measureAgainstServer(
                                 scale.nodes(),
                                 (kubeconfig, server) -> WorkloadsBench.run(kubeconfig, server, scale, progress),
                                 progress);
             case CONTROLLERS ->
                 "controllers\n"
-                        + againstServer(
+                        + measureAgainstServer(
                                 1,
                                 (kubeconfig, server) ->
                                         ControllersBench.run(kubeconfig, DEPENDENTS, NAMESPACE_OBJECTS, progress),
@@ -199,7 +199,7 @@ public final class BenchCommand implements Callable<Integer> {
         if (etcd == null) {
             return benchmark.get();
         }
-        EtcdOptions keys = new EtcdOptions(new EtcdClientFlags().to(etcd).servers(), null, null, null, prefix);
+        EtcdOptions keys = new EtcdOptions(new EtcdClientFlags().toOptions(etcd).servers(), null, null, null, prefix);
         EtcdStore.open(keys).close(); // fail early; an open client would be sent every change
         try {
             return benchmark.get();
@@ -215,8 +215,8 @@ public final class BenchCommand implements Callable<Integer> {
         return String.format(
                         Locale.ROOT,
                         "API server startup in a warm JVM: %.2f s%n%noperators%n",
-                        WarmStart.median(STARTS))
-                + againstServer(
+                        WarmStart.medianStartupSeconds(STARTS))
+                + measureAgainstServer(
                         1, (kubeconfig, server) -> OperatorBench.run(kubeconfig, resources, progress), progress);
     }
 
@@ -225,11 +225,11 @@ public final class BenchCommand implements Callable<Integer> {
         String run(Path kubeconfig, ServerProcess server) throws Exception;
     }
 
-    private String againstServer(int nodes, Measurement measurement, PrintStream progress) throws Exception {
+    private String measureAgainstServer(int nodes, Measurement measurement, PrintStream progress) throws Exception {
         Path directory = Files.createTempDirectory("davit-bench");
         Path kubeconfig = directory.resolve("kubeconfig");
         Path errors = directory.resolve("errors");
-        List<String> command = new ArrayList<>(options().server());
+        List<String> command = new ArrayList<>(options().serverCommand());
         if (nodes >= HUGE_PAGES_THRESHOLD && hasHugePages()) {
             command.add(1, "-XX:+UseTransparentHugePages");
         }
@@ -265,12 +265,12 @@ public final class BenchCommand implements Callable<Integer> {
 
     private BenchOptions options() {
         int filled = atLeast("--objects", objects, shortRun ? OBJECTS_SHORT : OBJECTS, 1000);
-        List<String> server = JvmCommandLine.runningDavit();
+        List<String> server = JvmCommandLine.forDavit();
         server.addAll(1, heapFlagsFor(filled));
         server.add("up");
         return new BenchOptions(
                 server,
-                JvmCommandLine.running(RawServer.class),
+                JvmCommandLine.forMainClass(RawServer.class),
                 filled,
                 atLeast("--watchers", watchers, shortRun ? WATCHERS_SHORT : WATCHERS, 1),
                 shortRun ? SHORT_CRDS : CRDS,

@@ -42,7 +42,7 @@ final class PeerFlags {
             paramLabel = "PID",
             split = ",",
             description = "The peer's local process IDs, for measuring its CPU time and memory.")
-    private List<Long> processes = List.of();
+    private List<Long> pids = List.of();
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
@@ -53,7 +53,7 @@ final class PeerFlags {
         }
         if (!peer.contains("://")) {
             ClientConfig clientConfig = ClientConfig.readAsKubectl(Path.of(peer));
-            requireDirect(clientConfig);
+            requireDirectConnection(clientConfig);
             String caData =
                     clientConfig.insecure() || clientConfig.caCertificates().isEmpty()
                             ? null
@@ -61,17 +61,17 @@ final class PeerFlags {
             return new BenchOptions.Peer(
                     clientConfig.server(),
                     new ClientCredentials(clientConfig.token(), clientConfig.credential(), caData),
-                    processes);
+                    pids);
         }
         if (token.isEmpty() && certificate == null && key == null) {
             throw new ParameterException(
                     spec.commandLine(), "--peer needs --token, or --client-certificate and --client-key");
         }
-        return new BenchOptions.Peer(url(peer), new ClientCredentials(token, credential(), null), processes);
+        return new BenchOptions.Peer(url(peer), new ClientCredentials(token, credential(), null), pids);
     }
 
     /** The load generator has its own HTTP client. */
-    private void requireDirect(ClientConfig config) {
+    private void requireDirectConnection(ClientConfig config) {
         boolean basic = config.token().isEmpty() && config.headers().containsKey("Authorization");
         if (config.impersonates()
                 || config.proxy() != null

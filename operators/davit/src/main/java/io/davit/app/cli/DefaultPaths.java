@@ -6,7 +6,7 @@ import java.nio.file.Path;
 public final class DefaultPaths {
 
     /** The data directory of {@code davit up}. */
-    public static final Path DATA = Path.of(".davit");
+    public static final Path DATA_DIRECTORY = Path.of(".davit");
 
     private DefaultPaths() {}
 }

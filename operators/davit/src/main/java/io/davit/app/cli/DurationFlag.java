@@ -19,19 +19,19 @@ public final class DurationFlag {
     /**
      * @throws CommandException if the value is not a duration, or is negative
      */
-    public static Duration read(String flag, String text) {
-        return atLeast(Duration.ZERO, flag, text);
+    public static Duration parse(String flag, String text) {
+        return parseAtLeast(Duration.ZERO, flag, text);
     }
 
     /**
      * @throws CommandException if the value is not a positive duration
      */
-    public static Duration positive(String flag, String text) {
-        return atLeast(MIN, flag, text);
+    public static Duration parsePositive(String flag, String text) {
+        return parseAtLeast(MIN, flag, text);
     }
 
     /** Parses a duration in kube-apiserver's format, such as {@code 1h0m0s}, or in days. */
-    public static Duration withDays(CommandSpec spec, String option, String text, Duration min) {
+    public static Duration parseWithDays(CommandSpec spec, String option, String text, Duration min) {
         try {
             Duration time = Durations.parse(text);
             if (time.compareTo(min) >= 0) {
@@ -48,7 +48,7 @@ public final class DurationFlag {
         return Duration.ofDays(Long.parseLong(days.group(1)));
     }
 
-    private static Duration atLeast(Duration min, String flag, String text) {
+    private static Duration parseAtLeast(Duration min, String flag, String text) {
         try {
             Duration time = Durations.parse(text);
             if (time.compareTo(min) >= 0) {

@@ -33,7 +33,7 @@ public final class KubeconfigOption {
     private @Nullable String impersonatedUser;
 
     /** Returns these options, completed by those that were given before the subcommand. */
-    public KubeconfigOption or(KubeconfigOption parent) {
+    public KubeconfigOption withDefaultsFrom(KubeconfigOption parent) {
         KubeconfigOption both = new KubeconfigOption();
         both.file = file == null ? parent.file : file;
         both.context = context == null ? parent.context : context;
@@ -41,27 +41,29 @@ public final class KubeconfigOption {
         return both;
     }
 
-    public ClientConfig access() {
-        return access(System.getenv());
+    public ClientConfig clientConfig() {
+        return clientConfig(System.getenv());
     }
 
-    public ClientConfig access(Map<String, String> environment) {
+    public ClientConfig clientConfig(Map<String, String> environment) {
         return Kubeconfigs.forUser(
-                files(environment, DefaultPaths.DATA),
+                files(environment, DefaultPaths.DATA_DIRECTORY),
                 context,
                 Objects.requireNonNullElse(impersonatedUser, ""),
                 Clock.systemUTC());
     }
 
     /** For commands that obtain their own credentials. */
-    public ClientConfig accessWithoutCredentials() {
+    public ClientConfig clientConfigWithoutCredentials() {
         return Kubeconfigs.withoutCredentials(
-                files(System.getenv(), DefaultPaths.DATA), context, Objects.requireNonNullElse(impersonatedUser, ""));
+                files(System.getenv(), DefaultPaths.DATA_DIRECTORY),
+                context,
+                Objects.requireNonNullElse(impersonatedUser, ""));
     }
 
     /** For commands that write: also names the cluster, which the command line may not show. */
-    public ClientConfig accessToWrite(PrintWriter err) {
-        ClientConfig config = access();
+    public ClientConfig clientConfigForWrite(PrintWriter err) {
+        ClientConfig config = clientConfig();
         err.println("Using the cluster " + config.server() + " (context "
                 + Objects.requireNonNull(config.origin()).context().name() + ")");
         err.flush();

@@ -16,17 +16,17 @@ import org.slf4j.Logger;
  */
 public final class Logging extends ContextAwareBase implements Configurator {
 
-    private static final String VERBOSITY = "davit.verbosity";
+    private static final String VERBOSITY_PROPERTY = "davit.verbosity";
 
     /** Sets the log level from the number of {@code -v} flags. Must be called before anything logs. */
-    public static void verbosity(int flags) {
-        System.setProperty(VERBOSITY, String.valueOf(flags));
+    public static void setVerbosity(int flags) {
+        System.setProperty(VERBOSITY_PROPERTY, String.valueOf(flags));
         // Otherwise Spring Boot reconfigures Logback and prints a banner to stdout.
         System.setProperty("org.springframework.boot.logging.LoggingSystem", "none");
     }
 
-    public static boolean verbose() {
-        return Integer.getInteger(VERBOSITY, 0) > 0;
+    public static boolean isVerbose() {
+        return Integer.getInteger(VERBOSITY_PROPERTY, 0) > 0;
     }
 
     @Override
@@ -34,7 +34,7 @@ public final class Logging extends ContextAwareBase implements Configurator {
         PatternLayoutEncoder encoder = new PatternLayoutEncoder();
         encoder.setContext(loggers);
         encoder.setPattern(
-                verbose()
+                isVerbose()
                         ? "%d{HH:mm:ss.SSS} %-5level %logger{0} [%thread]: %msg %kvp%n"
                         : "%d{HH:mm:ss} %-5level %logger{0}: %msg %kvp%replace( %ex{0}){'\\s+', ' '}%n%nopex");
         encoder.start();
@@ -45,8 +45,8 @@ public final class Logging extends ContextAwareBase implements Configurator {
         stderr.start();
         ch.qos.logback.classic.Logger root = loggers.getLogger(Logger.ROOT_LOGGER_NAME);
         root.addAppender(stderr);
-        root.setLevel(Integer.getInteger(VERBOSITY, 0) > 1 ? Level.INFO : Level.WARN);
-        if (!verbose()) {
+        root.setLevel(Integer.getInteger(VERBOSITY_PROPERTY, 0) > 1 ? Level.INFO : Level.WARN);
+        if (!isVerbose()) {
             // Startup failures are reported in one line, not as Spring Boot's failure analysis.
             loggers.getLogger("org.springframework.boot").setLevel(Level.OFF);
             // The webhook's caller already reports the failure in one line.
@@ -55,7 +55,7 @@ public final class Logging extends ContextAwareBase implements Configurator {
         // The Azure SDK logs failed requests, whose URL may contain a SAS token. The caller reports them.
         loggers.getLogger("com.azure").setLevel(Level.OFF);
         loggers.getLogger("com.microsoft.aad").setLevel(Level.OFF);
-        loggers.getLogger("io.davit").setLevel(davitLevel(Integer.getInteger(VERBOSITY, 0)));
+        loggers.getLogger("io.davit").setLevel(davitLevel(Integer.getInteger(VERBOSITY_PROPERTY, 0)));
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     }
 

@@ -14,7 +14,7 @@ public final class NamespaceOption {
     private @Nullable String name;
 
     /** Returns the specified namespace, else the kubeconfig's. */
-    public String or(ClientConfig clientConfig) {
+    public String resolve(ClientConfig clientConfig) {
         return name == null ? clientConfig.namespace() : name;
     }
 }

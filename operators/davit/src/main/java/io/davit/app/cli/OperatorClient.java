@@ -17,7 +17,7 @@ public final class OperatorClient implements AutoCloseable {
 
     public OperatorClient(ClientConfig clientConfig) {
         KubernetesJson json = new KubernetesJson();
-        this.client = Connections.to(clientConfig.fabric8(), json).build();
+        this.client = Connections.connect(clientConfig.toFabric8Config(), json).build();
         this.api = ClusterClient.of(client, TIMEOUT);
     }
 

@@ -24,8 +24,8 @@ public final class ProgressBar implements AutoCloseable {
     private final PrintWriter err;
     private final boolean terminal;
     private final InstantSource clock;
-    private Instant due = Instant.MIN;
-    private int drawn;
+    private Instant nextDrawTime = Instant.MIN;
+    private int drawnLength;
 
     /** @param err the command's standard error */
     public ProgressBar(PrintWriter err) {
@@ -47,40 +47,40 @@ public final class ProgressBar implements AutoCloseable {
      */
     public synchronized void update(long done, @Nullable Long total, @Nullable Instant completion) {
         Instant now = clock.instant();
-        if (now.isBefore(due)) {
+        if (now.isBefore(nextDrawTime)) {
             return;
         }
-        due = now.plus(terminal ? REDRAW_INTERVAL : LINE_INTERVAL);
-        String line = amount(done, total);
+        nextDrawTime = now.plus(terminal ? REDRAW_INTERVAL : LINE_INTERVAL);
+        String line = formatAmount(done, total);
         if (completion != null && completion.isAfter(now)) {
-            line += ", " + Ages.human(Duration.between(now, completion)) + " left";
+            line += ", " + Ages.humanDuration(Duration.between(now, completion)) + " left";
         }
         if (terminal) {
-            err.print("\r" + line + " ".repeat(Math.max(0, drawn - line.length())));
-            drawn = Math.max(drawn, line.length());
+            err.print("\r" + line + " ".repeat(Math.max(0, drawnLength - line.length())));
+            drawnLength = Math.max(drawnLength, line.length());
         } else {
             err.println(line);
         }
         err.flush();
     }
 
-    private String amount(long done, @Nullable Long total) {
+    private String formatAmount(long done, @Nullable Long total) {
         if (total == null || total <= 0 || done > total) {
-            return TextTable.size(done);
+            return TextTable.formatSize(done);
         }
         int percent = (int) (100.0 * done / total);
         int filled = percent * WIDTH / 100;
         String bar = terminal ? "[" + "=".repeat(filled) + " ".repeat(WIDTH - filled) + "] " : "";
-        return "%s%d%% %s of %s".formatted(bar, percent, TextTable.size(done), TextTable.size(total));
+        return "%s%d%% %s of %s".formatted(bar, percent, TextTable.formatSize(done), TextTable.formatSize(total));
     }
 
     /** Erases the bar, so that other output can follow. The next update draws it again. */
     public synchronized void clear() {
-        if (drawn > 0) {
-            err.print("\r" + " ".repeat(drawn) + "\r");
+        if (drawnLength > 0) {
+            err.print("\r" + " ".repeat(drawnLength) + "\r");
             err.flush();
-            drawn = 0;
-            due = Instant.MIN;
+            drawnLength = 0;
+            nextDrawTime = Instant.MIN;
         }
     }
 

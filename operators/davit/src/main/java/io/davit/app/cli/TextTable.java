@@ -34,7 +34,7 @@ public final class TextTable {
     }
 
     /** Formats a size in the largest unit that keeps the number at least 1, such as {@code 12.3 MiB}. */
-    public static String size(long bytes) {
+    public static String formatSize(long bytes) {
         double size = bytes;
         for (String unit : List.of("B", "KiB", "MiB", "GiB")) {
             if (size < 1024) {

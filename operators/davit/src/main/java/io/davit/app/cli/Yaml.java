@@ -14,7 +14,7 @@ public final class Yaml {
 
     public static String of(ObjectNode object) {
         return new String(
-                ResponseSerializer.bytes(object, new NegotiatedFormat(Encoding.YAML, Transform.NONE, true)),
+                ResponseSerializer.serialize(object, new NegotiatedFormat(Encoding.YAML, Transform.NONE, true)),
                 StandardCharsets.UTF_8);
     }
 }

@@ -49,12 +49,12 @@ public final class ConsoleCommand implements Callable<Integer> {
         if (port < 0 || port > 65535) {
             throw new ParameterException(spec.commandLine(), "--port must be between 0 and 65535, not " + port);
         }
-        Logging.verbosity(0);
-        if (login.areSet()) {
+        Logging.setVerbosity(0);
+        if (login.isConfigured()) {
             return serveWithLogin();
         }
-        ClientConfig access = kubeconfig.access();
-        requireResponse(access);
+        ClientConfig access = kubeconfig.clientConfig();
+        requireReachable(access);
         try (LocalConsole console = bind(() -> start(access))) {
             print("The console for " + access.server() + " is at " + console.url());
             print("Sign in with the code " + console.newCode());
@@ -65,7 +65,7 @@ public final class ConsoleCommand implements Callable<Integer> {
 
     /** Takes no credentials from the kubeconfig. Each user reaches its cluster with their own ID token. */
     private int serveWithLogin() throws InterruptedException {
-        ClientConfig cluster = kubeconfig.accessWithoutCredentials();
+        ClientConfig cluster = kubeconfig.clientConfigWithoutCredentials();
         IdentityProvider provider = login.provider(cluster);
         QueryHandler explanations = (topic, query, user) ->
                 new ConsoleExplanations(cluster.withToken(user.token()), null).handle(topic, query);
@@ -84,10 +84,11 @@ public final class ConsoleCommand implements Callable<Integer> {
                     "Prints a one-time code that signs a browser in to the console of davit up as the kubeconfig's user. It is valid for two minutes.",
             mixinStandardHelpOptions = true)
     void code(@Mixin KubeconfigOption own) {
-        Logging.verbosity(0);
-        try (RawApiClient api = new RawApiClient(own.or(kubeconfig).access())) {
+        Logging.setVerbosity(0);
+        try (RawApiClient api =
+                new RawApiClient(own.withDefaultsFrom(kubeconfig).clientConfig())) {
             RawApiClient.ApiResponse response = api.post(Console.CODE_PATH);
-            if (!response.ok()) {
+            if (!response.isOk()) {
                 throw new CommandException(
                         response.code() == 401
                                 ? api.server() + " rejected the kubeconfig's credentials"
@@ -97,10 +98,10 @@ public final class ConsoleCommand implements Callable<Integer> {
         }
     }
 
-    private static void requireResponse(ClientConfig clientConfig) {
+    private static void requireReachable(ClientConfig clientConfig) {
         try (RawApiClient api = new RawApiClient(clientConfig)) {
             RawApiClient.ApiResponse response = api.get("/api");
-            if (!response.ok()) {
+            if (!response.isOk()) {
                 throw new CommandException(api.server() + " rejected the kubeconfig's user: " + response.message());
             }
         }

@@ -49,27 +49,27 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Provides the console with the results of {@code davit explain}, {@code hpa explain} and {@code policy scan}.
  *
- * @param schedulers the scheduler configuration file; null for the default configuration
+ * @param schedulerConfigFile the scheduler configuration file; null for the default configuration
  */
 public record ConsoleExplanations(
-        ClientConfig access, @Nullable Path schedulers) {
+        ClientConfig clientConfig, @Nullable Path schedulerConfigFile) {
 
     private static final Pattern NAME = Pattern.compile("[a-z0-9][-a-z0-9.]{0,252}");
-    private static final String POLICIES = "admissionregistration.k8s.io/v1";
-    private static final ScanReports.Limits FINDINGS = new ScanReports.Limits(500, 2000);
+    private static final String POLICY_API_VERSION = "admissionregistration.k8s.io/v1";
+    private static final ScanReports.Limits SCAN_LIMITS = new ScanReports.Limits(500, 2000);
 
     public JsonNode handle(String topic, Query query) {
         if (topic.equals("namespaces")) {
             // The Kubernetes API cannot list a user's namespaces, so the kubeconfig's is the only candidate.
-            return Json.array().add(access.namespace());
+            return Json.array().add(clientConfig.namespace());
         }
-        try (RawApiClient api = new RawApiClient(access)) {
+        try (RawApiClient api = new RawApiClient(clientConfig)) {
             return topic.equals("policies")
-                    ? verdicts(api, query.flag("readyMade"))
+                    ? scanPolicies(api, query.flag("readyMade"))
                     : Json.object()
                             .put(
                                     "text",
-                                    text(api, topic, query)
+                                    explain(api, topic, query)
                                             .orElseThrow(() -> new ApiException(
                                                     Reason.NOT_FOUND, Json.quote(query.first("name")) + " not found")));
         } catch (RuntimeException e) {
@@ -80,7 +80,7 @@ public record ConsoleExplanations(
         }
     }
 
-    private Optional<String> text(RawApiClient api, String topic, Query query) {
+    private Optional<String> explain(RawApiClient api, String topic, Query query) {
         ObjectSource cluster = ObjectSource.of(api::download);
         return switch (topic) {
             case "pod" ->
@@ -91,13 +91,17 @@ public record ConsoleExplanations(
                 Diagnosis.ofClaim(withNamespacedEvents(api, query), name(query, "namespace"), name(query, "name"));
             case "schedule" ->
                 SchedulingExplanation.of(name(query, "namespace"), name(query, "name"), configuration(), api::download);
-            case "autoscaler" -> autoscaler(name(query, "namespace"), name(query, "name"));
-            case "davit-autoscaler" -> davitAutoscaler(name(query, "namespace"), name(query, "name"));
+            case "autoscaler" -> explainHpa(name(query, "namespace"), name(query, "name"));
+            case "davit-autoscaler" -> explainAutoscaler(name(query, "namespace"), name(query, "name"));
             case "connection" ->
                 Optional.of(Connections.read(cluster)
-                        .trace(query.first("from"), query.first("to"), name(query, "namespace"), query.first("protocol"))
+                        .trace(
+                                query.first("from"),
+                                query.first("to"),
+                                name(query, "namespace"),
+                                query.first("protocol"))
                         .toString());
-            default -> throw Statuses.noSuchPath();
+            default -> throw Statuses.pathNotFound();
         };
     }
 
@@ -121,43 +125,45 @@ public record ConsoleExplanations(
     }
 
     private SchedulerConfiguration configuration() {
-        return schedulers == null ? SchedulerConfiguration.defaults(Scheduler.DEFAULT) : SchedulerFile.read(schedulers);
+        return schedulerConfigFile == null
+                ? SchedulerConfiguration.defaults(Scheduler.DEFAULT_SCHEDULER_NAME)
+                : SchedulerFile.read(schedulerConfigFile);
     }
 
-    private Optional<String> autoscaler(String namespace, String name) {
-        try (OperatorClient client = new OperatorClient(access)) {
+    private Optional<String> explainHpa(String namespace, String name) {
+        try (OperatorClient client = new OperatorClient(clientConfig)) {
             return client.api()
                     .get(HorizontalPodAutoscaler.class, namespace, name)
                     .map(new DecisionDryRun(client.api(), HpaSettings.DEFAULT, Instant.now())::explain);
         }
     }
 
-    private Optional<String> davitAutoscaler(String namespace, String name) {
-        try (OperatorClient client = new OperatorClient(access)) {
+    private Optional<String> explainAutoscaler(String namespace, String name) {
+        try (OperatorClient client = new OperatorClient(clientConfig)) {
             return client.api()
                     .get(Autoscaler.class, namespace, name)
                     .map(new AutoscalerDryRun(client.api(), HpaSettings.DEFAULT, Instant.now())::explain);
         }
     }
 
-    private static JsonNode verdicts(RawApiClient api, boolean builtIn) {
+    private static JsonNode scanPolicies(RawApiClient api, boolean builtIn) {
         ClusterReader cluster = (path, accept) -> PolicyScanCommand.body(api.get(path, accept));
         PolicySet policies = builtIn
-                ? new PolicySelection().compile(BuiltInPolicies.DEFAULTS)
+                ? new PolicySelection().compile(BuiltInPolicies.DEFAULT_POLICIES)
                 : new PolicySet(installedPolicies(cluster), List.of(), Clock.systemUTC());
-        ScanReports reports = new ScanReports(FINDINGS, Instant.now());
+        ScanReports reports = new ScanReports(SCAN_LIMITS, Instant.now());
         ClusterScan.run(policies, cluster, reports);
-        long found = reports.tallies().entrySet().stream()
+        long found = reports.resultCounts().entrySet().stream()
                 .filter(each -> each.getKey().status() != ScanReports.Status.pass)
                 .mapToLong(Map.Entry::getValue)
                 .sum();
         ObjectNode response = Json.object()
-                .put("leftOut", found - reports.listed().size())
+                .put("leftOut", found - reports.listedResults().size())
                 .put("policies", policies.validatingConstraints().size())
-                .put("objects", reports.objects());
+                .put("objects", reports.objectCount());
         reports.recordSkipped().values().forEach(response.putArray("missed")::add);
         ArrayNode findings = response.putArray("findings");
-        reports.listed()
+        reports.listedResults()
                 .forEach(each -> findings.addObject()
                         .put("policy", each.policy())
                         .put("status", each.status().name())
@@ -174,12 +180,14 @@ public record ConsoleExplanations(
     }
 
     private static void addAll(ClusterReader cluster, String resource, String kind, List<Manifest> to) {
-        for (JsonNode item : cluster.get("/apis/" + POLICIES + "/" + resource, "application/json")
+        for (JsonNode item : cluster.get("/apis/" + POLICY_API_VERSION + "/" + resource, "application/json")
                 .path("items")) {
             // The API server evaluates these policies, and it ignores the annotations of the webhook service.
             ((ObjectNode) item).withObjectProperty("metadata").remove("annotations");
             to.add(new Manifest(
-                    resource, 1, ((ObjectNode) item).put("apiVersion", POLICIES).put("kind", kind)));
+                    resource,
+                    1,
+                    ((ObjectNode) item).put("apiVersion", POLICY_API_VERSION).put("kind", kind)));
         }
     }
 }

@@ -24,8 +24,8 @@ final class KubeconfigUpstream implements Upstream {
             return null;
         }
         return config.serverName().isEmpty()
-                ? config.tls()
-                : ServerName.sslContextFor(config.serverName(), config.tls());
+                ? config.sslContext()
+                : ServerName.sslContextFor(config.serverName(), config.sslContext());
     }
 
     @Override

@@ -28,13 +28,13 @@ final class LoginOptions {
             names = "--oidc-client-id",
             paramLabel = "ID",
             description = "The console's client ID, which the cluster must accept as an audience.")
-    private String client = "";
+    private String clientId = "";
 
     @Option(
             names = "--oidc-client-secret-file",
             paramLabel = "FILE",
             description = "The file that contains the client's secret (default: none, for a public client).")
-    private @Nullable Path secret;
+    private @Nullable Path clientSecretFile;
 
     @Option(
             names = "--oidc-ca-file",
@@ -55,10 +55,10 @@ final class LoginOptions {
             description = "Also ends the user's session at the issuer when the user signs out of the console.")
     private boolean logout;
 
-    boolean areSet() {
+    boolean isConfigured() {
         return !issuer.isEmpty()
-                || !client.isEmpty()
-                || secret != null
+                || !clientId.isEmpty()
+                || clientSecretFile != null
                 || caFile != null
                 || !scopes.isEmpty()
                 || logout;
@@ -66,7 +66,7 @@ final class LoginOptions {
 
     /** Checks the options and that the issuer responds. */
     IdentityProvider provider(ClientConfig cluster) {
-        if (issuer.isEmpty() || client.isEmpty()) {
+        if (issuer.isEmpty() || clientId.isEmpty()) {
             throw new CommandException("OpenID Connect login requires both --oidc-issuer-url and --oidc-client-id");
         }
         if (!cluster.server().getScheme().equals("https")) {
@@ -76,9 +76,9 @@ final class LoginOptions {
         }
         OidcSettings settings = new OidcSettings(
                 issuer,
-                client,
-                OidcClientValues.secret("--oidc-client-secret-file", secret),
-                OidcClientValues.scopes("--oidc-scopes", scopes),
+                clientId,
+                OidcClientValues.readSecret("--oidc-client-secret-file", clientSecretFile),
+                OidcClientValues.validateScopes("--oidc-scopes", scopes),
                 logout);
         List<TrustedIssuer> issuers = List.of(discover());
         return new ClusterLogin(new OidcProvider(settings, () -> issuers, Clock.systemUTC()), settings, cluster);
@@ -87,7 +87,7 @@ final class LoginOptions {
     private TrustedIssuer discover() {
         String caData = caFile == null ? "" : TextFiles.read("--oidc-ca-file", caFile);
         try {
-            TrustedIssuer trusted = TrustedIssuer.of(issuer, client, caData, Clock.systemUTC());
+            TrustedIssuer trusted = TrustedIssuer.of(issuer, clientId, caData, Clock.systemUTC());
             trusted.discover();
             return trusted;
         } catch (ConfigurationException | IOException e) {

@@ -16,7 +16,7 @@ public final class OidcClientValues {
 
     private OidcClientValues() {}
 
-    public static List<String> scopes(String option, List<String> scopes) {
+    public static List<String> validateScopes(String option, List<String> scopes) {
         for (String scope : scopes) {
             if (!SCOPE.matcher(scope).matches()) {
                 throw new CommandException(
@@ -27,7 +27,7 @@ public final class OidcClientValues {
     }
 
     /** Reads the client secret; empty if there is no file. */
-    public static String secret(String option, @Nullable Path file) {
+    public static String readSecret(String option, @Nullable Path file) {
         if (file == null) {
             return "";
         }

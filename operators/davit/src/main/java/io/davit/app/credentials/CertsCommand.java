@@ -29,10 +29,10 @@ import picocli.CommandLine.Spec;
         synopsisSubcommandLabel = "list|renew|etcd")
 public final class CertsCommand implements Runnable {
 
-    private static final String ROW = "%-23s %-28s %-21s %s";
+    private static final String ROW_FORMAT = "%-23s %-28s %-21s %s";
 
     /** The name of the service account signing key, which has no certificate. */
-    private static final String ACCOUNTS = "sa";
+    private static final String SERVICE_ACCOUNT_KEY = "sa";
 
     @Spec
     private CommandSpec spec;
@@ -51,7 +51,7 @@ public final class CertsCommand implements Runnable {
                     @Nullable
                     Path data) {
         CertificateDirectory certificates = open(data);
-        print(ROW.formatted("NAME", "OWNER", "VALID UNTIL", "LEFT"));
+        print(ROW_FORMAT.formatted("NAME", "OWNER", "VALID UNTIL", "LEFT"));
         certificates.names().forEach(name -> print(row(name, certificates.certificate(name))));
     }
 
@@ -76,14 +76,14 @@ public final class CertsCommand implements Runnable {
                     @Nullable
                     Path data) {
         List<String> desired = names == null || names.isEmpty() ? List.of("apiserver", "admin") : names;
-        desired.forEach(name -> require(name, CertificateDirectory.NAMES));
+        desired.forEach(name -> requireKnownName(name, CertificateDirectory.NAMES));
         CertificateDirectory certificates = open(data);
-        desired.forEach(name -> require(name, certificates.names()));
-        print(ROW.formatted("NAME", "OWNER", "VALID UNTIL", "LEFT"));
+        desired.forEach(name -> requireKnownName(name, certificates.names()));
+        print(ROW_FORMAT.formatted("NAME", "OWNER", "VALID UNTIL", "LEFT"));
         for (String name : desired) {
-            if (name.equals(ACCOUNTS)) {
+            if (name.equals(SERVICE_ACCOUNT_KEY)) {
                 certificates.renewAccountKey();
-                print(ROW.formatted(name, "service account tokens", "the next rotation", ""));
+                print(ROW_FORMAT.formatted(name, "service account tokens", "the next rotation", ""));
             } else {
                 print(row(name, certificates.renew(name)));
             }
@@ -91,11 +91,12 @@ public final class CertsCommand implements Runnable {
         print("A running server reloads them within a minute and rewrites the admin kubeconfig.");
     }
 
-    private void require(String name, List<String> names) {
-        if (!name.equals(ACCOUNTS) && !names.contains(name)) {
+    private void requireKnownName(String name, List<String> names) {
+        if (!name.equals(SERVICE_ACCOUNT_KEY) && !names.contains(name)) {
             throw new ParameterException(
                     spec.commandLine().getSubcommands().get("renew"),
-                    "unknown certificate \"" + name + "\": must be " + String.join(", ", names) + " or " + ACCOUNTS);
+                    "unknown certificate \"" + name + "\": must be " + String.join(", ", names) + " or "
+                            + SERVICE_ACCOUNT_KEY);
         }
     }
 
@@ -122,15 +123,16 @@ public final class CertsCommand implements Runnable {
     }
 
     private static CertificateDirectory open(@Nullable Path data) {
-        Logging.verbosity(0);
-        return CertificateDirectory.open((data == null ? DefaultPaths.DATA : data).resolve("pki"), Clock.systemUTC());
+        Logging.setVerbosity(0);
+        return CertificateDirectory.open(
+                (data == null ? DefaultPaths.DATA_DIRECTORY : data).resolve("pki"), Clock.systemUTC());
     }
 
     private static String row(String name, X509Certificate certificate) {
         Instant end = certificate.getNotAfter().toInstant();
         long days = Duration.between(Instant.now(), end).toDays();
         return String.format(
-                Locale.ROOT, ROW, name, Credential.owner(certificate), end, days < 0 ? "ended" : days + " days");
+                Locale.ROOT, ROW_FORMAT, name, Credential.owner(certificate), end, days < 0 ? "ended" : days + " days");
     }
 
     private void print(String line) {

@@ -64,13 +64,13 @@ public final class KubeconfigCommand implements Callable<Integer> {
     private @Nullable Path out;
 
     @Option(names = "--data", paramLabel = "DIR", description = "The data directory (default: .davit).")
-    private Path data = DefaultPaths.DATA;
+    private Path data = DefaultPaths.DATA_DIRECTORY;
 
     @Option(
             names = "--kubeconfig",
             paramLabel = "FILE",
             description = "The admin kubeconfig (default: kubeconfig in the data directory).")
-    private @Nullable Path administrators;
+    private @Nullable Path adminKubeconfig;
 
     @Option(
             names = "--server",
@@ -83,11 +83,11 @@ public final class KubeconfigCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Logging.verbosity(0);
-        check();
+        Logging.setVerbosity(0);
+        validateOptions();
         CertificateDirectory certificates = CertificateDirectory.open(data.resolve("pki"), Clock.systemUTC());
         ClientConfig clientConfig =
-                ClientConfig.read(administrators == null ? data.resolve("kubeconfig") : administrators);
+                ClientConfig.read(adminKubeconfig == null ? data.resolve("kubeconfig") : adminKubeconfig);
         X509Certificate ca = verifiedCa(clientConfig, certificates);
         if (role == null) {
             write(clientConfig, ca, certificates);
@@ -102,7 +102,7 @@ public final class KubeconfigCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    private void check() {
+    private void validateOptions() {
         if (user.isBlank() || groups.stream().anyMatch(String::isBlank)) {
             throw new ParameterException(spec.commandLine(), "--user and --group must not be empty");
         }

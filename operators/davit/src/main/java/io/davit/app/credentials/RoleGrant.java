@@ -27,7 +27,7 @@ record RoleGrant(String kind, String name, @Nullable String namespace) {
             throw new CommandException("ClusterRole \"" + name + "\" not found on " + address(server)
                     + ": see kubectl get clusterroles; for a Role, specify --namespace");
         }
-        if (exists(server, in(namespace) + "roles/" + escape(name))) {
+        if (exists(server, namespacePath(namespace) + "roles/" + escape(name))) {
             return new RoleGrant("Role", name, namespace);
         }
         throw new CommandException("there is neither a ClusterRole \"" + name
@@ -44,7 +44,7 @@ record RoleGrant(String kind, String name, @Nullable String namespace) {
                 .put("apiGroup", GROUP)
                 .put("kind", "User")
                 .put("name", user);
-        String path = namespace == null ? PATH + "clusterrolebindings/" : in(namespace) + "rolebindings/";
+        String path = namespace == null ? PATH + "clusterrolebindings/" : namespacePath(namespace) + "rolebindings/";
         RawApiClient.ApiResponse response = server.apply(path + escape(bindingName(user)), object);
         if (response.code() >= 300) {
             throw new CommandException("cannot create the role binding: " + response.message());
@@ -68,17 +68,17 @@ record RoleGrant(String kind, String name, @Nullable String namespace) {
 
     private static boolean exists(RawApiClient server, String path) {
         RawApiClient.ApiResponse response = server.get(path);
-        if (!response.ok() && response.code() != 404) {
+        if (!response.isOk() && response.code() != 404) {
             throw new CommandException("cannot look up the role on " + address(server) + ": " + response.message());
         }
-        return response.ok();
+        return response.isOk();
     }
 
     private static String address(RawApiClient server) {
         return server.server().toString();
     }
 
-    private static String in(String namespace) {
+    private static String namespacePath(String namespace) {
         return PATH + "namespaces/" + escape(namespace) + "/";
     }
 

@@ -23,13 +23,13 @@ import org.jspecify.annotations.Nullable;
 public record Binaries(
         List<String> apiServer, List<String> etcd, @Nullable Path kubectl, String version) {
 
-    private static final String HEAD = "#!/bin/sh\n# Written by davit envtest.\n";
+    private static final String SCRIPT_HEADER = "#!/bin/sh\n# Written by davit envtest.\n";
 
     /**
      * A script that asks the {@link WarmServer} to run the program named by its first argument. It uses bash, which can
      * open a socket without starting another process.
      */
-    private static final String CONNECT = """
+    private static final String CONNECT_SCRIPT = """
             here=${0%%/*} name=$1
             shift
             if read -r port secret <"$here/%s" && { exec 3<>"/dev/tcp/127.0.0.1/$port"; } 2>/dev/null; then
@@ -58,9 +58,13 @@ public record Binaries(
         // envtest runs both with --help on every start to detect the supported flags
         write(
                 directory.resolve("kube-apiserver"),
-                help("Davit in place of kube-apiserver") + warm(directory, "kube-apiserver") + exec(apiServer));
-        write(directory.resolve("etcd"), help("Davit's stand-in for etcd") + warm(directory, "etcd") + exec(etcd));
-        write(directory.resolve(".connect"), CONNECT);
+                helpScript("Davit in place of kube-apiserver")
+                        + warmServerScript(directory, "kube-apiserver")
+                        + exec(apiServer));
+        write(
+                directory.resolve("etcd"),
+                helpScript("Davit's stand-in for etcd") + warmServerScript(directory, "etcd") + exec(etcd));
+        write(directory.resolve(".connect"), CONNECT_SCRIPT);
         write(
                 directory.resolve("kubectl"),
                 kubectl == null
@@ -75,7 +79,7 @@ public record Binaries(
     /** Returns whether the file is one of these scripts. */
     public static boolean isGenerated(Path file) throws IOException {
         try (var in = Files.newInputStream(file)) {
-            return new String(in.readNBytes(HEAD.length()), StandardCharsets.ISO_8859_1).equals(HEAD);
+            return new String(in.readNBytes(SCRIPT_HEADER.length()), StandardCharsets.ISO_8859_1).equals(SCRIPT_HEADER);
         }
     }
 
@@ -91,11 +95,11 @@ public record Binaries(
                 + System.getProperty("os.arch").replace("aarch64", "arm64").replace("x86_64", "amd64");
     }
 
-    private static String help(String text) {
+    private static String helpScript(String text) {
         return "case \"${1:-}\" in -h | --help) echo " + quote(text) + "; exit 0 ;; esac\n";
     }
 
-    private static String warm(Path directory, String name) {
+    private static String warmServerScript(Path directory, String name) {
         String file = quote(directory.resolve(WarmServer.ADDRESS_FILE).toString());
         return "[ ! -f " + file + " ] || "
                 + exec(List.of("bash", directory.resolve(".connect").toString(), name));
@@ -110,7 +114,7 @@ public record Binaries(
     }
 
     private static void write(Path file, String body) throws IOException {
-        Files.writeString(file, HEAD + body);
+        Files.writeString(file, SCRIPT_HEADER + body);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 }

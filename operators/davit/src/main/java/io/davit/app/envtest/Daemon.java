@@ -29,11 +29,11 @@ public final class Daemon {
      * @return the process ID
      */
     public long start(List<String> command, String build) throws IOException, InterruptedException {
-        Optional<ProcessHandle> existing = running(build);
+        Optional<ProcessHandle> existing = findRunning(build);
         if (existing.isPresent()) {
             return existing.get().pid();
         }
-        dismiss();
+        detach();
         Path log = directory.resolve(LOG_FILE);
         Process process = new ProcessBuilder(command)
                 .directory(directory.toFile())
@@ -54,7 +54,7 @@ public final class Daemon {
     }
 
     /** Detaches the scripts from the server, which exits once its running programs finish. */
-    public void dismiss() throws IOException {
+    public void detach() throws IOException {
         Files.deleteIfExists(directory.resolve(WarmServer.ADDRESS_FILE));
         Files.deleteIfExists(directory.resolve(PROCESS_FILE));
     }
@@ -63,7 +63,7 @@ public final class Daemon {
         return Files.exists(directory.resolve(WarmServer.ADDRESS_FILE));
     }
 
-    private Optional<ProcessHandle> running(String build) throws IOException {
+    private Optional<ProcessHandle> findRunning(String build) throws IOException {
         try {
             String[] recorded =
                     Files.readString(directory.resolve(PROCESS_FILE)).split("\n", 2);

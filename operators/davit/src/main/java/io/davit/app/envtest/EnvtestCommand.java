@@ -35,10 +35,10 @@ import picocli.CommandLine.Spec;
 public final class EnvtestCommand implements Callable<Integer> {
 
     /** Most test suites finish before the optimizing compiler pays off. */
-    private static final String QUICK = "-XX:TieredStopAtLevel=1";
+    private static final String C1_ONLY_FLAG = "-XX:TieredStopAtLevel=1";
 
     /** Lower JIT thresholds, because startup code runs only once per test. */
-    private static final List<String> EAGER = List.of(
+    private static final List<String> EAGER_JIT_FLAGS = List.of(
             "-XX:Tier3InvocationThreshold=30",
             "-XX:Tier3MinInvocationThreshold=15",
             "-XX:Tier3CompileThreshold=300",
@@ -76,7 +76,8 @@ public final class EnvtestCommand implements Callable<Integer> {
             return ExitCode.OK;
         }
         try {
-            new Binaries(apiServer(), etcd(), kubectl(), ServerVersion.GIT_VERSION.substring(1)).writeTo(target);
+            new Binaries(apiServerCommand(), etcdCommand(), kubectl(), ServerVersion.GIT_VERSION.substring(1))
+                    .writeTo(target);
         } catch (FileAlreadyExistsException e) {
             throw new CommandException(
                     e.getFile() + " already exists and was not written by Davit: choose another directory", e);
@@ -89,7 +90,7 @@ public final class EnvtestCommand implements Callable<Integer> {
         out.println("export KUBE_API_TEST_DIR=" + quoted);
         out.flush();
         if (noDaemon) {
-            new Daemon(target).dismiss();
+            new Daemon(target).detach();
         } else {
             print(startDaemon(target));
         }
@@ -101,11 +102,11 @@ public final class EnvtestCommand implements Callable<Integer> {
         if (Executables.find("bash").isEmpty()) {
             return "bash is not on the PATH, so each test starts its own JVM";
         }
-        List<String> command = JvmCommandLine.runningDavit();
-        command.addAll(command.indexOf("-cp"), EAGER);
+        List<String> command = JvmCommandLine.forDavit();
+        command.addAll(command.indexOf("-cp"), EAGER_JIT_FLAGS);
         command.addAll(List.of("envtest", target.toString(), "--serve"));
         try {
-            long process = new Daemon(target).start(command, command + " " + JvmCommandLine.built());
+            long process = new Daemon(target).start(command, command + " " + JvmCommandLine.buildTime());
             return "background process %d runs the test servers and exits after %d idle minutes"
                     .formatted(process, IDLE_MINUTES);
         } catch (IOException e) {
@@ -120,7 +121,7 @@ public final class EnvtestCommand implements Callable<Integer> {
     }
 
     private static void serve(Path target) throws IOException, InterruptedException {
-        Logging.verbosity(0);
+        Logging.setVerbosity(0);
         WarmStart.warmUp();
         WarmServer server = warmServer(target);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server), "stop"));
@@ -128,7 +129,7 @@ public final class EnvtestCommand implements Callable<Integer> {
     }
 
     static WarmServer warmServer(Path target) throws IOException {
-        WarmServer.Program etcd = (flags, _, _) -> EtcdStandIn.start(flags.toArray(String[]::new));
+        WarmServer.Program etcd = (flags, _, _) -> EtcdStub.start(flags.toArray(String[]::new));
         return new WarmServer(
                 target,
                 Map.of("kube-apiserver", KubeApiServerCommand::start, "etcd", etcd),
@@ -143,16 +144,16 @@ public final class EnvtestCommand implements Callable<Integer> {
         }
     }
 
-    private static List<String> apiServer() {
-        List<String> command = JvmCommandLine.runningDavit();
-        command.add(1, QUICK);
+    private static List<String> apiServerCommand() {
+        List<String> command = JvmCommandLine.forDavit();
+        command.add(1, C1_ONLY_FLAG);
         command.add("kube-apiserver");
         return command;
     }
 
-    private static List<String> etcd() {
-        List<String> command = JvmCommandLine.plainlyRunning(EtcdStandIn.class);
-        command.addAll(1, List.of(QUICK, "-XX:+UseSerialGC", "-Xmx32m", "-XX:-UsePerfData"));
+    private static List<String> etcdCommand() {
+        List<String> command = JvmCommandLine.forMainClassWithoutFlags(EtcdStub.class);
+        command.addAll(1, List.of(C1_ONLY_FLAG, "-XX:+UseSerialGC", "-Xmx32m", "-XX:-UsePerfData"));
         return command;
     }
 

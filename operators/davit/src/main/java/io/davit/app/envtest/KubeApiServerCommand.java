@@ -91,7 +91,7 @@ public final class KubeApiServerCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        Logging.verbosity(0);
+        Logging.setVerbosity(0);
         Runnable stop = start();
         Runtime.getRuntime().addShutdownHook(new Thread(stop, "stop"));
         new CountDownLatch(1).await();
@@ -114,9 +114,9 @@ public final class KubeApiServerCommand implements Callable<Integer> {
 
     /** Starts the server and returns a callback that stops it. */
     private Runnable start() {
-        nameIgnoredFlags();
+        reportIgnoredFlags();
         Store store = MemoryStore.create();
-        Keyring keyring = Keyring.inMemory(RunningServer.hosts(ServerAddresses.THIS_MACHINE), Clock.systemUTC());
+        Keyring keyring = Keyring.inMemory(RunningServer.hosts(ServerAddresses.LOOPBACK), Clock.systemUTC());
         DavitServerOptions options = DavitServerOptions.of(store, keyring)
                 .withAddress(access.bindAddress())
                 .withPort(port)
@@ -136,7 +136,7 @@ public final class KubeApiServerCommand implements Callable<Integer> {
         };
     }
 
-    private void nameIgnoredFlags() {
+    private void reportIgnoredFlags() {
         PrintWriter err = spec.commandLine().getErr();
         others.stream()
                 .filter(word -> word.startsWith("-"))
@@ -152,7 +152,7 @@ public final class KubeApiServerCommand implements Callable<Integer> {
         Path keyFile = key == null ? certificates.resolve("apiserver.key") : key;
         try {
             return Credential.fromPem(
-                    pem("the server's certificate", certificateFile), pem("the server's key", keyFile));
+                    readPem("the server's certificate", certificateFile), readPem("the server's key", keyFile));
         } catch (GeneralSecurityException e) {
             throw new CommandException(
                     "cannot serve with " + certificateFile + " and " + keyFile + ": " + e.getMessage(), e);
@@ -161,13 +161,15 @@ public final class KubeApiServerCommand implements Callable<Integer> {
 
     private List<X509Certificate> clientAuthorities() {
         try {
-            return clientAuthorities == null ? List.of() : Pem.certificates(pem("--client-ca-file", clientAuthorities));
+            return clientAuthorities == null
+                    ? List.of()
+                    : Pem.certificates(readPem("--client-ca-file", clientAuthorities));
         } catch (GeneralSecurityException e) {
             throw new CommandException("--client-ca-file " + clientAuthorities + " contains no PEM certificate", e);
         }
     }
 
-    private static byte[] pem(String name, Path file) {
+    private static byte[] readPem(String name, Path file) {
         return TextFiles.read(name, file).getBytes(StandardCharsets.US_ASCII);
     }
 }

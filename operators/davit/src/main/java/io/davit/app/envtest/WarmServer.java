@@ -54,20 +54,20 @@ public final class WarmServer implements AutoCloseable {
 
     private final String secret = UUID.randomUUID().toString();
     private final Map<String, Program> programs;
-    private final Function<Throwable, String> describe;
+    private final Function<Throwable, String> errorFormatter;
     private final ServerSocket serverSocket;
     private final Path file;
     private final String address;
-    private final AtomicInteger running = new AtomicInteger();
-    private volatile long lastEnd = System.nanoTime();
+    private final AtomicInteger runningPrograms = new AtomicInteger();
+    private volatile long lastExitTime = System.nanoTime();
 
     /**
-     * @param describe formats an exception thrown while a program starts
+     * @param errorFormatter formats an exception thrown while a program starts
      */
-    public WarmServer(Path directory, Map<String, Program> programs, Function<Throwable, String> describe)
+    public WarmServer(Path directory, Map<String, Program> programs, Function<Throwable, String> errorFormatter)
             throws IOException {
         this.programs = programs;
-        this.describe = describe;
+        this.errorFormatter = errorFormatter;
         this.serverSocket = new ServerSocket(0, 0, InetAddress.ofLiteral("127.0.0.1"));
         this.file = directory.resolve(ADDRESS_FILE);
         Path written = Files.createTempFile(directory, ADDRESS_FILE, ""); // readable by its owner only
@@ -84,9 +84,11 @@ public final class WarmServer implements AutoCloseable {
     public void serve(Duration idle) throws IOException {
         try {
             serverSocket.setSoTimeout(CHECK_MILLIS);
-            while (running.get() > 0
-                    || (isAddressed()
-                            && Duration.ofNanos(System.nanoTime() - lastEnd).compareTo(idle) < 0)) {
+            while (runningPrograms.get() > 0
+                    || (ownsAddressFile()
+                            && Duration.ofNanos(System.nanoTime() - lastExitTime)
+                                            .compareTo(idle)
+                                    < 0)) {
                 accept();
             }
         } catch (IOException e) {
@@ -99,14 +101,14 @@ public final class WarmServer implements AutoCloseable {
     private void accept() throws IOException {
         try {
             Socket script = serverSocket.accept();
-            running.incrementAndGet();
+            runningPrograms.incrementAndGet();
             Thread.ofPlatform().name("envtest").daemon().start(() -> run(script));
         } catch (SocketTimeoutException e) {
             // time to check whether it is still needed
         }
     }
 
-    private boolean isAddressed() throws IOException {
+    private boolean ownsAddressFile() throws IOException {
         try {
             return Files.readString(file).equals(address);
         } catch (NoSuchFileException e) {
@@ -132,13 +134,13 @@ public final class WarmServer implements AutoCloseable {
             try (AutoCloseable _ = program(name).start(flags, workingDirectory, err)) {
                 in.transferTo(OutputStream.nullOutputStream());
             } catch (Exception e) {
-                err.println(name + ": " + describe.apply(e));
+                err.println(name + ": " + errorFormatter.apply(e));
             }
         } catch (IOException e) {
             // the script exited before sending its request
         } finally {
-            lastEnd = System.nanoTime();
-            running.decrementAndGet();
+            lastExitTime = System.nanoTime();
+            runningPrograms.decrementAndGet();
         }
     }
 
@@ -164,7 +166,7 @@ public final class WarmServer implements AutoCloseable {
     @Override
     public void close() throws IOException {
         serverSocket.close();
-        if (isAddressed()) {
+        if (ownsAddressFile()) {
             Files.deleteIfExists(file);
         }
     }

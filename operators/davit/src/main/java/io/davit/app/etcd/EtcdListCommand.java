@@ -34,10 +34,10 @@ final class EtcdListCommand implements Runnable {
 
     @Override
     public void run() {
-        Logging.verbosity(0);
+        Logging.setVerbosity(0);
         PrintWriter out = spec.commandLine().getOut();
         try (Repository repository = location.open()) {
-            List<Run> runs = EtcdCopyOption.all(repository);
+            List<Run> runs = EtcdSnapshotOption.listSnapshots(repository);
             List<List<String>> rows = new ArrayList<>(List.of(
                     List.of("SCHEDULE", "SNAPSHOT", "TAKEN", "REVISION", "UP TO", "EARLIEST", "LATEST", "VERIFIED")));
             Map<String, RecoveryPoints> points = new HashMap<>();
@@ -50,9 +50,11 @@ final class EtcdListCommand implements Runnable {
                 range.damage()
                         .ifPresent(damage -> warnings.add("Warning: %s %s: %s"
                                 .formatted(
-                                        EtcdCopyOption.schedule(run), run.id().name(), damage)));
+                                        EtcdSnapshotOption.schedule(run),
+                                        run.id().name(),
+                                        damage)));
                 rows.add(List.of(
-                        EtcdCopyOption.schedule(run),
+                        EtcdSnapshotOption.schedule(run),
                         run.id().name(),
                         run.started().truncatedTo(ChronoUnit.SECONDS).toString(),
                         Long.toString(revision),

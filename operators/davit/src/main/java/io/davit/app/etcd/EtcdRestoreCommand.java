@@ -48,7 +48,7 @@ import picocli.CommandLine.Spec;
 final class EtcdRestoreCommand implements Runnable {
 
     @Mixin
-    private EtcdCopyOption copy = new EtcdCopyOption();
+    private EtcdSnapshotOption snapshotOption = new EtcdSnapshotOption();
 
     @Mixin
     private RepositoryOption location = new RepositoryOption();
@@ -73,7 +73,7 @@ final class EtcdRestoreCommand implements Runnable {
             paramLabel = "NAME=URL,…",
             description =
                     "All members and their peer URLs, as in etcd (default: only this member, at http://localhost:2380).")
-    private @Nullable String members;
+    private @Nullable String initialCluster;
 
     @Option(
             names = "--initial-cluster-token",
@@ -83,54 +83,57 @@ final class EtcdRestoreCommand implements Runnable {
     private @Nullable String token;
 
     @Option(names = "--to-revision", paramLabel = "NUMBER", description = "Omits the changes after this etcd revision.")
-    private @Nullable Long until;
+    private @Nullable Long toRevision;
 
     @Option(
             names = "--to-time",
             paramLabel = "TIME",
             description = "Omits the changes that were made after this time, such as 2026-03-01T12:00:00Z.")
-    private @Nullable String time;
+    private @Nullable String toTime;
 
     @Option(
             names = "--bump-revision",
             paramLabel = "NUMBER",
             description =
                     "How much to increase the revision, so that clients never see a revision twice (default: ${DEFAULT-VALUE}).")
-    private long raise = DataDirectoryWriter.DEFAULT_RAISE;
+    private long revisionBump = DataDirectoryWriter.DEFAULT_REVISION_BUMP;
 
     @Spec
     private CommandSpec spec;
 
     @Override
     public void run() {
-        Logging.verbosity(0);
-        if (raise < 1) {
+        Logging.setVerbosity(0);
+        if (revisionBump < 1) {
             throw new ParameterException(
                     spec.commandLine(), "--bump-revision must be at least 1, so that revisions are not reused");
         }
-        Instant instant = instant();
+        Instant instant = targetTime();
         try (Repository repository = location.open()) {
-            RecoveryPoint point = copy.find(repository, until, instant);
+            RecoveryPoint point = snapshotOption.find(repository, toRevision, instant);
             Run run = point.run();
-            if (SnapshotMetadata.of(run).isOfStore()) {
+            if (SnapshotMetadata.of(run).isFromEmbeddedStore()) {
                 restoreStore(repository, run);
                 return;
             }
             InitialCluster cluster = InitialCluster.of(
-                    members == null ? name + "=http://localhost:2380" : members,
+                    initialCluster == null ? name + "=http://localhost:2380" : initialCluster,
                     token == null ? "restored-" + run.id() : token);
-            EtcdSnapshotRepository.Restored restored = new EtcdSnapshotRepository(
+            EtcdSnapshotRepository.RestoreResult restored = new EtcdSnapshotRepository(
                             repository, directory.toAbsolutePath(), InstantSource.system())
-                    .restore(run, Optional.of(point.revision()), cluster, name, raise, directory);
+                    .restore(run, Optional.of(point.revision()), cluster, name, revisionBump, directory);
             PrintWriter out = spec.commandLine().getOut();
             out.printf(
                     "Restored revision %d from %s %s into %s%n",
-                    restored.revision(), EtcdCopyOption.schedule(run), run.id().name(), directory);
-            out.printf("The cluster continues from revision %d%n", restored.continued());
+                    restored.revision(),
+                    EtcdSnapshotOption.schedule(run),
+                    run.id().name(),
+                    directory);
+            out.printf("The cluster continues from revision %d%n", restored.bumpedRevision());
             if (cluster.peers().size() > 1) {
                 out.printf(
                         "Restore the other members to the same point: %s %s --to-revision %d%n",
-                        EtcdCopyOption.schedule(run), run.id().name(), restored.revision());
+                        EtcdSnapshotOption.schedule(run), run.id().name(), restored.revision());
             }
             out.flush();
         } catch (IOException e) {
@@ -138,23 +141,23 @@ final class EtcdRestoreCommand implements Runnable {
         }
     }
 
-    private @Nullable Instant instant() {
-        if (time != null && until != null) {
+    private @Nullable Instant targetTime() {
+        if (toTime != null && toRevision != null) {
             throw new ParameterException(spec.commandLine(), "use --to-revision or --to-time, not both");
         }
         try {
-            return time == null ? null : OffsetDateTime.parse(time).toInstant();
+            return toTime == null ? null : OffsetDateTime.parse(toTime).toInstant();
         } catch (DateTimeParseException e) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "--to-time must be a time with its zone, such as 2026-03-01T12:00:00Z, not '%s'".formatted(time),
+                    "--to-time must be a time with its zone, such as 2026-03-01T12:00:00Z, not '%s'".formatted(toTime),
                     e);
         }
     }
 
     /** Restores a snapshot of the embedded store into a {@code davit up} data directory. */
     private void restoreStore(Repository repository, Run run) throws IOException {
-        if ((until != null && until != SnapshotMetadata.of(run).revision()) || members != null) {
+        if ((toRevision != null && toRevision != SnapshotMetadata.of(run).revision()) || initialCluster != null) {
             throw new ParameterException(
                     spec.commandLine(),
                     "%s is a snapshot of Davit's embedded store, not of etcd: omit --to-revision and --initial-cluster"
@@ -170,7 +173,7 @@ final class EtcdRestoreCommand implements Runnable {
                 out.printf(
                         "Restored revision %d from %s %s into %s%n",
                         restored.revision(),
-                        EtcdCopyOption.schedule(run),
+                        EtcdSnapshotOption.schedule(run),
                         run.id().name(),
                         directory);
                 if (restored.replaced() != null) {

@@ -85,15 +85,15 @@ public final class ExplainCommand implements Runnable {
                 (cluster, _, location, claim) -> Diagnosis.ofClaim(cluster, location, claim));
     }
 
-    private interface Doctor {
+    private interface Explainer {
         Optional<String> explain(ObjectSource cluster, ObjectSource.Server server, String namespace, String name);
     }
 
     private void diagnose(
-            String kind, String name, NamespaceOption namespace, KubeconfigOption kubeconfig, Doctor doctor) {
-        Logging.verbosity(0);
-        ClientConfig clientConfig = kubeconfig.access();
-        String location = namespace.or(clientConfig);
+            String kind, String name, NamespaceOption namespace, KubeconfigOption kubeconfig, Explainer doctor) {
+        Logging.setVerbosity(0);
+        ClientConfig clientConfig = kubeconfig.clientConfig();
+        String location = namespace.resolve(clientConfig);
         PrintWriter out = spec.commandLine().getOut();
         try (RawApiClient api = new RawApiClient(clientConfig)) {
             out.print(doctor.explain(ObjectSource.of(api::download), api::download, location, name)
@@ -120,12 +120,12 @@ public final class ExplainCommand implements Runnable {
                             description = "The KubeSchedulerConfiguration that davit up was started with.")
                     @Nullable
                     Path configuration) {
-        Logging.verbosity(0);
+        Logging.setVerbosity(0);
         SchedulerConfiguration schedulers = configuration == null
-                ? SchedulerConfiguration.defaults(Scheduler.DEFAULT)
+                ? SchedulerConfiguration.defaults(Scheduler.DEFAULT_SCHEDULER_NAME)
                 : SchedulerFile.read(configuration);
-        ClientConfig clientConfig = kubeconfig.access();
-        String location = namespace.or(clientConfig);
+        ClientConfig clientConfig = kubeconfig.clientConfig();
+        String location = namespace.resolve(clientConfig);
         PrintWriter out = spec.commandLine().getOut();
         try (RawApiClient api = new RawApiClient(clientConfig)) {
             out.print(SchedulingExplanation.of(location, name, schedulers, api::download)
@@ -170,12 +170,13 @@ public final class ExplainCommand implements Runnable {
                     @Nullable
                     RuleFormat rules,
             @Mixin KubeconfigOption kubeconfig) {
-        Logging.verbosity(0);
-        ClientConfig clientConfig = kubeconfig.access();
+        Logging.setVerbosity(0);
+        ClientConfig clientConfig = kubeconfig.clientConfig();
         PrintWriter out = spec.commandLine().getOut();
         try (RawApiClient api = new RawApiClient(clientConfig)) {
             Connections connections = Connections.read(ObjectSource.of(api::download));
-            ConnectionTrace trace = connections.trace(from, to, namespace.or(clientConfig), protocol == null ? "TCP" : protocol);
+            ConnectionTrace trace =
+                    connections.trace(from, to, namespace.resolve(clientConfig), protocol == null ? "TCP" : protocol);
             out.print(trace);
             if (rules != null) {
                 out.print(connections.rules(trace, rules));

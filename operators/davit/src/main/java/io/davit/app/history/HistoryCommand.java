@@ -62,7 +62,7 @@ public final class HistoryCommand implements Callable<Integer> {
             names = "--at",
             paramLabel = "REVISION",
             description = "Starts from the object's state at this resourceVersion; also works for deleted objects.")
-    private long at;
+    private long revision;
 
     @Option(names = "--limit", paramLabel = "N", description = "The maximum number of revisions (default: all).")
     private int limit;
@@ -83,18 +83,18 @@ public final class HistoryCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Logging.verbosity(verbose ? 1 : 0);
+        Logging.setVerbosity(verbose ? 1 : 0);
         OutputFormat format = outputFormat();
-        String[] words = words();
-        if (at < 0) {
+        String[] words = resourceAndName();
+        if (revision < 0) {
             throw usageError("--at must be a resourceVersion, a positive number");
         }
         if (limit < 0) {
             throw usageError("--limit must be 1 or more");
         }
-        ClientConfig clientConfig = kubeconfig.access(environment);
+        ClientConfig clientConfig = kubeconfig.clientConfig(environment);
         try (ObjectHistory history = ObjectHistory.of(clientConfig, words[0], namespace, words[1])) {
-            format.print(history, at, limit, spec.commandLine().getOut(), charset());
+            format.print(history, revision, limit, spec.commandLine().getOut(), charset());
         }
         return ExitCode.OK;
     }
@@ -109,7 +109,7 @@ public final class HistoryCommand implements Callable<Integer> {
     }
 
     /** Returns the resource and the name, given as {@code TYPE NAME} or {@code TYPE/NAME}. */
-    private String[] words() {
+    private String[] resourceAndName() {
         String[] words = arguments.size() == 1 ? arguments.getFirst().split("/", 2) : arguments.toArray(String[]::new);
         if (words.length != 2 || words[0].isEmpty() || words[1].isEmpty()) {
             throw usageError("a resource and a name are required, such as: deployment web");

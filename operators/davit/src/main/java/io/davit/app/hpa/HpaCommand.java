@@ -76,7 +76,7 @@ public final class HpaCommand implements Runnable {
             footer = {"", "For example: davit hpa explain web -n shop"},
             mixinStandardHelpOptions = true)
     void explain(@Mixin TargetOptions named) {
-        print(with(
+        print(withTarget(
                 named,
                 (api, object) -> object instanceof Autoscaler autoscaler
                         ? new AutoscalerDryRun(api, HpaSettings.DEFAULT, Instant.now()).explain(autoscaler)
@@ -120,7 +120,7 @@ public final class HpaCommand implements Runnable {
         if (history != null && load != null) {
             throw new ParameterException(spec.commandLine(), "specify either --load or --prometheus");
         }
-        Comparison comparison = with(named, (api, object) -> {
+        Comparison comparison = withTarget(named, (api, object) -> {
             Replay replay = new Replay(api, HpaSettings.DEFAULT, Instant.now());
             List<SpecChange> parsed = changes == null
                     ? List.of()
@@ -134,13 +134,13 @@ public final class HpaCommand implements Runnable {
                     ? replay.compare(autoscaler, parsed, load)
                     : replay.compare((HorizontalPodAutoscaler) object, parsed, load);
         });
-        print(output.equals("svg") ? comparison.svg() : comparison.text() + "\n" + comparison.sentence() + "\n");
+        print(output.equals("svg") ? comparison.svg() : comparison.text() + "\n" + comparison.summary() + "\n");
     }
 
-    private <T> T with(TargetOptions target, BiFunction<ClusterClient, HasMetadata, T> use) {
-        Logging.verbosity(0);
-        ClientConfig clientConfig = target.kubeconfig.access();
-        String namespace = target.namespace.or(clientConfig);
+    private <T> T withTarget(TargetOptions target, BiFunction<ClusterClient, HasMetadata, T> use) {
+        Logging.setVerbosity(0);
+        ClientConfig clientConfig = target.kubeconfig.clientConfig();
+        String namespace = target.namespace.resolve(clientConfig);
         int slash = target.name.indexOf('/');
         String name = target.name.substring(slash + 1);
         List<Kind<?>> kinds = switch (target.name.substring(0, slash + 1).toLowerCase(Locale.ROOT)) {
@@ -165,7 +165,7 @@ public final class HpaCommand implements Runnable {
     private Kind<?> find(ClientConfig clientConfig, List<Kind<?>> kinds, String namespace, String name) {
         try (RawApiClient plain = new RawApiClient(clientConfig)) {
             List<Kind<?>> found = kinds.stream()
-                    .filter(kind -> plain.get(kind.path(namespace, name)).ok())
+                    .filter(kind -> plain.get(kind.path(namespace, name)).isOk())
                     .toList();
             if (found.size() > 1) {
                 spec.commandLine()

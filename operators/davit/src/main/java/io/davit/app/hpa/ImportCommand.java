@@ -47,7 +47,7 @@ import tools.jackson.databind.node.ObjectNode;
         mixinStandardHelpOptions = true)
 final class ImportCommand implements Callable<Integer> {
 
-    private static final String KEDA = "/apis/keda.sh/v1alpha1";
+    private static final String KEDA_API_PATH = "/apis/keda.sh/v1alpha1";
 
     @Spec
     private CommandSpec spec;
@@ -80,11 +80,11 @@ final class ImportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        Logging.verbosity(0);
-        return files.isEmpty() ? fromCluster() : fromFiles();
+        Logging.setVerbosity(0);
+        return files.isEmpty() ? importFromCluster() : importFromFiles();
     }
 
-    private int fromFiles() throws IOException {
+    private int importFromFiles() throws IOException {
         String argument = spec.commandLine().getParseResult().matchedOptionValue("--namespace", "");
         List<ObjectNode> objects = new ArrayList<>();
         for (String file : files) {
@@ -109,12 +109,12 @@ final class ImportCommand implements Callable<Integer> {
                         .map(ImportCommand::asMap));
     }
 
-    private int fromCluster() {
-        ClientConfig config = kubeconfig.access();
-        String scope = allNamespaces ? "" : namespace.or(config);
+    private int importFromCluster() {
+        ClientConfig config = kubeconfig.clientConfig();
+        String scope = allNamespaces ? "" : namespace.resolve(config);
         try (RawApiClient client = new RawApiClient(config)) {
             RawApiClient.ApiResponse scaledObjects = client.get(path("ScaledObject", scope));
-            if (!scaledObjects.ok()) {
+            if (!scaledObjects.isOk()) {
                 throw new CommandException(
                         scaledObjects.code() == 404
                                 ? "KEDA is not installed in this cluster: specify manifests with -f"
@@ -129,14 +129,14 @@ final class ImportCommand implements Callable<Integer> {
                     (kind, inNamespace, name) -> Optional.of(name)
                             .filter(valid -> valid.matches("[a-z0-9][-a-z0-9.]*"))
                             .map(valid -> client.get(path(kind, inNamespace) + "/" + valid))
-                            .filter(RawApiClient.ApiResponse::ok)
+                            .filter(RawApiClient.ApiResponse::isOk)
                             .map(response -> asMap(response.body())));
         }
     }
 
     private static String path(String kind, String namespace) {
-        return (kind.equals("Secret") ? "/api/v1" : KEDA) + (namespace.isEmpty() ? "" : "/namespaces/" + namespace)
-                + "/" + kind.toLowerCase(Locale.ROOT) + "s";
+        return (kind.equals("Secret") ? "/api/v1" : KEDA_API_PATH)
+                + (namespace.isEmpty() ? "" : "/namespaces/" + namespace) + "/" + kind.toLowerCase(Locale.ROOT) + "s";
     }
 
     private int convert(List<ObjectNode> objects, KedaObjects referenced) {

@@ -44,7 +44,7 @@ final class CacheableJars {
         Path rewritten = file.resolveSibling(file.getFileName() + ".new");
         try (JarFile jar = new JarFile(file.toFile(), false)) {
             LegacyClassUpgrader classes = new LegacyClassUpgrader(jar);
-            if (jar.stream().noneMatch(entry -> isSignature(entry) || classes.isOld(entry))) {
+            if (jar.stream().noneMatch(entry -> isSignature(entry) || classes.isLegacyClass(entry))) {
                 return;
             }
             try (OutputStream out = Files.newOutputStream(rewritten);

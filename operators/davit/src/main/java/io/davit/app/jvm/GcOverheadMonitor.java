@@ -20,12 +20,12 @@ public final class GcOverheadMonitor {
     /** How long thrashing is tolerated, in milliseconds. */
     static final long MAX_THRASHING_MILLIS = 10_000;
 
-    private static final double FULL = 0.9;
-    private static final double BUSY = 0.8;
+    private static final double HEAP_USAGE_THRESHOLD = 0.9;
+    private static final double GC_TIME_THRESHOLD = 0.8;
 
     private final Consumer<String> onThrashing;
     private long startTime = -1;
-    private long stopped;
+    private long pausedMillis;
 
     /**
      * @param onThrashing receives the error message
@@ -59,23 +59,24 @@ public final class GcOverheadMonitor {
      * @param used the fraction of the heap in use afterwards
      */
     synchronized void onCollection(long start, long finish, double used) {
-        if (used < FULL) {
+        if (used < HEAP_USAGE_THRESHOLD) {
             startTime = -1;
             return;
         }
         if (startTime < 0) {
             startTime = start;
-            stopped = 0;
+            pausedMillis = 0;
         }
-        stopped += finish - start;
+        pausedMillis += finish - start;
         long elapsed = finish - startTime;
         if (elapsed < MAX_THRASHING_MILLIS) {
             return;
         }
         startTime = -1;
-        if (stopped >= BUSY * elapsed) {
-            onThrashing.accept("the heap of " + (Runtime.getRuntime().maxMemory() >> 20) + " MB is full: for "
-                    + elapsed / 1000 + " s, garbage collection took " + 100 * stopped / elapsed + " % of the time");
+        if (pausedMillis >= GC_TIME_THRESHOLD * elapsed) {
+            onThrashing.accept(
+                    "the heap of " + (Runtime.getRuntime().maxMemory() >> 20) + " MB is full: for " + elapsed / 1000
+                            + " s, garbage collection took " + 100 * pausedMillis / elapsed + " % of the time");
         }
     }
 }

@@ -8,8 +8,8 @@ import com.sun.management.HotSpotDiagnosticMXBean;
  */
 final class HeapHeadroom {
 
-    private static final String MIN_FREE = "MinHeapFreeRatio";
-    private static final String MAX_FREE = "MaxHeapFreeRatio";
+    private static final String MIN_FREE_OPTION = "MinHeapFreeRatio";
+    private static final String MAX_FREE_OPTION = "MaxHeapFreeRatio";
     private static final int TIGHT_FREE_PERCENT = 10;
 
     /**
@@ -28,31 +28,31 @@ final class HeapHeadroom {
     private final int max;
 
     /** The last heap size that had enough free space. */
-    private long ampleSize;
+    private long lastSufficientSize;
 
     HeapHeadroom(HotSpotDiagnosticMXBean jvm) {
         this.jvm = jvm;
-        this.min = Integer.parseInt(jvm.getVMOption(MIN_FREE).getValue());
-        this.max = Integer.parseInt(jvm.getVMOption(MAX_FREE).getValue());
+        this.min = Integer.parseInt(jvm.getVMOption(MIN_FREE_OPTION).getValue());
+        this.max = Integer.parseInt(jvm.getVMOption(MAX_FREE_OPTION).getValue());
     }
 
     /**
      * Makes the next collections shrink the heap as far as possible. Under load, this would keep G1 marking constantly.
      */
-    void tight() {
-        keepFree(TIGHT_FREE_PERCENT, TIGHT_FREE_PERCENT);
+    void minimize() {
+        setFreeRatios(TIGHT_FREE_PERCENT, TIGHT_FREE_PERCENT);
     }
 
     /** Restores the settings for light load. */
     void restoreDefaults() {
-        keepFree(minNow(), max);
+        setFreeRatios(currentMinFreePercent(), max);
     }
 
-    void forWork() {
+    void adjustForLoad() {
         Runtime runtime = Runtime.getRuntime();
         long size = runtime.totalMemory();
         int percent = (int) (100L * MIN_FREE_BYTES / (size - runtime.freeMemory() + MIN_FREE_BYTES));
-        keepFree(Math.max(minNow(), percent), Math.max(max, percent));
+        setFreeRatios(Math.max(currentMinFreePercent(), percent), Math.max(max, percent));
         if (size < MIN_FREE_BYTES + MIN_FREE_BYTES / 4 && runtime.maxMemory() > 4L * MIN_FREE_BYTES) {
             grow();
         }
@@ -62,13 +62,13 @@ final class HeapHeadroom {
      * G1 resizes the heap before it reclaims old-generation garbage, so every marking cycle would grow it slightly. A
      * size that once had enough free space is kept until it is nearly full.
      */
-    private int minNow() {
+    private int currentMinFreePercent() {
         Runtime runtime = Runtime.getRuntime();
         long size = runtime.totalMemory();
         if (100 * runtime.freeMemory() >= AMPLE_FREE_PERCENT * size) {
-            ampleSize = size;
+            lastSufficientSize = size;
         }
-        return size == ampleSize ? Math.min(TIGHT_FREE_PERCENT, min) : min;
+        return size == lastSufficientSize ? Math.min(TIGHT_FREE_PERCENT, min) : min;
     }
 
     /**
@@ -79,9 +79,9 @@ final class HeapHeadroom {
         var _ = new byte[MIN_FREE_BYTES / REGION_SIZE][REGION_SIZE / 2];
     }
 
-    private void keepFree(int minPercent, int maxPercent) {
-        jvm.setVMOption(MIN_FREE, "0"); // the minimum free ratio must never exceed the maximum
-        jvm.setVMOption(MAX_FREE, Integer.toString(maxPercent));
-        jvm.setVMOption(MIN_FREE, Integer.toString(minPercent));
+    private void setFreeRatios(int minPercent, int maxPercent) {
+        jvm.setVMOption(MIN_FREE_OPTION, "0"); // the minimum free ratio must never exceed the maximum
+        jvm.setVMOption(MAX_FREE_OPTION, Integer.toString(maxPercent));
+        jvm.setVMOption(MIN_FREE_OPTION, Integer.toString(minPercent));
     }
 }

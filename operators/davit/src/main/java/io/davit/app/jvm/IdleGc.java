@@ -13,7 +13,7 @@ import java.time.Duration;
  */
 public final class IdleGc {
 
-    private static final String INTERVAL = "G1PeriodicGCInterval";
+    private static final String INTERVAL_OPTION = "G1PeriodicGCInterval";
     private static final Duration DELAY_AFTER_START = Duration.ofSeconds(2);
     private static final Duration DELAY_AFTER_WORK = Duration.ofSeconds(10);
     private static final Duration STARTUP_PERIOD = Duration.ofSeconds(6);
@@ -41,7 +41,7 @@ public final class IdleGc {
         try {
             Thread.sleep(DELAY_AFTER_START);
             HotSpotDiagnosticMXBean jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-            if (jvm.getVMOption(INTERVAL).getOrigin() == VMOption.Origin.DEFAULT) {
+            if (jvm.getVMOption(INTERVAL_OPTION).getOrigin() == VMOption.Origin.DEFAULT) {
                 monitor(jvm, ManagementFactory.getPlatformMXBean(ThreadMXBean.class));
             }
         } catch (InterruptedException e) {
@@ -54,7 +54,7 @@ public final class IdleGc {
     private static void monitor(HotSpotDiagnosticMXBean jvm, ThreadMXBean threads) throws InterruptedException {
         HeapHeadroom headroom = new HeapHeadroom(jvm);
         MixedGcTrigger garbage = new MixedGcTrigger();
-        jvm.setVMOption(INTERVAL, Long.toString(DELAY_AFTER_START.toMillis()));
+        jvm.setVMOption(INTERVAL_OPTION, Long.toString(DELAY_AFTER_START.toMillis()));
         Thread.sleep(STARTUP_PERIOD);
         long checked = threads.getTotalThreadAllocatedBytes();
         long lastCheck = checked;
@@ -62,12 +62,12 @@ public final class IdleGc {
         for (int left = CHECKS_AFTER_START; ; left--) {
             long allocated = threads.getTotalThreadAllocatedBytes();
             if (allocated - lastCheck > BUSY_BYTES) {
-                headroom.forWork();
+                headroom.adjustForLoad();
                 garbage.recordWork();
             } else if (collecting && allocated - lastCheck < IDLE_BYTES) {
-                headroom.tight();
+                headroom.minimize();
                 long ownAllocation = threads.getCurrentThreadAllocatedBytes();
-                garbage.remove();
+                garbage.triggerIfDue();
                 // This thread's own allocations do not count as work.
                 ownAllocation = threads.getCurrentThreadAllocatedBytes() - ownAllocation;
                 allocated += ownAllocation;
@@ -78,7 +78,7 @@ public final class IdleGc {
             lastCheck = allocated;
             boolean worked = allocated - checked > WORK_BYTES;
             if (worked || left == 0) {
-                jvm.setVMOption(INTERVAL, worked ? Long.toString(DELAY_AFTER_WORK.toMillis()) : "0");
+                jvm.setVMOption(INTERVAL_OPTION, worked ? Long.toString(DELAY_AFTER_WORK.toMillis()) : "0");
                 collecting = worked;
                 checked = allocated;
                 left = IDLE_CHECKS;

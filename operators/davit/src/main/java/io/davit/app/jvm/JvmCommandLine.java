@@ -17,33 +17,33 @@ public final class JvmCommandLine {
     /** The launcher that runs a main class from the executable jar. */
     private static final String LAUNCHER = "org.springframework.boot.loader.launch.PropertiesLauncher";
 
-    private static final String MAIN = "-Dloader.main=";
+    private static final String LOADER_MAIN_FLAG = "-Dloader.main=";
 
     /** Named here, since the main class depends on every command. */
-    private static final String DAVIT = "io.davit.app.Davit";
+    private static final String DAVIT_MAIN_CLASS = "io.davit.app.Davit";
 
     private JvmCommandLine() {}
 
-    public static List<String> runningDavit() {
-        return withFlags(command(DAVIT));
+    public static List<String> forDavit() {
+        return withFlags(command(DAVIT_MAIN_CLASS));
     }
 
     /** Returns the command that runs a main class. Insert additional JVM flags after the first element. */
-    public static List<String> running(Class<?> main) {
-        return withFlags(plainlyRunning(main));
+    public static List<String> forMainClass(Class<?> main) {
+        return withFlags(forMainClassWithoutFlags(main));
     }
 
     private static List<String> withFlags(List<String> command) {
         command.addAll(
                 1,
                 ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                        .filter(flag -> !flag.startsWith(MAIN))
+                        .filter(flag -> !flag.startsWith(LOADER_MAIN_FLAG))
                         .toList());
         return command;
     }
 
-    /** Like {@link #running}, but without this JVM's flags. For small programs. */
-    public static List<String> plainlyRunning(Class<?> main) {
+    /** Like {@link #forMainClass}, but without this JVM's flags. For small programs. */
+    public static List<String> forMainClassWithoutFlags(Class<?> main) {
         return command(main.getName());
     }
 
@@ -51,16 +51,16 @@ public final class JvmCommandLine {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-cp", classPath()));
-        command.addAll(isInOneJar() ? List.of(MAIN + main, LAUNCHER) : List.of(main));
+        command.addAll(isExecutableJar() ? List.of(LOADER_MAIN_FLAG + main, LAUNCHER) : List.of(main));
         return command;
     }
 
     /** Returns the modification time of the first class path entry. */
-    public static FileTime built() throws IOException {
+    public static FileTime buildTime() throws IOException {
         return Files.getLastModifiedTime(Path.of(classPath().split(File.pathSeparator, 2)[0]));
     }
 
-    static boolean isInOneJar() {
+    static boolean isExecutableJar() {
         return JvmCommandLine.class
                 .getProtectionDomain()
                 .getCodeSource()

@@ -31,7 +31,7 @@ final class LegacyClassUpgrader {
                                 .cached()));
     }
 
-    boolean isOld(JarEntry entry) {
+    boolean isLegacyClass(JarEntry entry) {
         if (!entry.getName().endsWith(".class")) {
             return false;
         }
@@ -48,7 +48,7 @@ final class LegacyClassUpgrader {
     byte[] upgrade(JarEntry entry) throws IOException {
         try (InputStream in = jar.getInputStream(entry)) {
             byte[] content = in.readAllBytes();
-            if (!isOld(entry)) {
+            if (!isLegacyClass(entry)) {
                 return content;
             }
             ClassTransform version = (builder, element) -> builder.with(

@@ -9,16 +9,16 @@ import java.lang.management.ManagementFactory;
  */
 final class MixedGcTrigger {
 
-    private static final String MARKING = "G1 Concurrent GC";
-    private static final String YOUNG = "G1 Young Generation";
+    private static final String CONCURRENT_COLLECTOR = "G1 Concurrent GC";
+    private static final String YOUNG_COLLECTOR = "G1 Young Generation";
     private static final String OLD_POOL = "G1 Old Gen";
 
     /** A marking cycle has two pauses. */
-    private static final int STOPS_PER_MARKING = 2;
+    private static final int PAUSES_PER_MARKING_CYCLE = 2;
 
     private static final int ARRAY_SIZE = 64 * 1024;
 
-    private long markingStopsAtWork;
+    private long markingPausesAtLastWork;
     private boolean due;
 
     @SuppressWarnings("UnusedVariable") // keeps the compiler from removing the allocation
@@ -26,7 +26,7 @@ final class MixedGcTrigger {
 
     /** Records that work has produced garbage. */
     void recordWork() {
-        markingStopsAtWork = count(MARKING);
+        markingPausesAtLastWork = collectionCount(CONCURRENT_COLLECTOR);
         due = true;
     }
 
@@ -34,8 +34,8 @@ final class MixedGcTrigger {
      * Triggers the mixed collections once after work, as soon as a marking cycle has completed. Does nothing unless the
      * collector is G1.
      */
-    void remove() {
-        if (!due || count(MARKING) < markingStopsAtWork + STOPS_PER_MARKING) {
+    void triggerIfDue() {
+        if (!due || collectionCount(CONCURRENT_COLLECTOR) < markingPausesAtLastWork + PAUSES_PER_MARKING_CYCLE) {
             return;
         }
         due = false;
@@ -48,8 +48,8 @@ final class MixedGcTrigger {
     }
 
     private void collectYoung() {
-        long before = count(YOUNG);
-        while (count(YOUNG) == before) {
+        long before = collectionCount(YOUNG_COLLECTOR);
+        while (collectionCount(YOUNG_COLLECTOR) == before) {
             allocated = new byte[ARRAY_SIZE];
         }
     }
@@ -61,7 +61,7 @@ final class MixedGcTrigger {
                 .sum();
     }
 
-    private static long count(String collector) {
+    private static long collectionCount(String collector) {
         return ManagementFactory.getGarbageCollectorMXBeans().stream()
                 .filter(bean -> bean.getName().equals(collector))
                 .mapToLong(GarbageCollectorMXBean::getCollectionCount)

@@ -27,9 +27,10 @@ public final class WarmStart {
     private static final int WARM_UP_STARTS = 5;
     private static final int WARM_UP_ROUNDS = 12;
     private static final Duration MAX_WARM_UP_DURATION = Duration.ofSeconds(6);
-    private static final String DISCOVERY = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
-    private static final String DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
-    private static final String DEFINITION = """
+    private static final String DISCOVERY_MEDIA_TYPE =
+            "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
+    private static final String CRD_PATH = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
+    private static final String CRD = """
             {"metadata":{"name":"rehearsals.example.com"},"spec":{"group":"example.com","scope":"Namespaced",\
             "names":{"plural":"rehearsals","kind":"Rehearsal"},"versions":[{"name":"v1","served":true,"storage":true,\
             "schema":{"openAPIV3Schema":{"type":"object","properties":{"size":{"type":"integer"}}}}}]}}""";
@@ -37,7 +38,7 @@ public final class WarmStart {
     private WarmStart() {}
 
     /** Returns the median time from start to first response, in seconds. */
-    public static double median(int starts) throws IOException, InterruptedException {
+    public static double medianStartupSeconds(int starts) throws IOException, InterruptedException {
         double[] seconds = new double[starts];
         for (int i = -WARM_UP_STARTS; i < starts; i++) {
             double once = measureOnce(WarmStart::keyring, false);
@@ -77,12 +78,12 @@ public final class WarmStart {
             if (defines) {
                 send(
                         client,
-                        HttpRequest.newBuilder(server.url().resolve(DEFINITIONS))
+                        HttpRequest.newBuilder(server.url().resolve(CRD_PATH))
                                 .header("Content-Type", "application/json")
-                                .POST(BodyPublishers.ofString(DEFINITION)));
+                                .POST(BodyPublishers.ofString(CRD)));
                 send(
                         client,
-                        HttpRequest.newBuilder(server.url().resolve("/apis")).header("Accept", DISCOVERY));
+                        HttpRequest.newBuilder(server.url().resolve("/apis")).header("Accept", DISCOVERY_MEDIA_TYPE));
             }
             return seconds;
         }

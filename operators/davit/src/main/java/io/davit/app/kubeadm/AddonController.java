@@ -104,7 +104,7 @@ public final class AddonController implements Controller {
 
     private static boolean isUnlabeledKubelet(Node node) {
         return label(node, NODE_LABEL) == null
-                && !node.getMetadata().getAnnotations().containsKey(LocalVolumeProvisioner.DIRECTORY)
+                && !node.getMetadata().getAnnotations().containsKey(LocalVolumeProvisioner.DIRECTORY_ANNOTATION)
                 && Optional.ofNullable(node.getStatus())
                         .map(NodeStatus::getNodeInfo)
                         .map(NodeSystemInfo::getContainerRuntimeVersion)
@@ -118,7 +118,7 @@ public final class AddonController implements Controller {
         List<ObjectNode> objects = manifests.addon(addon, server);
         objects.stream()
                 .map(BundledManifests::path)
-                .filter(path -> isForeign(api, path))
+                .filter(path -> isManagedExternally(api, path))
                 .findFirst()
                 .ifPresentOrElse(
                         path -> LOG.warn(
@@ -128,7 +128,7 @@ public final class AddonController implements Controller {
                         () -> objects.forEach(object -> apply(api, object)));
     }
 
-    private static boolean isForeign(ClusterClient api, String path) {
+    private static boolean isManagedExternally(ClusterClient api, String path) {
         try {
             return !MANAGER.equals(label(api.read(path, GenericKubernetesResource.class), MANAGED_BY));
         } catch (KubernetesClientException e) {

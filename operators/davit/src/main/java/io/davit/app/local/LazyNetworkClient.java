@@ -22,7 +22,7 @@ final class LazyNetworkClient implements AutoCloseable {
             throw new IllegalStateException("the client is closed");
         }
         if (client == null) {
-            client = Connections.http(config).newBuilder(config).build();
+            client = Connections.httpClientFactory(config).newBuilder(config).build();
         }
         return (StandardHttpClient<?, ?, ?>) client;
     }

@@ -38,13 +38,13 @@ final class LocalClient extends StandardHttpClient<LocalClient, LocalClients, Lo
     private final LazyNetworkClient network;
 
     /** Response bodies that are still open, such as watches. */
-    private final Set<AsyncBody> open;
+    private final Set<AsyncBody> openBodies;
 
     LocalClient(LocalClients.Builder builder, LocalCalls server, LazyNetworkClient network) {
         super(builder, new AtomicBoolean());
         this.server = server;
         this.network = network;
-        this.open = ConcurrentHashMap.newKeySet();
+        this.openBodies = ConcurrentHashMap.newKeySet();
     }
 
     /** Creates a derived client with different interceptors. It is closed together with {@code origin}. */
@@ -52,7 +52,7 @@ final class LocalClient extends StandardHttpClient<LocalClient, LocalClients, Lo
         super(builder, origin.closed);
         this.server = origin.server;
         this.network = origin.network;
-        this.open = origin.open;
+        this.openBodies = origin.openBodies;
     }
 
     @Override
@@ -80,8 +80,8 @@ final class LocalClient extends StandardHttpClient<LocalClient, LocalClients, Lo
                 return;
             }
             AsyncBody parts = head.body().subscribeWith(new LocalBody(consumer));
-            open.add(parts);
-            var _ = parts.done().whenComplete((_, _) -> open.remove(parts));
+            openBodies.add(parts);
+            var _ = parts.done().whenComplete((_, _) -> openBodies.remove(parts));
             if (!response.complete(new Response(request, head, parts)) || isClosed()) {
                 parts.cancel();
             }
@@ -116,7 +116,7 @@ final class LocalClient extends StandardHttpClient<LocalClient, LocalClients, Lo
 
     @Override
     protected void doClose() {
-        open.forEach(AsyncBody::cancel);
+        openBodies.forEach(AsyncBody::cancel);
         network.close();
     }
 

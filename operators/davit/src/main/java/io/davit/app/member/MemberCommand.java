@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
         synopsisSubcommandLabel = "list|add|remove")
 public final class MemberCommand implements Runnable {
 
-    private static final String DATA = "The data directory (default: .davit).";
+    private static final String DATA_DESCRIPTION = "The data directory (default: .davit).";
     private static final String DEFAULT_DATA_DIRECTORY = ".davit";
 
     @Spec
@@ -42,9 +42,13 @@ public final class MemberCommand implements Runnable {
 
     @Command(name = "list", description = "Lists the cluster's members.", mixinStandardHelpOptions = true)
     void list(
-            @Option(names = "--data", paramLabel = "DIR", description = DATA, defaultValue = DEFAULT_DATA_DIRECTORY)
+            @Option(
+                            names = "--data",
+                            paramLabel = "DIR",
+                            description = DATA_DESCRIPTION,
+                            defaultValue = DEFAULT_DATA_DIRECTORY)
                     Path data) {
-        Logging.verbosity(0);
+        Logging.setVerbosity(0);
         MemberDirectory directory = new MemberDirectory(data);
         List<Belonging> all = members(directory);
         List<List<String>> rows = new ArrayList<>(List.of(List.of("NAME", "STATUS", "ADDRESS")));
@@ -70,7 +74,11 @@ public final class MemberCommand implements Runnable {
             description = "Prints a join command for another machine, invalidating the previous one.",
             mixinStandardHelpOptions = true)
     void add(
-            @Option(names = "--data", paramLabel = "DIR", description = DATA, defaultValue = DEFAULT_DATA_DIRECTORY)
+            @Option(
+                            names = "--data",
+                            paramLabel = "DIR",
+                            description = DATA_DESCRIPTION,
+                            defaultValue = DEFAULT_DATA_DIRECTORY)
                     Path data,
             @Option(
                             names = "--kubeconfig",
@@ -78,9 +86,9 @@ public final class MemberCommand implements Runnable {
                             description = "The admin kubeconfig (default: kubeconfig in the data directory).")
                     @Nullable
                     Path kubeconfig) {
-        Logging.verbosity(0);
-        print(ClusterFlags.lines(
-                new MemberDirectory(data).invite(kubeconfig == null ? data.resolve("kubeconfig") : kubeconfig)));
+        Logging.setVerbosity(0);
+        print(ClusterFlags.joinInstructions(new MemberDirectory(data)
+                .createJoinCredentials(kubeconfig == null ? data.resolve("kubeconfig") : kubeconfig)));
     }
 
     @Command(
@@ -89,9 +97,13 @@ public final class MemberCommand implements Runnable {
             mixinStandardHelpOptions = true)
     void remove(
             @Parameters(paramLabel = "NAME", description = "A name from davit member list.") String name,
-            @Option(names = "--data", paramLabel = "DIR", description = DATA, defaultValue = DEFAULT_DATA_DIRECTORY)
+            @Option(
+                            names = "--data",
+                            paramLabel = "DIR",
+                            description = DATA_DESCRIPTION,
+                            defaultValue = DEFAULT_DATA_DIRECTORY)
                     Path data) {
-        Logging.verbosity(0);
+        Logging.setVerbosity(0);
         try (Membership membership = new MemberDirectory(data).membership()) {
             List<Belonging> all = membership.list();
             Belonging removed = all.stream()

@@ -16,13 +16,13 @@ public record ClusterRanges(Cidr services, Cidr pods) {
 
     public static final String SERVICES_FLAG = "--service-cluster-ip-range";
     public static final String PODS_FLAG = "--cluster-cidr";
-    public static final String DEFAULT_PODS = "10.244.0.0/16";
+    public static final String DEFAULT_POD_CIDR = "10.244.0.0/16";
 
     /** In order of preference. */
-    private static final List<Cidr> DEFAULT_SERVICES =
+    private static final List<Cidr> DEFAULT_SERVICE_CIDRS =
             List.of(Bootstrap.DEFAULT_SERVICE_RANGE, Cidr.of("10.96.0.0/16"), Cidr.of("172.30.0.0/16"));
 
-    private static final int NODE_PREFIX = 24;
+    private static final int NODE_PREFIX_LENGTH = 24;
 
     /**
      * Chooses each range from its flag, the stored cluster or the default, in that order. The default for Services avoids
@@ -40,19 +40,19 @@ public record ClusterRanges(Cidr services, Cidr pods) {
                                     services.get(),
                                     stored.serviceCidr().get()));
         }
-        Cidr podRange =
-                pods.or(() -> stored.lastStart().map(ClusterRanges::pods)).orElseGet(() -> Cidr.of(DEFAULT_PODS));
+        Cidr podRange = pods.or(() -> stored.previousRanges().map(ClusterRanges::pods))
+                .orElseGet(() -> Cidr.of(DEFAULT_POD_CIDR));
         Cidr serviceRange = services.or(stored::serviceCidr)
-                .or(() -> stored.lastStart().map(ClusterRanges::services))
-                .or(() -> firstFree(podRange, host))
-                .or(() -> firstFree(
+                .or(() -> stored.previousRanges().map(ClusterRanges::services))
+                .or(() -> firstFreeServiceCidr(podRange, host))
+                .or(() -> firstFreeServiceCidr(
                         podRange, host.stream().filter(HostNetwork::attached).toList()))
                 .orElse(Bootstrap.DEFAULT_SERVICE_RANGE);
         return new ClusterRanges(serviceRange, podRange);
     }
 
-    private static Optional<Cidr> firstFree(Cidr pods, List<HostNetwork> host) {
-        return DEFAULT_SERVICES.stream()
+    private static Optional<Cidr> firstFreeServiceCidr(Cidr pods, List<HostNetwork> host) {
+        return DEFAULT_SERVICE_CIDRS.stream()
                 .filter(range -> !range.overlaps(pods)
                         && host.stream().map(HostNetwork::range).noneMatch(range::overlaps))
                 .findFirst();
@@ -67,27 +67,30 @@ public record ClusterRanges(Cidr services, Cidr pods) {
     public List<String> check(StoredRanges stored, List<HostNetwork> host) {
         boolean servicesInUse = stored.realNodes() && stored.serviceCidr().isPresent();
         boolean podsInUse = stored.realNodes()
-                && stored.lastStart().map(last -> last.pods.equals(pods)).orElse(true);
+                && stored.previousRanges().map(last -> last.pods.equals(pods)).orElse(true);
         List<String> warnings = new ArrayList<>();
         if (pods.overlaps(services)) {
             report(
                     "%s %s overlaps with the addresses of Services, %s".formatted(PODS_FLAG, pods, services),
-                    !(servicesInUse && podsInUse && stored.lastStart().isPresent()),
+                    !(servicesInUse && podsInUse && stored.previousRanges().isPresent()),
                     warnings);
         }
         for (HostNetwork network : host) {
             if (services.overlaps(network.range())) {
-                report(overlap(SERVICES_FLAG, services, network), network.attached() && !servicesInUse, warnings);
+                report(
+                        overlapMessage(SERVICES_FLAG, services, network),
+                        network.attached() && !servicesInUse,
+                        warnings);
             }
-            boolean mayBePodRoute = !network.attached() && network.range().length() >= NODE_PREFIX;
+            boolean mayBePodRoute = !network.attached() && network.range().length() >= NODE_PREFIX_LENGTH;
             if (pods.overlaps(network.range()) && !mayBePodRoute) {
-                report(overlap(PODS_FLAG, pods, network), network.attached() && !podsInUse, warnings);
+                report(overlapMessage(PODS_FLAG, pods, network), network.attached() && !podsInUse, warnings);
             }
         }
         return warnings;
     }
 
-    private static String overlap(String flag, Cidr range, HostNetwork network) {
+    private static String overlapMessage(String flag, Cidr range, HostNetwork network) {
         return "the cluster's range %s overlaps this machine's %s, which nodes would not reach: create the cluster with another %s"
                 .formatted(range, network.description(), flag);
     }
@@ -122,7 +125,7 @@ public record ClusterRanges(Cidr services, Cidr pods) {
     }
 
     public static Cidr parsePods(String text) {
-        return parse(PODS_FLAG, text, NODE_PREFIX, DEFAULT_PODS);
+        return parse(PODS_FLAG, text, NODE_PREFIX_LENGTH, DEFAULT_POD_CIDR);
     }
 
     private static Cidr parse(String flag, String text, int maxPrefixLength, String example) {

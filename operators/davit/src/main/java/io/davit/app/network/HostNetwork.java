@@ -26,12 +26,12 @@ public record HostNetwork(Cidr range, String description, boolean attached) {
     private static final int MIN_PREFIX_LENGTH = 8;
 
     /** Returns the machine's subnets and, on Linux, its routes, gateways and DNS servers. Sends no traffic. */
-    public static List<HostNetwork> ofThisMachine() {
+    public static List<HostNetwork> discover() {
         return Stream.of(
                         subnets(),
-                        routes(HostInfo.text("/proc/net/route")),
-                        dnsServers(HostInfo.text("/etc/resolv.conf")),
-                        dnsServers(HostInfo.text("/run/systemd/resolve/resolv.conf")))
+                        routes(HostInfo.readFile("/proc/net/route")),
+                        dnsServers(HostInfo.readFile("/etc/resolv.conf")),
+                        dnsServers(HostInfo.readFile("/run/systemd/resolve/resolv.conf")))
                 .flatMap(List::stream)
                 .toList();
     }

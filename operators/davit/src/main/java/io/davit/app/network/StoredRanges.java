@@ -18,10 +18,10 @@ import tools.jackson.databind.JsonNode;
  * range is never stored.
  *
  * @param serviceCidr the range of the default ServiceCIDR
- * @param lastStart the ranges of the last start with real nodes; earlier releases did not record them
+ * @param previousRanges the ranges of the last start with real nodes; earlier releases did not record them
  * @param realNodes whether the cluster has been set up for real nodes
  */
-public record StoredRanges(Optional<Cidr> serviceCidr, Optional<ClusterRanges> lastStart, boolean realNodes) {
+public record StoredRanges(Optional<Cidr> serviceCidr, Optional<ClusterRanges> previousRanges, boolean realNodes) {
 
     public static final StoredRanges NONE = new StoredRanges(Optional.empty(), Optional.empty(), false);
 

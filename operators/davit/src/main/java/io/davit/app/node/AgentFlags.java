@@ -81,7 +81,7 @@ public final class AgentFlags {
      * @param advertised the node's address unless {@code --node-ip} is set; may be empty
      * @param local whether the API server listens on loopback only, so that the agent can too
      */
-    public NodeSettings read(Path data, String advertised, boolean local) {
+    public NodeSettings toSettings(Path data, String advertised, boolean local) {
         if (maxPods < 1 || maxPods > 250) {
             throw new CommandException("--max-pods must be between 1 and 250, not " + maxPods);
         }
@@ -95,7 +95,7 @@ public final class AgentFlags {
             validateName(name);
         }
         EvictionThresholds thresholds = thresholds();
-        NodeSetup.check(endpoint.socket());
+        NodeSetup.runPreflightChecks(endpoint.socket());
         NodeSetup.checkOwnership(directory(data), endpoint.socket());
         String nodeAddress = address(advertised);
         return new NodeSettings(

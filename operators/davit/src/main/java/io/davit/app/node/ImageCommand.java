@@ -48,7 +48,7 @@ public final class ImageCommand implements Runnable {
                             defaultValue = "")
                     String name,
             @Mixin RuntimeEndpoint endpoint) {
-        Logging.verbosity(0);
+        Logging.setVerbosity(0);
         if (!name.isEmpty() && files.size() > 1) {
             throw new CommandException("--name requires exactly one file, not " + files.size());
         }

@@ -31,10 +31,10 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/bootstrap-tokens/">Bootstrap tokens</a>
  */
-public record JoinToken(String bearer, String caHash) {
+public record JoinToken(String bootstrapToken, String caHash) {
 
     private static final Pattern PATTERN = Pattern.compile("([a-z0-9]{6}\\.[a-z0-9]{16})@(sha256:[0-9a-f]{64})");
-    private static final String LETTERS = "abcdefghijklmnopqrstuvwxyz0123456789";
+    private static final String TOKEN_ALPHABET = "abcdefghijklmnopqrstuvwxyz0123456789";
 
     /** Parses the format written by {@link #text}. */
     public static JoinToken parse(String text) {
@@ -73,13 +73,13 @@ public record JoinToken(String bearer, String caHash) {
                         "usage-bootstrap-signing",
                         "true",
                         "auth-extra-groups",
-                        NodeRbac.JOINING,
+                        NodeRbac.BOOTSTRAP_GROUP,
                         "description",
                         "bootstrap token for nodes: davit node token")
                 .forEach((key, value) -> data.put(key, Base64.getEncoder().encodeToString(value.getBytes(UTF_8))));
         try (RawApiClient api = new RawApiClient(administrator)) {
 
-            NodeRbac.require(api.create("/api/v1/namespaces/kube-system/secrets", object));
+            NodeRbac.requireSuccess(api.create("/api/v1/namespaces/kube-system/secrets", object));
         }
         return new JoinToken(
                 id + "." + secret,
@@ -87,7 +87,7 @@ public record JoinToken(String bearer, String caHash) {
     }
 
     /** Fetches the CA certificate from the server, and verifies the server against it. */
-    public ClientConfig access(URI server) {
+    public ClientConfig discoverCluster(URI server) {
         try (SSLSocket socket = (SSLSocket)
                 ClientTls.trustingAuthority(caHash).getSocketFactory().createSocket()) {
             socket.connect(
@@ -98,7 +98,7 @@ public record JoinToken(String bearer, String caHash) {
                     .map(X509Certificate.class::cast)
                     .filter(each -> PinnedAuthority.hash(each).equals(caHash))
                     .toList();
-            return new ClientConfig(server, caCertificates, false, null, bearer, "default");
+            return new ClientConfig(server, caCertificates, false, null, bootstrapToken, "default");
         } catch (SSLException e) {
             throw new NodeException(server + " does not match the token's CA hash, so the token was not sent", e);
         } catch (IOException e) {
@@ -107,13 +107,13 @@ public record JoinToken(String bearer, String caHash) {
     }
 
     public String text() {
-        return bearer + "@" + caHash;
+        return bootstrapToken + "@" + caHash;
     }
 
     private static String random(int length) {
         return new SecureRandom()
-                .ints(length, 0, LETTERS.length())
-                .mapToObj(i -> LETTERS.substring(i, i + 1))
+                .ints(length, 0, TOKEN_ALPHABET.length())
+                .mapToObj(i -> TOKEN_ALPHABET.substring(i, i + 1))
                 .collect(Collectors.joining());
     }
 

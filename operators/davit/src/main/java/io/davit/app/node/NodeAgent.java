@@ -29,18 +29,21 @@ public final class NodeAgent {
 
     private final NodeSettings settings;
     private final NodeIdentity identity;
-    private final Runnable ready;
+    private final Runnable onReady;
     private final Consumer<InetSocketAddress> onRelayAddress;
 
     /**
-     * @param ready called whenever the node becomes ready
+     * @param onReady called whenever the node becomes ready
      * @param onRelayAddress receives the address at which pods reach an API server that listens on loopback
      */
     public NodeAgent(
-            NodeSettings settings, NodeIdentity identity, Runnable ready, Consumer<InetSocketAddress> onRelayAddress) {
+            NodeSettings settings,
+            NodeIdentity identity,
+            Runnable onReady,
+            Consumer<InetSocketAddress> onRelayAddress) {
         this.settings = settings;
         this.identity = identity;
-        this.ready = ready;
+        this.onReady = onReady;
         this.onRelayAddress = onRelayAddress;
     }
 
@@ -81,7 +84,7 @@ public final class NodeAgent {
             try {
                 return ControlPlane.start(
                         config,
-                        List.of(new ContainerNode(settings, List.of(access.authority()), ready, onRelayAddress)));
+                        List.of(new ContainerNode(settings, List.of(access.authority()), onReady, onRelayAddress)));
             } catch (RuntimeException e) {
                 if (!lastMessage.equals(e.toString()) && !Thread.currentThread().isInterrupted()) {
                     lastMessage = e.toString();

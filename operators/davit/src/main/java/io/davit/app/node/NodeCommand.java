@@ -43,7 +43,7 @@ import picocli.CommandLine.Spec;
         synopsisSubcommandLabel = "token|join|reset")
 public final class NodeCommand implements Runnable {
 
-    private static final String DATA =
+    private static final String DATA_DESCRIPTION =
             "The data directory; the node's certificate and pod files are in node/ (default: .davit).";
     private static final String DEFAULT_DATA_DIRECTORY = ".davit";
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
@@ -69,9 +69,10 @@ public final class NodeCommand implements Runnable {
                             names = "--kubeadm",
                             description = "Prints a kubeadm join command, for a machine with the Kubernetes kubelet.")
                     boolean kubeadm) {
-        Logging.verbosity(0);
-        Duration valid = DurationFlag.withDays(spec, "--ttl", ttl, Duration.ofSeconds(1));
-        ClientConfig clientConfig = kubeconfig.accessToWrite(spec.commandLine().getErr());
+        Logging.setVerbosity(0);
+        Duration valid = DurationFlag.parseWithDays(spec, "--ttl", ttl, Duration.ofSeconds(1));
+        ClientConfig clientConfig =
+                kubeconfig.clientConfigForWrite(spec.commandLine().getErr());
         if (clientConfig.caCertificates().isEmpty()) {
             throw new CommandException("the kubeconfig has no CA certificate, which nodes need to verify the server");
         }
@@ -82,7 +83,7 @@ public final class NodeCommand implements Runnable {
             print(
                     spec.commandLine().getOut(),
                     "sudo kubeadm join %s --token %s --discovery-token-ca-cert-hash %s"
-                            .formatted(endpoint, token.bearer(), token.caHash()));
+                            .formatted(endpoint, token.bootstrapToken(), token.caHash()));
             return;
         }
         print(
@@ -112,23 +113,27 @@ public final class NodeCommand implements Runnable {
                             defaultValue = "${env:DAVIT_NODE_TOKEN}")
                     @Nullable
                     String token,
-            @Option(names = "--data", paramLabel = "DIR", description = DATA, defaultValue = DEFAULT_DATA_DIRECTORY)
+            @Option(
+                            names = "--data",
+                            paramLabel = "DIR",
+                            description = DATA_DESCRIPTION,
+                            defaultValue = DEFAULT_DATA_DIRECTORY)
                     Path data,
             @Mixin AgentFlags flags,
             @Option(names = "-v", description = "Logs more to stderr; -vv logs everything.")
                     boolean @Nullable [] verbosity)
             throws InterruptedException, IOException {
-        Logging.verbosity(verbosity == null ? 0 : verbosity.length);
+        Logging.setVerbosity(verbosity == null ? 0 : verbosity.length);
         if (server != null && token == null) {
             throw new CommandException("--server needs --token: ./davit node token prints both");
         }
         URI url = server == null ? null : url(server);
         JoinToken parsed = token == null ? null : JoinToken.parse(token);
-        NodeSettings settings = flags.read(data, "", false);
+        NodeSettings settings = flags.toSettings(data, "", false);
         try (Closeable _ = NodeSetup.lock(settings.directory(), settings.socket())) {
             NodeIdentity identity = new NodeIdentity(settings.directory(), settings.name());
             Kubeconfig nodeKubeconfig = url != null && parsed != null
-                    ? joinCluster(identity, parsed.access(url))
+                    ? joinCluster(identity, parsed.discoverCluster(url))
                     : identity.load(Instant.now())
                             .orElseThrow(() -> new CommandException(
                                     "node " + settings.name() + " has no valid certificate in " + settings.directory()
@@ -147,14 +152,18 @@ public final class NodeCommand implements Runnable {
             description = "Removes this machine's pods, mounts, rules and routes. The agent must be stopped.",
             mixinStandardHelpOptions = true)
     void reset(
-            @Option(names = "--data", paramLabel = "DIR", description = DATA, defaultValue = DEFAULT_DATA_DIRECTORY)
+            @Option(
+                            names = "--data",
+                            paramLabel = "DIR",
+                            description = DATA_DESCRIPTION,
+                            defaultValue = DEFAULT_DATA_DIRECTORY)
                     Path data,
             @Mixin RuntimeEndpoint endpoint,
             @Option(names = "--delete-volumes", description = "Also deletes the data of PersistentVolumes.")
                     boolean volumes,
             @Option(names = "--force", description = "Also removes pods whose data directory no longer exists.")
                     boolean force) {
-        Logging.verbosity(0);
+        Logging.setVerbosity(0);
         Path directory = AgentFlags.directory(data);
         if (!force && !Files.isDirectory(directory)) {
             throw new CommandException("no node has run in " + data + ": specify its data directory with --data");
@@ -171,7 +180,7 @@ public final class NodeCommand implements Runnable {
     }
 
     /** Starts the task in the background and returns a callback that stops it. */
-    public static Runnable inBackground(Task task, Consumer<RuntimeException> failed) {
+    public static Runnable startInBackground(Task task, Consumer<RuntimeException> failed) {
         AtomicBoolean stopping = new AtomicBoolean();
         Thread thread = Thread.ofPlatform().name("node").start(() -> {
             try {
@@ -203,7 +212,7 @@ public final class NodeCommand implements Runnable {
                 throw new CommandException(
                         "kubeadm cannot join this server: start it with --runtime none or containerd");
             }
-            URI server = ClusterInfo.server(NodeRbac.require(api.get(ClusterInfo.PATH))
+            URI server = ClusterInfo.server(NodeRbac.requireSuccess(api.get(ClusterInfo.PATH))
                     .at("/data/kubeconfig")
                     .asString(""));
             Ip address = Ip.lenient(server.getHost());
@@ -221,7 +230,7 @@ public final class NodeCommand implements Runnable {
             try (RawApiClient api = new RawApiClient(bootstrap)) {
                 ClusterRanges.ofKubeadmConfig(
                                 api.get(KubeadmManifests.CONFIG_PATH).body())
-                        .ifPresent(ranges -> ranges.check(StoredRanges.NONE, HostNetwork.ofThisMachine())
+                        .ifPresent(ranges -> ranges.check(StoredRanges.NONE, HostNetwork.discover())
                                 .forEach(LoggerFactory.getLogger(NodeCommand.class)::warn));
             }
         }

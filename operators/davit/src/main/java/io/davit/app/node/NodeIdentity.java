@@ -33,7 +33,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class NodeIdentity {
 
-    private static final String REQUESTS = "/apis/certificates.k8s.io/v1/certificatesigningrequests";
+    private static final String CSR_PATH = "/apis/certificates.k8s.io/v1/certificatesigningrequests";
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     private static final int MAX_ATTEMPTS = 1_200;
     private static final Duration LIFETIME = Duration.ofDays(365);
@@ -64,13 +64,13 @@ public final class NodeIdentity {
 
     /** Reuses the saved certificate if it belongs to the same cluster, and otherwise requests a new one. */
     public Kubeconfig join(ClientConfig bootstrap, Instant now) throws InterruptedException {
-        Optional<Credential> saved = savedFor(bootstrap, now);
-        return saved.isPresent() ? save(bootstrap, saved.get()) : request(bootstrap);
+        Optional<Credential> saved = savedCredential(bootstrap, now);
+        return saved.isPresent() ? save(bootstrap, saved.get()) : requestCertificate(bootstrap);
     }
 
     /** Joins the server in this process. Its CA signs directly, because a webhook or a policy could reject a CSR. */
     public Kubeconfig joinLocally(ClientConfig cluster, Signer signer, Instant now) {
-        return save(cluster, savedFor(cluster, now).orElseGet(() -> {
+        return save(cluster, savedCredential(cluster, now).orElseGet(() -> {
             KeyRequest key = KeyRequest.of(user, NodeAccounts.GROUP);
             X509Certificate issued =
                     signer.sign(SigningRequest.fromPem(key.pem().getBytes(UTF_8)), USAGES, LIFETIME, now);
@@ -78,7 +78,7 @@ public final class NodeIdentity {
         }));
     }
 
-    private Optional<Credential> savedFor(ClientConfig cluster, Instant now) {
+    private Optional<Credential> savedCredential(ClientConfig cluster, Instant now) {
         return load(now)
                 .filter(kubeconfig -> cluster.caCertificates().contains(kubeconfig.authority()))
                 .map(Kubeconfig::user);
@@ -94,11 +94,11 @@ public final class NodeIdentity {
                 from, existing.user().certificate().getNotAfter().toInstant());
         return now.isBefore(from.plus(lifetime.multipliedBy(4).dividedBy(5)))
                 ? existing
-                : request(new ClientConfig(
+                : requestCertificate(new ClientConfig(
                         existing.server(), List.of(existing.authority()), false, existing.user(), "", "default"));
     }
 
-    private Kubeconfig request(ClientConfig clientConfig) throws InterruptedException {
+    private Kubeconfig requestCertificate(ClientConfig clientConfig) throws InterruptedException {
         KeyRequest key = KeyRequest.of(user, NodeAccounts.GROUP);
         String name = "node-csr-" + UUID.randomUUID();
         ObjectNode request = NodeRbac.object("certificates.k8s.io/v1", "CertificateSigningRequest", name);
@@ -108,9 +108,9 @@ public final class NodeIdentity {
                 .putArray("usages");
         USAGES.forEach(usages::add);
         try (RawApiClient api = new RawApiClient(clientConfig)) {
-            NodeRbac.require(api.create(REQUESTS, request));
+            NodeRbac.requireSuccess(api.create(CSR_PATH, request));
             for (int i = 0; i < MAX_ATTEMPTS; i++) {
-                String issued = NodeRbac.require(api.get(REQUESTS + "/" + name))
+                String issued = NodeRbac.requireSuccess(api.get(CSR_PATH + "/" + name))
                         .path("status")
                         .path("certificate")
                         .asString("");

@@ -14,32 +14,32 @@ import tools.jackson.databind.node.ObjectNode;
 public final class NodeRbac {
 
     /** The group that join tokens authenticate as. */
-    static final String JOINING = "system:bootstrappers:davit:node";
+    static final String BOOTSTRAP_GROUP = "system:bootstrappers:davit:node";
 
     private static final String RBAC = "rbac.authorization.k8s.io";
-    private static final String NETWORK = "davit:node-network";
-    private static final String REQUESTS = "system:certificates.k8s.io:certificatesigningrequests:";
+    private static final String NETWORK_ROLE = "davit:node-network";
+    private static final String CSR_ROLE_PREFIX = "system:certificates.k8s.io:certificatesigningrequests:";
 
     private NodeRbac() {}
 
     /** Allows nodes to read what kube-proxy, CoreDNS and a network plugin read, and to renew their certificates. */
     public static void grantToNodes(Consumer<ObjectNode> apply) {
-        ObjectNode role = object(RBAC + "/v1", "ClusterRole", NETWORK);
+        ObjectNode role = object(RBAC + "/v1", "ClusterRole", NETWORK_ROLE);
         ArrayNode rules = role.putArray("rules");
-        watch(rules, "", "namespaces", "nodes", "persistentvolumes", "pods", "services");
-        watch(rules, "discovery.k8s.io", "endpointslices");
-        watch(rules, "networking.k8s.io", "networkpolicies");
+        addWatchRule(rules, "", "namespaces", "nodes", "persistentvolumes", "pods", "services");
+        addWatchRule(rules, "discovery.k8s.io", "endpointslices");
+        addWatchRule(rules, "networking.k8s.io", "networkpolicies");
         apply.accept(role);
-        bind(apply, NETWORK, NETWORK, NodeAccounts.GROUP);
-        bind(apply, "davit:node-certificate-renewal", REQUESTS + "selfnodeclient", NodeAccounts.GROUP);
+        bind(apply, NETWORK_ROLE, NETWORK_ROLE, NodeAccounts.GROUP);
+        bind(apply, "davit:node-certificate-renewal", CSR_ROLE_PREFIX + "selfnodeclient", NodeAccounts.GROUP);
     }
 
     /** Grants what {@code davit node join} needs: the nodes' permissions, and node certificates for join tokens. */
     static void grantToAgents(RawApiClient api) {
-        Consumer<ObjectNode> apply = object -> require(api.apply(BundledManifests.path(object), object));
+        Consumer<ObjectNode> apply = object -> requireSuccess(api.apply(BundledManifests.path(object), object));
         grantToNodes(apply);
-        bind(apply, "davit:node-bootstrap", "system:node-bootstrapper", JOINING);
-        bind(apply, "davit:node-bootstrap-approval", REQUESTS + "nodeclient", JOINING);
+        bind(apply, "davit:node-bootstrap", "system:node-bootstrapper", BOOTSTRAP_GROUP);
+        bind(apply, "davit:node-bootstrap-approval", CSR_ROLE_PREFIX + "nodeclient", BOOTSTRAP_GROUP);
     }
 
     static ObjectNode object(String version, String kind, String name) {
@@ -48,7 +48,7 @@ public final class NodeRbac {
         return object;
     }
 
-    static ObjectNode require(RawApiClient.ApiResponse response) {
+    static ObjectNode requireSuccess(RawApiClient.ApiResponse response) {
         if (response.code() >= 300) {
             throw new NodeException(
                     response.code() == 401
@@ -58,7 +58,7 @@ public final class NodeRbac {
         return response.body();
     }
 
-    private static void watch(ArrayNode rules, String group, String... resources) {
+    private static void addWatchRule(ArrayNode rules, String group, String... resources) {
         ObjectNode rule = rules.addObject();
         rule.putArray("apiGroups").add(group);
         List.of(resources).forEach(rule.putArray("resources")::add);

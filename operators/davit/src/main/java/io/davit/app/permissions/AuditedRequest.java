@@ -61,7 +61,7 @@ record AuditedRequest(String user, Action action, Outcome outcome, boolean compl
                                 .asString("forbid")
                                 .equals("forbid")
                         ? Outcome.FORBIDDEN
-                        : Outcome.REFUSED_LATER;
+                        : Outcome.REJECTED_AFTER_AUTHORIZATION;
             case HttpURLConnection.HTTP_CREATED -> Outcome.CREATED;
             default -> Outcome.OTHER;
         };
@@ -77,7 +77,7 @@ record AuditedRequest(String user, Action action, Outcome outcome, boolean compl
         FORBIDDEN,
 
         /** The authorizer allowed the request, but a later stage rejected it. */
-        REFUSED_LATER,
+        REJECTED_AFTER_AUTHORIZATION,
 
         /** The request created an object. */
         CREATED,

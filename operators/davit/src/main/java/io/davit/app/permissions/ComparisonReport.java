@@ -1,6 +1,6 @@
 package io.davit.app.permissions;
 
-import io.davit.app.permissions.PermissionDiff.Missing;
+import io.davit.app.permissions.PermissionDiff.MissingPermission;
 import io.davit.model.json.Json;
 import io.davit.rbac.Rule;
 import io.davit.rbac.usage.UnusedRight;
@@ -18,7 +18,7 @@ record ComparisonReport(ServiceAccount account, PermissionDiff comparison, long 
     String text() {
         List<String> lines = new ArrayList<>();
         lines.add("%s made %,d requests from %s to %s"
-                .formatted(account, comparison.requests(), comparison.first(), comparison.last()));
+                .formatted(account, comparison.requests(), comparison.firstTimestamp(), comparison.lastTimestamp()));
         if (malformedLines > 0) {
             lines.add("Skipped %,d log lines that are not valid JSON".formatted(malformedLines));
         }
@@ -27,7 +27,10 @@ record ComparisonReport(ServiceAccount account, PermissionDiff comparison, long 
             lines.add("No permissions are missing.");
         } else {
             lines.add("Missing permissions: add these rules to allow the logged requests");
-            comparison.missing().forEach((rule, missing) -> lines.add("- " + flow(rule) + "  # " + times(missing)));
+            comparison
+                    .missing()
+                    .forEach((rule, missing) ->
+                            lines.add("- " + toFlowYaml(rule) + "  # " + formatOccurrences(missing)));
         }
         lines.add("");
         List<UnusedRight> unused = comparison.unused();
@@ -44,7 +47,7 @@ record ComparisonReport(ServiceAccount account, PermissionDiff comparison, long 
         return String.join("\n", lines) + "\n";
     }
 
-    private static String times(Missing missing) {
+    private static String formatOccurrences(MissingPermission missing) {
         String location = missing.namespaces().stream()
                 .map(each -> each.isEmpty() ? "the cluster" : each)
                 .collect(Collectors.joining(", "));
@@ -61,7 +64,7 @@ record ComparisonReport(ServiceAccount account, PermissionDiff comparison, long 
         return unused.resource() + (unused.group().isEmpty() ? "" : " of " + unused.group());
     }
 
-    private static String flow(Rule rule) {
+    private static String toFlowYaml(Rule rule) {
         return rule.paths().isEmpty()
                 ? "{apiGroups: %s, resources: %s, verbs: %s}"
                         .formatted(list(rule.groups()), list(rule.resources()), list(rule.verbs()))
@@ -78,11 +81,11 @@ record ComparisonReport(ServiceAccount account, PermissionDiff comparison, long 
         ObjectNode report = Json.object()
                 .put("account", account.toString())
                 .put("requests", comparison.requests())
-                .put("from", comparison.first())
-                .put("to", comparison.last())
+                .put("from", comparison.firstTimestamp())
+                .put("to", comparison.lastTimestamp())
                 .put("damagedLines", malformedLines);
         ArrayNode missing = report.putArray("missing");
-        for (Map.Entry<Rule, Missing> each : comparison.missing().entrySet()) {
+        for (Map.Entry<Rule, MissingPermission> each : comparison.missing().entrySet()) {
             ObjectNode entry = rule(each.getKey());
             entry.put("requests", each.getValue().requests())
                     .put("refused", each.getValue().rejected());
@@ -106,15 +109,15 @@ record ComparisonReport(ServiceAccount account, PermissionDiff comparison, long 
 
     private static ObjectNode rule(Rule rule) {
         ObjectNode node = Json.object();
-        put(node, "apiGroups", rule.groups());
-        put(node, "resources", rule.resources());
-        put(node, "resourceNames", rule.names());
-        put(node, "nonResourceURLs", rule.paths());
-        put(node, "verbs", rule.verbs());
+        putIfNotEmpty(node, "apiGroups", rule.groups());
+        putIfNotEmpty(node, "resources", rule.resources());
+        putIfNotEmpty(node, "resourceNames", rule.names());
+        putIfNotEmpty(node, "nonResourceURLs", rule.paths());
+        putIfNotEmpty(node, "verbs", rule.verbs());
         return node;
     }
 
-    private static void put(ObjectNode node, String name, List<String> texts) {
+    private static void putIfNotEmpty(ObjectNode node, String name, List<String> texts) {
         if (!texts.isEmpty()) {
             texts.forEach(node.putArray(name)::add);
         }

@@ -9,7 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Reads the roles and bindings from a cluster. */
 final class LiveRoles {
 
-    private static final String GROUP = "/apis/rbac.authorization.k8s.io/v1/";
+    private static final String RBAC_API_PATH = "/apis/rbac.authorization.k8s.io/v1/";
     private static final Map<String, String> KINDS = Map.of(
             "clusterroles", "ClusterRole",
             "clusterrolebindings", "ClusterRoleBinding",
@@ -21,8 +21,8 @@ final class LiveRoles {
     static RbacIndex read(RawApiClient api) {
         RbacIndex book = new RbacIndex();
         KINDS.forEach((resource, kind) -> {
-            RawApiClient.ApiResponse response = api.get(GROUP + resource);
-            if (!response.ok()) {
+            RawApiClient.ApiResponse response = api.get(RBAC_API_PATH + resource);
+            if (!response.isOk()) {
                 throw new ClientException(
                         "cannot read the RBAC roles from " + api.server() + ": " + response.message());
             }

@@ -39,8 +39,8 @@ public final class PermissionComparison {
         return new PermissionComparison(
                 serviceAccount,
                 Files.isDirectory(path)
-                        ? RoleFiles.chart(path, serviceAccount.namespace(), watched)
-                        : rulesOf(serviceAccount, RoleFiles.objects(path), path.toString()));
+                        ? RoleFiles.readChart(path, serviceAccount.namespace(), watched)
+                        : rulesOf(serviceAccount, RoleFiles.readManifests(path), path.toString()));
     }
 
     /** Creates a comparison for the permissions currently granted in a cluster. */
@@ -55,7 +55,7 @@ public final class PermissionComparison {
         List<HeldRule> rules = index.of(account);
         if (rules.stream().allMatch(each -> each.source().isEmpty())) {
             throw new ClientException("no binding in %s grants %s a role; service accounts with bindings: %s"
-                    .formatted(source, account, String.join(", ", index.accounts())));
+                    .formatted(source, account, String.join(", ", index.serviceAccounts())));
         }
         return rules;
     }
@@ -65,15 +65,15 @@ public final class PermissionComparison {
      *
      * @throws ClientException if a log cannot be read or has no requests by the account
      */
-    public String with(List<Path> logs, Format format) {
+    public String compareWith(List<Path> logs, Format format) {
         PermissionDiff permissionDiff = new PermissionDiff(account.user(), permissions);
         AuditLog log = new AuditLog(AuditedRequest.FIELDS, event -> permissionDiff.add(AuditedRequest.of(event)));
         logs.forEach(log::read);
-        if (permissionDiff.first().isEmpty() && permissionDiff.requests() == 0) {
+        if (permissionDiff.firstTimestamp().isEmpty() && permissionDiff.requests() == 0) {
             throw new ClientException(
-                    log.events() == 0
+                    log.eventCount() == 0
                             ? "there are no audit events in the log"
-                            : "none of the log's %,d events is a request by %s".formatted(log.events(), account));
+                            : "none of the log's %,d events is a request by %s".formatted(log.eventCount(), account));
         }
         ComparisonReport report = new ComparisonReport(account, permissionDiff, log.malformedLines());
         return format == Format.JSON

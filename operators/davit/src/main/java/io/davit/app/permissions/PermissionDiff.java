@@ -24,16 +24,17 @@ final class PermissionDiff {
      * Verbs that are only checked as part of another request, and so never appear in audit logs. The same applies to
      * {@code update} on finalizers.
      */
-    private static final Set<String> UNSEEN = Set.of("bind", "escalate", "approve", "sign", "impersonate", "use");
+    private static final Set<String> UNAUDITED_VERBS =
+            Set.of("bind", "escalate", "approve", "sign", "impersonate", "use");
 
     private static final Set<String> UPSERT_VERBS = Set.of("patch", "update");
 
     private final String user;
     private final RightsInUse permissions;
-    private final Map<Rule, Missing> missing = new LinkedHashMap<>();
+    private final Map<Rule, MissingPermission> missing = new LinkedHashMap<>();
     private long requests;
-    private String first = "";
-    private String last = "";
+    private String firstTimestamp = "";
+    private String lastTimestamp = "";
 
     PermissionDiff(String user, Collection<HeldRule> permissions) {
         this.user = user;
@@ -41,7 +42,7 @@ final class PermissionDiff {
     }
 
     /** Counts the requests for one missing permission. */
-    static final class Missing {
+    static final class MissingPermission {
 
         private static final int MAX_NAMESPACES = 5;
 
@@ -77,8 +78,10 @@ final class PermissionDiff {
             return;
         }
         requests += request.complete() ? 1 : 0;
-        first = first.isEmpty() || request.time().compareTo(first) < 0 ? request.time() : first;
-        last = request.time().compareTo(last) > 0 ? request.time() : last;
+        firstTimestamp = firstTimestamp.isEmpty() || request.time().compareTo(firstTimestamp) < 0
+                ? request.time()
+                : firstTimestamp;
+        lastTimestamp = request.time().compareTo(lastTimestamp) > 0 ? request.time() : lastTimestamp;
         Action action = request.action();
         recordRequest(action, request.outcome() == Outcome.FORBIDDEN, request.complete());
         boolean isUpsert = action instanceof Action.OnResource on
@@ -87,7 +90,9 @@ final class PermissionDiff {
         Action creation = action.withVerb("create");
         if (isUpsert && request.outcome() == Outcome.CREATED) {
             recordRequest(creation, false, true);
-        } else if (isUpsert && request.outcome() == Outcome.REFUSED_LATER && !permissions.use(creation)) {
+        } else if (isUpsert
+                && request.outcome() == Outcome.REJECTED_AFTER_AUTHORIZATION
+                && !permissions.use(creation)) {
             recordRequest(creation, true, true);
         }
     }
@@ -99,7 +104,7 @@ final class PermissionDiff {
         Rule exact = Rule.allowing(action);
         Rule desired = new Rule(exact.verbs(), exact.groups(), exact.resources(), List.of(), exact.paths());
         if (missing.containsKey(desired) || missing.size() < MAX_MISSING) {
-            missing.computeIfAbsent(desired, any -> new Missing()).add(action, isRejected, counts);
+            missing.computeIfAbsent(desired, any -> new MissingPermission()).add(action, isRejected, counts);
         }
     }
 
@@ -109,16 +114,16 @@ final class PermissionDiff {
     }
 
     /** Returns the time of the first request, or an empty string if unknown. */
-    String first() {
-        return first;
+    String firstTimestamp() {
+        return firstTimestamp;
     }
 
-    String last() {
-        return last;
+    String lastTimestamp() {
+        return lastTimestamp;
     }
 
     /** Returns the permissions that requests needed but no rule grants, one entry per verb and resource. */
-    Map<Rule, Missing> missing() {
+    Map<Rule, MissingPermission> missing() {
         return missing;
     }
 
@@ -129,15 +134,16 @@ final class PermissionDiff {
     List<UnusedRight> unused() {
         return permissions.unused().stream()
                 .filter(each -> !each.held().source().isEmpty())
-                .map(PermissionDiff::withoutUnseen)
+                .map(PermissionDiff::withoutUnauditedVerbs)
                 .filter(each -> !each.verbs().isEmpty())
                 .toList();
     }
 
     /** Removes the verbs whose use an audit log cannot show. */
-    private static UnusedRight withoutUnseen(UnusedRight right) {
+    private static UnusedRight withoutUnauditedVerbs(UnusedRight right) {
         List<String> seen = right.verbs().stream()
-                .filter(verb -> !UNSEEN.contains(verb) && !right.resource().endsWith("/finalizers"))
+                .filter(verb ->
+                        !UNAUDITED_VERBS.contains(verb) && !right.resource().endsWith("/finalizers"))
                 .toList();
         return new UnusedRight(right.held(), right.group(), right.resource(), seen);
     }

@@ -68,14 +68,14 @@ final class PermissionsCompareCommand implements Runnable {
 
     @Override
     public void run() {
-        Logging.verbosity(0);
+        Logging.setVerbosity(0);
         Format format = switch (output) {
             case "text" -> Format.TEXT;
             case "json" -> Format.JSON;
             default -> throw new ParameterException(spec.commandLine(), "-o must be text or json, not " + output);
         };
         PrintWriter out = spec.commandLine().getOut();
-        out.print(comparison().with(logs, format));
+        out.print(comparison().compareWith(logs, format));
         out.flush();
     }
 
@@ -83,7 +83,7 @@ final class PermissionsCompareCommand implements Runnable {
         if (permissions != null) {
             return PermissionComparison.ofFiles(account, permissions, watchedNamespaces);
         }
-        try (RawApiClient api = new RawApiClient(kubeconfig.access())) {
+        try (RawApiClient api = new RawApiClient(kubeconfig.clientConfig())) {
             return PermissionComparison.ofCluster(account, api);
         }
     }

@@ -19,10 +19,10 @@ import tools.jackson.databind.node.ObjectNode;
 /** An index of roles and bindings that resolves the rules granted to a service account. */
 final class RbacIndex {
 
-    private final Map<RoleRef, List<Placed>> roles = new HashMap<>();
+    private final Map<RoleRef, List<LocatedRule>> roles = new HashMap<>();
     private final List<Binding> bindings = new ArrayList<>();
 
-    private record Placed(Rule rule, String location) {}
+    private record LocatedRule(Rule rule, String location) {}
 
     /**
      * Adds a role or a binding; other objects are ignored.
@@ -36,9 +36,9 @@ final class RbacIndex {
             case "Role", "ClusterRole" -> {
                 String namespace =
                         kind.equals("Role") ? metadata.path("namespace").asString("") : "";
-                List<Placed> rules = new ArrayList<>();
+                List<LocatedRule> rules = new ArrayList<>();
                 for (Rule rule : Rule.all(object.path("rules"))) {
-                    rules.add(new Placed(rule, place.apply(rules.size())));
+                    rules.add(new LocatedRule(rule, place.apply(rules.size())));
                 }
                 roles.put(new RoleRef(namespace, metadata.path("name").asString("")), rules);
             }
@@ -53,7 +53,7 @@ final class RbacIndex {
     List<HeldRule> of(ServiceAccount account) {
         List<HeldRule> held = new ArrayList<>();
         for (Binding binding : bindings) {
-            boolean bindsAccount = binding.subjects().stream().anyMatch(account::is);
+            boolean bindsAccount = binding.subjects().stream().anyMatch(account::matches);
             if (bindsAccount || binding.subjects().stream().anyMatch(account::isMemberOf)) {
                 roles.getOrDefault(binding.role(), List.of())
                         .forEach(each -> held.add(
@@ -64,7 +64,7 @@ final class RbacIndex {
     }
 
     /** Returns the service accounts that are bound directly, as {@code NAMESPACE/NAME}. */
-    Set<String> accounts() {
+    Set<String> serviceAccounts() {
         return bindings.stream()
                 .flatMap(binding -> binding.subjects().stream())
                 .filter(Subject.ServiceAccount.class::isInstance)

@@ -26,7 +26,7 @@ record ServiceAccount(String namespace, String name) {
         return PREFIX + namespace + ":" + name;
     }
 
-    boolean is(Subject subject) {
+    boolean matches(Subject subject) {
         return switch (subject) {
             case Subject.ServiceAccount account ->
                 account.namespace().equals(namespace) && account.name().equals(name);

@@ -40,7 +40,7 @@ final class PolicyCheckCommand implements Callable<Integer> {
     private PolicySelection.PolicyOption policyOption = new PolicySelection.PolicyOption();
 
     @Mixin
-    private PolicySelection choice = new PolicySelection();
+    private PolicySelection selection = new PolicySelection();
 
     @Option(
             names = {"-o", "--output"},
@@ -56,7 +56,7 @@ final class PolicyCheckCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        Logging.verbosity(0);
+        Logging.setVerbosity(0);
         Documents documents = input.read();
         List<Manifest> manifests = documents.manifests();
         if (manifests.isEmpty() && documents.skipped().stream().noneMatch(SkippedDocument::invalid)) {
@@ -72,7 +72,7 @@ final class PolicyCheckCommand implements Callable<Integer> {
         try (ManifestCheck check = new ManifestCheck()) {
             checked.addAll(check.check(activePolicies, manifests));
             if (strict) {
-                checked.replaceAll(CheckedManifest::strict);
+                checked.replaceAll(CheckedManifest::asStrict);
             }
             PrintWriter out = spec.commandLine().getOut();
             String report = format.write(checked);
@@ -88,20 +88,20 @@ final class PolicyCheckCommand implements Callable<Integer> {
     /** Returns the policies to evaluate. A built-in policy that is among the manifests keeps its own binding. */
     private List<Manifest> policiesFor(List<Manifest> checked) {
         for (String policy : policyOption.policies) {
-            Optional<String> missing = choice.missingParameter(policy);
-            if (missing.isPresent() && !has(checked, "ConfigMap", policy)) {
+            Optional<String> missing = selection.missingParameter(policy);
+            if (missing.isPresent() && !contains(checked, "ConfigMap", policy)) {
                 throw new CommandException(policy + " requires parameters: add the ConfigMap " + policy
                         + " in namespace default to the manifests, or pass --param " + missing.get() + "=…");
             }
         }
-        return choice.manifests(
+        return selection.manifests(
                 policyOption.policies.stream()
-                        .filter(each -> !has(checked, PolicyObjects.VALIDATING, each))
+                        .filter(each -> !contains(checked, PolicyObjects.VALIDATING, each))
                         .toList(),
                 Action.Deny);
     }
 
-    private static boolean has(List<Manifest> manifests, String kind, String name) {
+    private static boolean contains(List<Manifest> manifests, String kind, String name) {
         return manifests.stream()
                 .anyMatch(each -> each.kind().kind().equals(kind)
                         && Meta.of(each.object()).name().equals(name));

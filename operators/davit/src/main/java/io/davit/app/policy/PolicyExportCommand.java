@@ -32,7 +32,7 @@ final class PolicyExportCommand implements Runnable {
             paramLabel = "POLICY",
             description =
                     "Built-in policies, or files or directories of policies and exceptions (default: those marked in davit policy list).")
-    private List<String> names = BuiltInPolicies.DEFAULTS;
+    private List<String> names = BuiltInPolicies.DEFAULT_POLICIES;
 
     @Option(
             names = "--action",
@@ -41,20 +41,21 @@ final class PolicyExportCommand implements Runnable {
     private Action action = Action.Warn;
 
     @Mixin
-    private PolicySelection choice = new PolicySelection();
+    private PolicySelection selection = new PolicySelection();
 
     @Spec
     private CommandSpec spec;
 
     @Override
     public void run() {
-        Logging.verbosity(0);
-        List<Manifest> manifests = choice.manifests(names, action);
-        PolicyFiles.validate(manifests, BuiltInPolicies.JAVA);
-        List<ObjectNode> objects = PolicyExport.of(manifests, BuiltInPolicies.JAVA, Clock.systemUTC());
+        Logging.setVerbosity(0);
+        List<Manifest> manifests = selection.manifests(names, action);
+        PolicyFiles.validate(manifests, BuiltInPolicies.JAVA_POLICIES);
+        List<ObjectNode> objects = PolicyExport.of(manifests, BuiltInPolicies.JAVA_POLICIES, Clock.systemUTC());
         // Only a warning: the parameter may already exist in the cluster.
         PrintWriter err = spec.commandLine().getErr();
-        names.forEach(policy -> choice.missingParameter(policy)
+        names.forEach(policy -> selection
+                .missingParameter(policy)
                 .ifPresent(
                         name -> err.println(policy + " has no effect without its parameter: --param " + name + "=…")));
         err.flush();

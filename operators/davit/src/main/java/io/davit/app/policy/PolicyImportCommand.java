@@ -44,7 +44,7 @@ final class PolicyImportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        Logging.verbosity(0);
+        Logging.setVerbosity(0);
         Documents documents = input.read();
         List<Outcome> outcomes =
                 new ArrayList<>(PolicyImport.of(documents.manifests(), nativeKinds ? Format.NATIVE : Format.RESOURCES));

@@ -24,7 +24,8 @@ final class PolicyListCommand implements Runnable {
         List<List<String>> rows = new ArrayList<>();
         for (String name : BuiltInPolicies.names()) {
             rows.add(List.of(
-                    name + (BuiltInPolicies.DEFAULTS.contains(name) ? " *" : ""), BuiltInPolicies.description(name)));
+                    name + (BuiltInPolicies.DEFAULT_POLICIES.contains(name) ? " *" : ""),
+                    BuiltInPolicies.description(name)));
         }
         PrintWriter out = spec.commandLine().getOut();
         out.print(TextTable.format(rows));

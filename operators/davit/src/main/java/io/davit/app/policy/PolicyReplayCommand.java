@@ -42,7 +42,7 @@ final class PolicyReplayCommand implements Callable<Integer> {
     private PolicySelection.PolicyOption policyOption = new PolicySelection.PolicyOption();
 
     @Mixin
-    private PolicySelection choice = new PolicySelection();
+    private PolicySelection selection = new PolicySelection();
 
     @Option(
             names = "--since",
@@ -66,15 +66,15 @@ final class PolicyReplayCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Logging.verbosity(0);
+        Logging.setVerbosity(0);
         Instant first = since == null
                 ? Instant.MIN
-                : Instant.now().minus(DurationFlag.withDays(spec, "--since", since, Duration.ZERO));
-        AuditLogReplay replay = new AuditLogReplay(choice.compile(policyOption.policies), first);
+                : Instant.now().minus(DurationFlag.parseWithDays(spec, "--since", since, Duration.ZERO));
+        AuditLogReplay replay = new AuditLogReplay(selection.compile(policyOption.policies), first);
         AuditLog log = new AuditLog(AuditLogReplay.FIELDS, replay::add);
         logs.forEach(log::read);
-        DenialSummary denialSummary = replay.rejections();
-        if (log.events() == 0) {
+        DenialSummary denialSummary = replay.summary();
+        if (log.eventCount() == 0) {
             throw new CommandException("there are no audit events in the log");
         }
         if (denialSummary.hasNoObjects()) {
@@ -94,6 +94,6 @@ final class PolicyReplayCommand implements Callable<Integer> {
                                         .put("damagedLines", log.malformedLines())
                                         .toPrettyString() + "\n");
         out.flush();
-        return denialSummary.any() ? ExitCode.SOFTWARE : ExitCode.OK;
+        return denialSummary.hasDenials() ? ExitCode.SOFTWARE : ExitCode.OK;
     }
 }

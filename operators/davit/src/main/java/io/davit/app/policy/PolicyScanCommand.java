@@ -36,7 +36,7 @@ public final class PolicyScanCommand implements Callable<Integer> {
     private PolicySelection.PolicyOption policyOption = new PolicySelection.PolicyOption();
 
     @Mixin
-    private PolicySelection choice = new PolicySelection();
+    private PolicySelection selection = new PolicySelection();
 
     @Mixin
     private KubeconfigOption kubeconfig = new KubeconfigOption();
@@ -58,17 +58,17 @@ public final class PolicyScanCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Logging.verbosity(0);
-        PolicySet policies = choice.compile(policyOption.policies);
+        Logging.setVerbosity(0);
+        PolicySet policies = selection.compile(policyOption.policies);
         ScanReports reports = new ScanReports(ScanReports.Limits.NONE, Instant.now());
-        try (RawApiClient api = new RawApiClient(kubeconfig.access())) {
+        try (RawApiClient api = new RawApiClient(kubeconfig.clientConfig())) {
             ClusterScan.run(policies, (path, accept) -> body(api.get(path, accept)), reports);
         } catch (ClusterReader.RequestFailedException e) {
             throw new CommandException("cannot scan: " + e.getMessage(), e);
         }
-        long rejected = reports.listed().stream()
+        long rejected = reports.listedResults().stream()
                 .filter(each -> each.status() == ScanReports.Status.fail)
-                .map(ScanReports.Listed::object)
+                .map(ScanReports.ListedResult::object)
                 .distinct()
                 .count();
         PrintWriter out = spec.commandLine().getOut();
@@ -86,7 +86,7 @@ public final class PolicyScanCommand implements Callable<Integer> {
     }
 
     public static ObjectNode body(RawApiClient.ApiResponse response) {
-        if (!response.ok()) {
+        if (!response.isOk()) {
             throw new ClusterReader.RequestFailedException(response.code(), response.message());
         }
         return response.body();
@@ -94,7 +94,7 @@ public final class PolicyScanCommand implements Callable<Integer> {
 
     private static String text(ScanReports reports, long rejected) {
         List<String> lines = new ArrayList<>();
-        reports.listed()
+        reports.listedResults()
                 .forEach(each -> lines.add("%s%s: %s (%s)"
                         .formatted(
                                 each.status() == ScanReports.Status.warn ? "warning: " : "",
@@ -103,8 +103,8 @@ public final class PolicyScanCommand implements Callable<Integer> {
                                 each.policy())));
         lines.add("%d %s, %s would be denied"
                 .formatted(
-                        reports.objects(),
-                        reports.objects() == 1 ? "object" : "objects",
+                        reports.objectCount(),
+                        reports.objectCount() == 1 ? "object" : "objects",
                         rejected == 0 ? "none" : rejected));
         return PolicyCommand.printable(lines);
     }

@@ -42,7 +42,7 @@ public final class PolicySelection {
                 split = ",",
                 description =
                         "A built-in policy, a file or directory of policies and exceptions, or none (default: those marked in davit policy list).")
-        List<String> policies = BuiltInPolicies.DEFAULTS;
+        List<String> policies = BuiltInPolicies.DEFAULT_POLICIES;
     }
 
     /**
@@ -60,17 +60,17 @@ public final class PolicySelection {
                 ready.put(each, action);
             }
         }
-        return PolicyObjects.allBound(
+        return PolicyObjects.withMissingBindings(
                 Stream.concat(BuiltInPolicies.manifestsFor(ready, parameters).stream(), custom.stream())
                         .toList(),
                 action);
     }
 
     private static List<Manifest> read(String path, Action action) {
-        List<Manifest> manifests = PolicyResources.expand(TestedPolicy.withoutExamples(Path.of(path)), action);
+        List<Manifest> manifests = PolicyResources.expand(TestedPolicy.readWithoutExamples(Path.of(path)), action);
         if (manifests.stream()
                 .map(Manifest::kind)
-                .noneMatch(kind -> PolicyObjects.contain(kind) || kind.equals(PolicyException.KIND))) {
+                .noneMatch(kind -> PolicyObjects.isPolicyOrBinding(kind) || kind.equals(PolicyException.KIND))) {
             throw new CommandException(
                     path + " contains no ValidatingAdmissionPolicy, MutatingAdmissionPolicy or PolicyException");
         }
@@ -80,7 +80,7 @@ public final class PolicySelection {
     /** Returns the name of a required parameter of a built-in policy that has no value. */
     Optional<String> missingParameter(String policy) {
         return BuiltInPolicies.names().contains(policy)
-                ? BuiltInPolicies.parameter(policy).filter(name -> !parameters.containsKey(name))
+                ? BuiltInPolicies.parameterName(policy).filter(name -> !parameters.containsKey(name))
                 : Optional.empty();
     }
 
@@ -90,12 +90,12 @@ public final class PolicySelection {
             throw new CommandException(policy + " requires a parameter: --param " + name + "=…");
         }));
         PolicySet policies = new PolicySet(
-                PolicyFiles.validate(manifests(paths, Action.Deny), BuiltInPolicies.JAVA),
-                BuiltInPolicies.JAVA,
+                PolicyFiles.validate(manifests(paths, Action.Deny), BuiltInPolicies.JAVA_POLICIES),
+                BuiltInPolicies.JAVA_POLICIES,
                 Clock.systemUTC());
-        if (!policies.verifyingImages().isEmpty()) {
+        if (!policies.imagePolicyNames().isEmpty()) {
             throw new CommandException("only the webhook service verifies image signatures; omit "
-                    + String.join(" and ", policies.verifyingImages()));
+                    + String.join(" and ", policies.imagePolicyNames()));
         }
         if (policies.validatingConstraints().isEmpty()) {
             throw new CommandException("there is no validating policy among " + String.join(", ", paths));

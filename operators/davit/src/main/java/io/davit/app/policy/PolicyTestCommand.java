@@ -33,14 +33,14 @@ final class PolicyTestCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Logging.verbosity(0);
+        Logging.setVerbosity(0);
         PrintWriter out = spec.commandLine().getOut();
         int failures = 0;
-        for (TestedPolicy policy : TestedPolicy.in(directory)) {
+        for (TestedPolicy policy : TestedPolicy.findAll(directory)) {
             out.println(policy.name());
             // one API server per directory, so that mutating policies do not affect other directories
             try (ManifestCheck check = new ManifestCheck()) {
-                for (CheckedManifest good : check.check(policy.manifests(), policy.good())) {
+                for (CheckedManifest good : check.check(policy.manifests(), policy.goodExamples())) {
                     if (good.input()) {
                         failures += report(out, good, good.findings().isEmpty(), "passes", "should pass");
                     } else {
@@ -49,7 +49,7 @@ final class PolicyTestCommand implements Callable<Integer> {
                                         "  warning: " + good.manifest().title() + ": " + each.message()));
                     }
                 }
-                for (CheckedManifest bad : check.check(policy.manifests(), policy.bad())) {
+                for (CheckedManifest bad : check.check(policy.manifests(), policy.badExamples())) {
                     boolean evaluated = bad.findings().stream()
                             .anyMatch(finding ->
                                     finding.rejected() && !finding.policy().isEmpty());
@@ -58,7 +58,8 @@ final class PolicyTestCommand implements Callable<Integer> {
                     }
                 }
             }
-            for (CheckedManifest each : MutationCheck.compare(policy.manifests(), policy.good(), policy.expected())) {
+            for (CheckedManifest each :
+                    MutationCheck.compare(policy.manifests(), policy.goodExamples(), policy.expected())) {
                 failures += report(out, each, each.findings().isEmpty(), "is the result", "should be the result");
             }
         }

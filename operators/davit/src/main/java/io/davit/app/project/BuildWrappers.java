@@ -13,7 +13,7 @@ import org.springframework.core.io.ClassPathResource;
 final class BuildWrappers {
 
     /** Gradle selects a toolchain itself, whereas Davit's Maven plugin loads the project's classes into Maven's JVM. */
-    private static final String FIND_JDK = """
+    private static final String FIND_JDK_SCRIPT = """
             # Added to the Maven Wrapper: uses an installed JDK 25 if JAVA_HOME is older. Delete the next line to use any JDK.
             . "$(dirname "$0")/.mvn/find-jdk.sh" && find_jdk25 || exit 1
             """;
@@ -22,7 +22,7 @@ final class BuildWrappers {
 
     static void writeMavenWrapper(Path project) throws IOException {
         String[] shebangAndBody = read("mvnw").split("\n", 2);
-        writeScript(project.resolve("mvnw"), shebangAndBody[0] + "\n" + FIND_JDK + shebangAndBody[1]);
+        writeScript(project.resolve("mvnw"), shebangAndBody[0] + "\n" + FIND_JDK_SCRIPT + shebangAndBody[1]);
         writeBatchFile(project, "mvnw.cmd");
     }
 

@@ -31,7 +31,7 @@ final class ProjectTemplate {
     private static final String ROOT = "/project";
     private static final String KIND = "MyKind";
 
-    private static final Pattern NAMES = Pattern.compile(
+    private static final Pattern PLACEHOLDER_NAMES = Pattern.compile(
             "com[./]example[./]webpages|com\\.example|example\\.com|web-pages|my\\.api\\.MyKind|MyKind|mykind"
                     + "|WebPagesApplication|hello\\.yaml|target/davit");
 
@@ -92,7 +92,11 @@ final class ProjectTemplate {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 String path = template.relativize(file).toString().replace('\\', '/');
                 if (variant.includes(path) && !path.contains(KIND)) {
-                    write(directory, path, selected(Files.readString(file), variant.conditions()), replacements());
+                    write(
+                            directory,
+                            path,
+                            applyConditions(Files.readString(file), variant.conditions()),
+                            replacements());
                 } else if (variant.includes(path)) {
                     for (ExistingCrd crd : variant.crds()) {
                         writeFor(crd, directory, path, Files.readString(file));
@@ -118,7 +122,7 @@ final class ProjectTemplate {
         }
         Map<String, String> replacements = replacements();
         replacements.putAll(Map.of("my.api.MyKind", crd.className(), KIND, crd.kind(), "mykind", lowercase(crd)));
-        write(directory, path, selected(text, conditions), replacements);
+        write(directory, path, applyConditions(text, conditions), replacements);
     }
 
     private static String lowercase(ExistingCrd crd) {
@@ -126,7 +130,7 @@ final class ProjectTemplate {
     }
 
     /** Keeps the lines whose enclosing conditions all hold. */
-    private static String selected(String text, Set<String> conditions) {
+    private static String applyConditions(String text, Set<String> conditions) {
         StringBuilder retained = new StringBuilder();
         Deque<Boolean> enclosing = new ArrayDeque<>();
         text.lines().forEach(line -> {
@@ -153,7 +157,8 @@ final class ProjectTemplate {
     }
 
     private static String substituteNames(String text, Map<String, String> replacements) {
-        return NAMES.matcher(text)
+        return PLACEHOLDER_NAMES
+                .matcher(text)
                 .replaceAll(match -> Matcher.quoteReplacement(replacements.getOrDefault(match.group(), match.group())));
     }
 

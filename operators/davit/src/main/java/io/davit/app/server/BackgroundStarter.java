@@ -14,7 +14,7 @@ final class BackgroundStarter implements AutoCloseable {
     private static final int MAX_ATTEMPTS = 10;
 
     /** One start attempt, which must leave nothing running if it fails. */
-    interface Part {
+    interface StartAttempt {
 
         /**
          * @return a callback that stops the component
@@ -24,7 +24,7 @@ final class BackgroundStarter implements AutoCloseable {
 
     private final String name;
     private @Nullable Thread starterThread;
-    private @Nullable Runnable stop;
+    private @Nullable Runnable stopCallback;
     private boolean closed;
 
     /**
@@ -37,11 +37,11 @@ final class BackgroundStarter implements AutoCloseable {
     /**
      * @param failed called after the last failed attempt
      */
-    synchronized void start(Part part, Runnable failed) {
+    synchronized void start(StartAttempt part, Runnable failed) {
         starterThread = Thread.ofPlatform().name("start-" + name).start(() -> run(part, failed));
     }
 
-    private void run(Part part, Runnable failed) {
+    private void run(StartAttempt part, Runnable failed) {
         for (int left = MAX_ATTEMPTS; !isClosed(); left--) {
             try {
                 register(part.start());
@@ -65,7 +65,7 @@ final class BackgroundStarter implements AutoCloseable {
     private void register(Runnable started) {
         synchronized (this) {
             if (!closed) {
-                stop = started;
+                stopCallback = started;
                 return;
             }
         }
@@ -82,7 +82,7 @@ final class BackgroundStarter implements AutoCloseable {
         Thread thread;
         synchronized (this) {
             closed = true;
-            stopping = stop;
+            stopping = stopCallback;
             thread = starterThread;
         }
         if (stopping != null) {

@@ -23,18 +23,20 @@ import java.util.concurrent.CompletableFuture;
  */
 final class RunningControllers implements AutoCloseable {
 
-    private static final Caller SERVER = new Caller("system:apiserver", "", List.of("system:masters"), Map.of());
+    private static final Caller API_SERVER_USER =
+            new Caller("system:apiserver", "", List.of("system:masters"), Map.of());
 
     /** The identity of the shared informers. Its role allows watching all resources. */
-    private static final Caller SHARED = new Caller("system:kube-controller-manager", "", List.of(), Map.of());
+    private static final Caller SHARED_INFORMER_IDENTITY =
+            new Caller("system:kube-controller-manager", "", List.of(), Map.of());
 
     private final String token = UUID.randomUUID().toString();
     private final List<Controller> controllers;
     private final ControllerAccounts accounts;
     private final SharedMeters meters;
     private final LeaderLeases leases;
-    private final BackgroundStarter late = new BackgroundStarter("controllers");
-    private final CompletableFuture<ControlPlane> running = new CompletableFuture<>();
+    private final BackgroundStarter starter = new BackgroundStarter("controllers");
+    private final CompletableFuture<ControlPlane> controlPlane = new CompletableFuture<>();
 
     RunningControllers(List<Controller> controllers, LeaderLeases leases, SharedMeters meters) {
         this.controllers = controllers;
@@ -46,16 +48,16 @@ final class RunningControllers implements AutoCloseable {
     /** Returns the controllers' bearer tokens, which are valid for the life of the process. */
     List<StaticToken> tokens() {
         List<StaticToken> tokens = new ArrayList<>();
-        tokens.add(new StaticToken(token, SHARED));
+        tokens.add(new StaticToken(token, SHARED_INFORMER_IDENTITY));
         accounts.all().forEach(each -> tokens.add(new StaticToken(each.token(), caller(each))));
         controllers.stream()
                 .filter(KubeletController.class::isInstance)
                 .flatMap(nodes -> ((KubeletController) nodes).accounts().tokens().entrySet().stream())
-                .forEach(node -> tokens.add(new StaticToken(node.getValue(), node(node.getKey()))));
+                .forEach(node -> tokens.add(new StaticToken(node.getValue(), nodeCaller(node.getKey()))));
         return tokens;
     }
 
-    private static Caller node(String name) {
+    private static Caller nodeCaller(String name) {
         return new Caller(NodeAccounts.user(name), "", List.of(NodeAccounts.GROUP), Map.of());
     }
 
@@ -63,7 +65,7 @@ final class RunningControllers implements AutoCloseable {
         if (account.isServiceAccount()) {
             return Caller.serviceAccount(ControllerAccounts.NAMESPACE, account.name());
         }
-        return account.name().isEmpty() ? SERVER : new Caller(account.name(), "", List.of(), Map.of());
+        return account.name().isEmpty() ? API_SERVER_USER : new Caller(account.name(), "", List.of(), Map.of());
     }
 
     /** @return completes when startup is over, with descriptions of what is still missing */
@@ -71,19 +73,20 @@ final class RunningControllers implements AutoCloseable {
         if (controllers.isEmpty()) {
             return CompletableFuture.completedFuture(List.of());
         }
-        late.start(() -> startNow(server), () -> fail(server));
-        return running.thenApplyAsync(
+        starter.start(() -> startNow(server), () -> addFailingHealthChecks(server));
+        return controlPlane
+                .thenApplyAsync(
                         ControlPlane::awaitReady,
                         task -> Thread.ofVirtual().name("await-ready").start(task))
                 .exceptionally(failed -> List.of("the controllers"));
     }
 
-    private void fail(DavitServer server) {
+    private void addFailingHealthChecks(DavitServer server) {
         server.health()
                 .add(controllers.stream()
                         .map(each -> HealthCheck.of(each.name(), () -> "failed to start"))
                         .toList());
-        running.cancel(false);
+        controlPlane.cancel(false);
     }
 
     private Runnable startNow(DavitServer server) {
@@ -98,13 +101,13 @@ final class RunningControllers implements AutoCloseable {
                 meters.of(server));
         server.health()
                 .add(started.running().stream().map(ControllerHealthCheck::of).toList());
-        running.complete(started);
+        controlPlane.complete(started);
         return started::close;
     }
 
     @Override
     public void close() {
-        late.close();
-        running.cancel(false);
+        starter.close();
+        controlPlane.cancel(false);
     }
 }

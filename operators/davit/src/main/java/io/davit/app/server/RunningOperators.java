@@ -54,7 +54,7 @@ import org.jspecify.annotations.Nullable;
 final class RunningOperators implements AutoCloseable {
 
     private static final String NAME = "davit-backup";
-    private static final String OBJECTS = "/registry/davit.io/";
+    private static final String KEY_PREFIX = "/registry/davit.io/";
 
     /** The operators' identity. Backup and restore need access to everything. */
     private static final Caller CALLER = new Caller(NAME, "", List.of("system:masters"), Map.of());
@@ -62,14 +62,14 @@ final class RunningOperators implements AutoCloseable {
     /** The scratch directory for test restores of etcd snapshots. */
     private static final Path SCRATCH = Path.of(System.getProperty("java.io.tmpdir"));
 
-    private static final int RUNS = 1;
+    private static final int MAX_CONCURRENT_RUNS = 1;
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
 
     private final String token = UUID.randomUUID().toString();
     private final DefaultLocation defaultLocation;
     private final SharedMeters meters;
     private final LeaderLeases leases;
-    private final BackgroundStarter late = new BackgroundStarter("operators");
+    private final BackgroundStarter starter = new BackgroundStarter("operators");
     private final CompletableFuture<List<String>> installed = new CompletableFuture<>();
 
     RunningOperators(DefaultLocation defaultLocation, LeaderLeases leases, SharedMeters meters) {
@@ -85,7 +85,7 @@ final class RunningOperators implements AutoCloseable {
 
     /** @return completes when the CRDs are installed, or with a description of them if that has failed */
     CompletableFuture<List<String>> start(DavitServer server, Store store) {
-        late.start(() -> startNow(server, store), () -> installed.complete(List.of("the backup CRDs")));
+        starter.start(() -> startNow(server, store), () -> installed.complete(List.of("the backup CRDs")));
         return installed;
     }
 
@@ -98,9 +98,9 @@ final class RunningOperators implements AutoCloseable {
                 .flatMap(manifests -> BundledManifests.read(manifests).stream())
                 .forEach(object -> BundledManifests.apply(server.registry(), object, NAME, true));
         installed.complete(List.of());
-        awaitObject(store);
+        awaitFirstObject(store);
         KubernetesJson json = new KubernetesJson();
-        KubernetesClient client = Connections.to(config(server), json).build();
+        KubernetesClient client = Connections.connect(config(server), json).build();
         ClusterClient api = ClusterClient.of(client);
         OperatorCluster cluster = null;
         try {
@@ -127,11 +127,11 @@ final class RunningOperators implements AutoCloseable {
         }
     }
 
-    private static void awaitObject(Store store) throws InterruptedException {
-        Page existing = store.list(OBJECTS, null, 1, 0);
+    private static void awaitFirstObject(Store store) throws InterruptedException {
+        Page existing = store.list(KEY_PREFIX, null, 1, 0);
         if (existing.entries().isEmpty()) {
             CountDownLatch written = new CountDownLatch(1);
-            try (Subscription _ = store.watch(OBJECTS, existing.revision(), change -> written.countDown())) {
+            try (Subscription _ = store.watch(KEY_PREFIX, existing.revision(), change -> written.countDown())) {
                 written.await();
             }
         }
@@ -147,7 +147,7 @@ final class RunningOperators implements AutoCloseable {
         Events events = new EventRecorder(new ApiClient(client, json, REQUEST_TIMEOUT), clock).from(NAME);
         Map<OperatorPlan, Object> plans = new HashMap<>();
         Stream.of(
-                        BackupOperators.of(client, api, events, defaultLocation, RUNS, clock, registry)
+                        BackupOperators.of(client, api, events, defaultLocation, MAX_CONCURRENT_RUNS, clock, registry)
                                 .all(),
                         EtcdOperators.of(client, api, events, defaultLocation, embeddedSource, SCRATCH, clock, registry)
                                 .all())
@@ -187,6 +187,6 @@ final class RunningOperators implements AutoCloseable {
 
     @Override
     public void close() {
-        late.close();
+        starter.close();
     }
 }

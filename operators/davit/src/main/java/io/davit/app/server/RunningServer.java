@@ -53,7 +53,7 @@ public final class RunningServer implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RunningServer.class);
 
-    private final Deque<AutoCloseable> open = new ArrayDeque<>();
+    private final Deque<AutoCloseable> closeables = new ArrayDeque<>();
     private final CompletableFuture<StoreException> storeFailure = new CompletableFuture<>();
     private final CompletableFuture<List<String>> startup = new CompletableFuture<>();
     private @Nullable DavitServer running;
@@ -69,25 +69,25 @@ public final class RunningServer implements AutoCloseable {
      * @param kubeconfig where to write the admin kubeconfig; null for the data directory
      * @param retention the history retention period
      * @param controllers the controllers to run
-     * @param backups the default backup location; null to disable the backup operator
+     * @param backupLocation the default backup location; null to disable the backup operator
      * @param salvage whether to open a corrupt store at its last readable revision
      * @param settings all other server options
-     * @param sharing the etcd settings; null to store objects in the data directory
+     * @param sharedStore the etcd settings; null to store objects in the data directory
      */
-    public record Plan(
+    public record StartupConfig(
             @Nullable Path data,
             boolean inMemory,
             int port,
             @Nullable Path kubeconfig,
             Duration retention,
             List<Controller> controllers,
-            @Nullable DefaultLocation backups,
+            @Nullable DefaultLocation backupLocation,
             boolean salvage,
-            ServerAddresses reach,
+            ServerAddresses addresses,
             UnaryOperator<DavitServerOptions> settings,
-            @Nullable SharedStoreSettings sharing) {}
+            @Nullable SharedStoreSettings sharedStore) {}
 
-    public static RunningServer of(Plan plan) {
+    public static RunningServer of(StartupConfig plan) {
         RunningServer runningServer = new RunningServer();
         try {
             runningServer.start(plan, Clock.systemUTC());
@@ -100,7 +100,7 @@ public final class RunningServer implements AutoCloseable {
             }
             if (CommandException.isAddressNotAvailable(e)) {
                 throw new CommandException(
-                        "this machine has no address " + plan.reach().bind()
+                        "this machine has no address " + plan.addresses().bindAddress()
                                 + ": specify a local address with --bind-address",
                         e);
             }
@@ -115,15 +115,15 @@ public final class RunningServer implements AutoCloseable {
     }
 
     public DavitServer server() {
-        return required(running);
+        return requireStarted(running);
     }
 
     public URI address() {
-        return required(address);
+        return requireStarted(address);
     }
 
     public Path kubeconfig() {
-        return required(kubeconfig);
+        return requireStarted(kubeconfig);
     }
 
     /**
@@ -145,9 +145,9 @@ public final class RunningServer implements AutoCloseable {
     /** Stops serving, closes the store, and then unlocks the data directory. */
     @Override
     public void close() {
-        while (!open.isEmpty()) {
+        while (!closeables.isEmpty()) {
             try {
-                open.pop().close();
+                closeables.pop().close();
             } catch (RuntimeException e) {
                 throw e;
             } catch (Exception e) {
@@ -161,11 +161,11 @@ public final class RunningServer implements AutoCloseable {
         return HostNames.ofApiServer(SERVICE_ADDRESS).and(serverAddresses.hosts());
     }
 
-    private void start(Plan plan, Clock clock) {
-        HostNames hosts = hosts(plan.reach());
+    private void start(StartupConfig plan, Clock clock) {
+        HostNames hosts = hosts(plan.addresses());
         Path configured = plan.data();
         DataDirectory directory = configured == null ? null : register(DataDirectory.open(configured, "--data"));
-        EtcdOptions shared = plan.sharing() == null ? null : etcd(plan.sharing(), configured);
+        EtcdOptions shared = plan.sharedStore() == null ? null : etcd(plan.sharedStore(), configured);
         CompletableFuture<Store> opening = openAsync(() -> open(plan, directory, shared));
         Keyring keyring = directory == null
                 ? Keyring.inMemory(hosts, clock)
@@ -175,11 +175,12 @@ public final class RunningServer implements AutoCloseable {
         Store store = opening.join();
         register(
                 store instanceof EtcdStore etcd
-                        ? share(etcd, plan.retention())
+                        ? manageSharedStore(etcd, plan.retention())
                         : CompactionSchedule.start(store, plan.retention()));
         SharedMeters meters = new SharedMeters();
-        LeaderLeases leases =
-                plan.sharing() == null ? LeaderLeases.DISABLED : plan.sharing().leases();
+        LeaderLeases leases = plan.sharedStore() == null
+                ? LeaderLeases.DISABLED
+                : plan.sharedStore().leases();
         if (store.isShared()) {
             // generate the signing key now, so that joining servers can copy it
             keyring.accountKeys().signing();
@@ -187,24 +188,25 @@ public final class RunningServer implements AutoCloseable {
         RunningControllers controllers = new RunningControllers(
                 CsrSigningController.withSigner(keyring.signer(), plan.controllers()), leases, meters);
         RunningOperators operators =
-                plan.backups() == null ? null : new RunningOperators(plan.backups(), leases, meters);
+                plan.backupLocation() == null ? null : new RunningOperators(plan.backupLocation(), leases, meters);
         List<StaticToken> tokens = new ArrayList<>(controllers.tokens());
         if (operators != null) {
             tokens.add(operators.token());
         }
         DavitServerOptions options = plan.settings()
-                .apply(new DavitServerOptions(store, plan.reach().bind(), plan.port(), keyring, tokens, clock)
-                        .withAdvertised(plan.reach().advertised()));
-        if (plan.sharing() != null && plan.sharing().member() != null) {
+                .apply(new DavitServerOptions(
+                                store, plan.addresses().bindAddress(), plan.port(), keyring, tokens, clock)
+                        .withAdvertised(plan.addresses().advertiseAddress()));
+        if (plan.sharedStore() != null && plan.sharedStore().member() != null) {
             options = options.withBootstrapTokens(); // other servers join with a bootstrap token
         }
         DavitServer server = register(DavitServer.start(options.withHealthCheck(HealthCheck.ofReadiness(
                 "poststarthook/start-controllers", () -> startup.isDone() ? "" : "not finished"))));
-        Path file = plan.kubeconfig() == null ? required(directory).kubeconfig() : plan.kubeconfig();
-        URI reached = plan.reach().isLocal() ? server.url() : server.advertisedUrl();
+        Path file = plan.kubeconfig() == null ? requireStarted(directory).kubeconfig() : plan.kubeconfig();
+        URI reached = plan.addresses().isLocal() ? server.url() : server.advertisedUrl();
         server.keepKubeconfig(file, reached);
         if (options.bootstrapTokens()) {
-            ClusterInfo.publish(server, plan.reach().urlForNodes(reached));
+            ClusterInfo.publish(server, plan.addresses().urlForNodes(reached));
         }
         this.kubeconfig = file.toAbsolutePath().normalize();
         this.address = reached;
@@ -220,7 +222,7 @@ public final class RunningServer implements AutoCloseable {
                 .thenAccept(startup::complete);
     }
 
-    private AutoCloseable share(EtcdStore store, Duration retention) {
+    private AutoCloseable manageSharedStore(EtcdStore store, Duration retention) {
         store.whenLost(storeFailure::complete);
         return store.compactKeeping(retention);
     }
@@ -228,21 +230,21 @@ public final class RunningServer implements AutoCloseable {
     /** Returns the etcd settings, starting the local member first if there is one. */
     private EtcdOptions etcd(SharedStoreSettings sharing, @Nullable Path data) {
         if (sharing.member() == null) {
-            return required(sharing.etcd());
+            return requireStarted(sharing.etcd());
         }
-        ClusterMember member = register(ClusterMember.start(sharing.member(), required(data), LOG::warn));
+        ClusterMember member = register(ClusterMember.start(sharing.member(), requireStarted(data), LOG::warn));
         member.onFailure(storeFailure::complete);
         if (member.isImportPending()) {
             LOG.warn("Importing the objects in {} into the new cluster", data);
-            try (EtcdStore cluster = EtcdStore.open(member.etcd())) {
-                StoreCopy.toEtcd(required(data).resolve("store"), cluster);
+            try (EtcdStore cluster = EtcdStore.open(member.etcdOptions())) {
+                StoreCopy.copyToEtcd(requireStarted(data).resolve("store"), cluster);
             }
             member.finishImport();
         }
-        return member.etcd();
+        return member.etcdOptions();
     }
 
-    private static Store open(Plan plan, @Nullable DataDirectory directory, @Nullable EtcdOptions etcd) {
+    private static Store open(StartupConfig plan, @Nullable DataDirectory directory, @Nullable EtcdOptions etcd) {
         if (etcd != null) {
             return EtcdStore.open(
                     etcd, ETCD_TIMEOUT, reason -> LOG.warn("Waiting up to a minute for etcd: {}", reason));
@@ -259,18 +261,18 @@ public final class RunningServer implements AutoCloseable {
     private CompletableFuture<Store> openAsync(Supplier<Store> opener) {
         CompletableFuture<Store> opening = CompletableFuture.supplyAsync(
                 opener, task -> Thread.ofPlatform().name("open-store").start(task));
-        open.push(() -> opening.handle((store, failed) -> Optional.ofNullable(store))
+        closeables.push(() -> opening.handle((store, failed) -> Optional.ofNullable(store))
                 .join()
                 .ifPresent(Store::close));
         return opening;
     }
 
     private <T extends AutoCloseable> T register(T part) {
-        open.push(part);
+        closeables.push(part);
         return part;
     }
 
-    private static <T> T required(@Nullable T part) {
+    private static <T> T requireStarted(@Nullable T part) {
         if (part == null) {
             throw new IllegalStateException("not started");
         }

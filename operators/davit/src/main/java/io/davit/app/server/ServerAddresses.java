@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The addresses at which a server is reachable.
  *
- * @param bind the IP address to listen on
- * @param advertised the IP address that other machines use; empty for a loopback-only server
+ * @param bindAddress the IP address to listen on
+ * @param advertiseAddress the IP address that other machines use; empty for a loopback-only server
  * @param alternativeNames additional names and addresses, such as a load balancer's
  * @param endpoint the URL that nodes use instead of the advertised address; null if there is none
  */
 public record ServerAddresses(
-        String bind,
-        String advertised,
+        String bindAddress,
+        String advertiseAddress,
         List<String> alternativeNames,
         @Nullable URI endpoint) {
 
@@ -32,7 +32,7 @@ public record ServerAddresses(
         this(bind, advertised, List.of(), null);
     }
 
-    public static final ServerAddresses THIS_MACHINE = new ServerAddresses("127.0.0.1", "");
+    public static final ServerAddresses LOOPBACK = new ServerAddresses("127.0.0.1", "");
 
     /**
      * Creates the addresses from the options of {@code davit up}.
@@ -52,18 +52,18 @@ public record ServerAddresses(
         if (listening.isLoopbackAddress()) {
             return new ServerAddresses(bind, "");
         }
-        return new ServerAddresses(bind, listening.isAnyLocalAddress() ? ofThisMachine() : bind);
+        return new ServerAddresses(bind, listening.isAnyLocalAddress() ? detectHostAddress() : bind);
     }
 
     /** Returns a copy with additional names and addresses, such as a load balancer's. */
-    public ServerAddresses behind(List<String> names) {
+    public ServerAddresses withAlternativeNames(List<String> names) {
         for (String name : names) {
             HostNames host = HostNames.of(List.of(name));
             if (host.names().isEmpty() && host.addresses().isEmpty()) {
                 throw new CommandException("--tls-san must be a host name or an IP address, not \"" + name + "\"");
             }
         }
-        return new ServerAddresses(bind, advertised, List.copyOf(names), endpoint);
+        return new ServerAddresses(bindAddress, advertiseAddress, List.copyOf(names), endpoint);
     }
 
     /** Returns a copy whose nodes connect to a host and an optional port, which the serving certificate then includes. */
@@ -74,8 +74,8 @@ public record ServerAddresses(
                     && url.getPort() <= 65_535
                     && hostAndPort.equals(url.getHost() + (url.getPort() < 0 ? "" : ":" + url.getPort()))) {
                 return new ServerAddresses(
-                        bind,
-                        advertised,
+                        bindAddress,
+                        advertiseAddress,
                         Stream.concat(alternativeNames.stream(), Stream.of(url.getHost()))
                                 .toList(),
                         url);
@@ -98,12 +98,12 @@ public record ServerAddresses(
 
     /** Returns whether only local clients can connect directly. Others may still connect through a proxy. */
     public boolean isLocal() {
-        return address("--bind-address", bind).isLoopbackAddress();
+        return address("--bind-address", bindAddress).isLoopbackAddress();
     }
 
     /** Returns the subject alternative names for the serving certificate. */
     HostNames hosts() {
-        return HostNames.of(Stream.concat(Stream.of(bind, advertised), alternativeNames.stream())
+        return HostNames.of(Stream.concat(Stream.of(bindAddress, advertiseAddress), alternativeNames.stream())
                 .filter(each -> !each.isEmpty())
                 .toList());
     }
@@ -118,7 +118,7 @@ public record ServerAddresses(
     }
 
     /** Returns this machine's first externally usable address, preferring IPv4. Sends no traffic. */
-    private static String ofThisMachine() {
+    private static String detectHostAddress() {
         try {
             List<InetAddress> usable = NetworkInterface.networkInterfaces()
                     .filter(ServerAddresses::isUp)

@@ -25,13 +25,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 public final class StoreCopy {
 
-    private static final String OBJECTS = "/registry/";
+    private static final String KEY_PREFIX = "/registry/";
     private static final int PAGE_SIZE = 500;
 
     private StoreCopy() {}
 
     /** Copies a data directory's store to etcd and returns the number of objects. */
-    public static long toEtcd(Path directory, EtcdStore etcd) {
+    public static long copyToEtcd(Path directory, EtcdStore etcd) {
         try (Store store = EmbeddedStore.open(directory)) {
             if (!etcd.list("", null, 1, 0).entries().isEmpty()) {
                 throw new CommandException(
@@ -47,12 +47,12 @@ public final class StoreCopy {
     public static long copy(Store from, Store to) {
         long copied = 0;
         AtomicBoolean changed = new AtomicBoolean();
-        try (Subscription _ = from.watch(OBJECTS, from.revision(), change -> changed.set(true));
+        try (Subscription _ = from.watch(KEY_PREFIX, from.revision(), change -> changed.set(true));
                 ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
             String after = null;
             Page page;
             do {
-                page = from.list(OBJECTS, after, PAGE_SIZE, 0);
+                page = from.list(KEY_PREFIX, after, PAGE_SIZE, 0);
                 List<Future<?>> writes = new ArrayList<>();
                 for (Entry entry : page.entries()) {
                     writes.add(writers.submit(() -> write(to, entry)));

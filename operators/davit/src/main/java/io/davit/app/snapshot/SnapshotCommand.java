@@ -65,8 +65,8 @@ public final class SnapshotCommand implements Runnable {
             @Parameters(paramLabel = "DIR", description = "A directory that does not exist yet.") Path directory,
             @Mixin KubeconfigOption kubeconfig)
             throws IOException {
-        Logging.verbosity(0);
-        ClientConfig clientConfig = kubeconfig.access();
+        Logging.setVerbosity(0);
+        ClientConfig clientConfig = kubeconfig.clientConfig();
         create(directory);
         boolean saved = false;
         try (RawApiClient server = new RawApiClient(clientConfig);
@@ -104,8 +104,9 @@ public final class SnapshotCommand implements Runnable {
             @Option(names = "--data", paramLabel = "DIR", description = "The data directory (default: .davit).")
                     @Nullable
                     Path data) {
-        Logging.verbosity(0);
-        try (DataDirectory directory = DataDirectory.open(data == null ? DefaultPaths.DATA : data, "--data")) {
+        Logging.setVerbosity(0);
+        try (DataDirectory directory =
+                DataDirectory.open(data == null ? DefaultPaths.DATA_DIRECTORY : data, "--data")) {
             EmbeddedStore.Restored restored = EmbeddedStore.restore(snapshot, directory.store());
             print("Restored revision " + restored.revision() + " from " + snapshot);
             if (restored.replaced() != null) {

@@ -27,10 +27,10 @@ final class SnapshotDiffCommand implements Runnable {
             index = "0",
             paramLabel = "OLD",
             description = "An etcd snapshot, or the output of davit snapshot save.")
-    private Path old = Path.of("");
+    private Path oldSnapshot = Path.of("");
 
     @Parameters(index = "1", paramLabel = "NEW", description = "A later snapshot.")
-    private Path now = Path.of("");
+    private Path newSnapshot = Path.of("");
 
     @Parameters(
             index = "2",
@@ -53,19 +53,20 @@ final class SnapshotDiffCommand implements Runnable {
 
     @Override
     public void run() {
-        Logging.verbosity(0);
+        Logging.setVerbosity(0);
         PrintWriter out = spec.commandLine().getOut();
         ChangeLines lines = new ChangeLines(System.out.charset());
-        try (Snapshot before = Snapshot.open(old);
-                Snapshot after = Snapshot.open(now)) {
+        try (Snapshot before = Snapshot.open(oldSnapshot);
+                Snapshot after = Snapshot.open(newSnapshot)) {
             if (resource != null && name != null) {
-                StoredObjects objects = StoredObjects.loadByName(after, now, name, 0);
-                new SnapshotDifferences(StoredObjects.loadByName(before, old, name, 0), objects, lines, out::println)
+                StoredObjects objects = StoredObjects.loadByName(after, newSnapshot, name, 0);
+                new SnapshotDifferences(
+                                StoredObjects.loadByName(before, oldSnapshot, name, 0), objects, lines, out::println)
                         .printFields(objects.name(resource, namespace == null ? "default" : namespace, name));
             } else {
-                StoredObjects objects = StoredObjects.all(after, now, 0);
+                StoredObjects objects = StoredObjects.all(after, newSnapshot, 0);
                 GroupResource desired = resource == null ? null : objects.resource(resource);
-                new SnapshotDifferences(StoredObjects.all(before, old, 0), objects, lines, out::println)
+                new SnapshotDifferences(StoredObjects.all(before, oldSnapshot, 0), objects, lines, out::println)
                         .print(each -> (desired == null || desired.equals(each.resource()))
                                 && (namespace == null || namespace.equals(each.namespace())));
             }

@@ -44,7 +44,7 @@ final class SnapshotGetCommand implements Runnable {
     private String namespace = "default";
 
     @Option(names = "--at", paramLabel = "REVISION", description = "The revision to read (default: the latest).")
-    private long at;
+    private long revision;
 
     @Option(names = "--show-secrets", description = "Also prints Secret values.")
     private boolean showSecrets;
@@ -54,10 +54,10 @@ final class SnapshotGetCommand implements Runnable {
 
     @Override
     public void run() {
-        Logging.verbosity(0);
+        Logging.setVerbosity(0);
         PrintWriter out = spec.commandLine().getOut();
         try (Snapshot snapshot = Snapshot.open(file)) {
-            StoredObjects objects = StoredObjects.loadByName(snapshot, file, name, at);
+            StoredObjects objects = StoredObjects.loadByName(snapshot, file, name, revision);
             ObjectName desired = objects.name(resource, namespace, name);
             out.print(Yaml.of(ExportedObject.of(desired, objects.read(desired), !showSecrets)));
             out.flush();

@@ -50,19 +50,20 @@ final class SnapshotListCommand implements Runnable {
     private @Nullable String namespace;
 
     @Option(names = "--at", paramLabel = "REVISION", description = "The revision to read (default: the latest).")
-    private long at;
+    private long revision;
 
     @Spec
     private CommandSpec spec;
 
     @Override
     public void run() {
-        Logging.verbosity(0);
+        Logging.setVerbosity(0);
         PrintWriter out = spec.commandLine().getOut();
         ChangeLines lines = new ChangeLines(System.out.charset());
         try (Snapshot snapshot = Snapshot.open(file)) {
-            StoredObjects objects = StoredObjects.all(snapshot, file, at);
-            List<List<String>> rows = resource == null ? counts(objects) : objects(objects, objects.resource(resource));
+            StoredObjects objects = StoredObjects.all(snapshot, file, revision);
+            List<List<String>> rows =
+                    resource == null ? countRows(objects) : objectRows(objects, objects.resource(resource));
             TextTable.format(rows).lines().forEach(line -> out.println(lines.printable(line)));
         }
         out.flush();
@@ -72,20 +73,23 @@ final class SnapshotListCommand implements Runnable {
         return namespace == null || namespace.equals(name.namespace());
     }
 
-    private List<List<String>> objects(StoredObjects objects, GroupResource desired) {
+    private List<List<String>> objectRows(StoredObjects objects, GroupResource desired) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("NAMESPACE", "NAME", "REVISION", "SIZE"));
         objects.all().forEach((name, value) -> {
             if (name.resource().equals(desired) && matchesFilter(name)) {
                 rows.add(List.of(
-                        name.namespace(), name.name(), Long.toString(value.revision()), TextTable.size(value.size())));
+                        name.namespace(),
+                        name.name(),
+                        Long.toString(value.revision()),
+                        TextTable.formatSize(value.size())));
             }
         });
         return rows;
     }
 
     /** Returns one row per resource, largest first. */
-    private List<List<String>> counts(StoredObjects objects) {
+    private List<List<String>> countRows(StoredObjects objects) {
         Map<String, Count> counts = new HashMap<>();
         objects.all().forEach((name, value) -> {
             if (matchesFilter(name)) {
@@ -104,7 +108,7 @@ final class SnapshotListCommand implements Runnable {
         sorted.forEach(each -> rows.add(List.of(
                 each.getKey(),
                 Long.toString(each.getValue().objects()),
-                TextTable.size(each.getValue().bytes()))));
+                TextTable.formatSize(each.getValue().bytes()))));
         return rows;
     }
 

@@ -27,7 +27,7 @@ final class SnapshotVerifyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Logging.verbosity(0);
+        Logging.setVerbosity(0);
         PrintWriter out = spec.commandLine().getOut();
         try (Snapshot snapshot = Snapshot.open(file)) {
             List<String> findings = snapshot.verify();

@@ -45,7 +45,7 @@ public final class StoreCommand implements Runnable {
             @Option(names = "--to", required = true, paramLabel = "DIR|URL", description = "The destination.")
                     String to,
             @Mixin EtcdClientFlags access) {
-        Logging.verbosity(0);
+        Logging.setVerbosity(0);
         if (isUrl(from) == isUrl(to)) {
             throw new ParameterException(
                     spec.commandLine(), "one of --from and --to must be a data directory, and the other etcd URLs");
@@ -55,15 +55,16 @@ public final class StoreCommand implements Runnable {
             throw new ParameterException(spec.commandLine(), "--from: " + from + " contains no Davit store");
         }
         try (DataDirectory directory = DataDirectory.open(Path.of(path), isUrl(from) ? "--to" : "--from");
-                EtcdStore etcd = EtcdStore.open(access.to(isUrl(from) ? from : to))) {
-            long copied =
-                    isUrl(from) ? toDirectory(etcd, directory.store()) : StoreCopy.toEtcd(directory.store(), etcd);
+                EtcdStore etcd = EtcdStore.open(access.toOptions(isUrl(from) ? from : to))) {
+            long copied = isUrl(from)
+                    ? copyToDirectory(etcd, directory.store())
+                    : StoreCopy.copyToEtcd(directory.store(), etcd);
             spec.commandLine().getOut().println("Copied " + copied + " objects from " + from + " to " + to);
             spec.commandLine().getOut().flush();
         }
     }
 
-    private static long toDirectory(EtcdStore etcd, Path directory) {
+    private static long copyToDirectory(EtcdStore etcd, Path directory) {
         try (Store store = EmbeddedStore.createAfter(directory, etcd.revision())) {
             return StoreCopy.copy(etcd, store);
         }

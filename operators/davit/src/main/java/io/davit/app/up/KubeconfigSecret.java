@@ -44,7 +44,7 @@ public final class KubeconfigSecret {
             throw new CommandException("--kubeconfig-secret and --kubeconfig-secret-server must be specified together");
         }
         if (name != null) {
-            var _ = ClientConfig.ofPod();
+            var _ = ClientConfig.inCluster();
         }
     }
 
@@ -64,7 +64,7 @@ public final class KubeconfigSecret {
             try {
                 String text = kubeconfig.get();
                 if (!text.equals(written)) {
-                    write(ClientConfig.ofPod(), name, text);
+                    write(ClientConfig.inCluster(), name, text);
                     written = text;
                 }
             } catch (RuntimeException e) {

@@ -40,7 +40,7 @@ public final class TrainCommand implements Callable<Integer> {
     private static final String JSON = "application/json";
     private static final String TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io,application/json";
     private static final int ROUNDS = 200;
-    private static final long TIMEOUT = 20_000_000_000L;
+    private static final long TIMEOUT_NANOS = 20_000_000_000L;
 
     @Parameters(
             paramLabel = "DIR",
@@ -50,7 +50,7 @@ public final class TrainCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        Logging.verbosity(0);
+        Logging.setVerbosity(0);
         if (libraries != null) {
             NativeLibrary.unpackInto(libraries);
         }
@@ -58,10 +58,10 @@ public final class TrainCommand implements Callable<Integer> {
         Path data = directory.resolve("data");
         Path tokens = Files.writeString(directory.resolve("tokens"), TOKEN + ",train,1,system:masters\n");
         try (RunningServer runningServer =
-                        up("--data", data.toString(), "--port", "0", "--token-auth-file", tokens.toString());
+                        startServer("--data", data.toString(), "--port", "0", "--token-auth-file", tokens.toString());
                 KubernetesClient client = client(runningServer)) {
             var _ = runningServer.awaitReady();
-            serve(client);
+            exerciseApi(client);
         } finally {
             try (Stream<Path> files = Files.walk(directory)) {
                 for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
@@ -73,13 +73,13 @@ public final class TrainCommand implements Callable<Integer> {
     }
 
     /** Starts the server through the command line, so that the cache covers the real startup path. */
-    private static RunningServer up(String... flags) {
+    private static RunningServer startServer(String... flags) {
         UpCommand up = new UpCommand();
         var _ = new CommandLine(up).parseArgs(flags);
-        return up.start().launch();
+        return up.start().server();
     }
 
-    private static void serve(KubernetesClient client) throws InterruptedException {
+    private static void exerciseApi(KubernetesClient client) throws InterruptedException {
         for (String path :
                 List.of("/healthz", "/version", "/api", "/apis", "/api/v1", "/apis/apps/v1", "/openapi/v3")) {
             get(client, path, JSON);
@@ -104,25 +104,25 @@ public final class TrainCommand implements Callable<Integer> {
     /** Waits for the Deployment's pod, so that every controller involved has run. */
     private static void awaitPod(KubernetesClient client) throws InterruptedException {
         String running = NAMESPACE + "/pods?fieldSelector=status.phase=Running";
-        long end = System.nanoTime() + TIMEOUT;
+        long end = System.nanoTime() + TIMEOUT_NANOS;
         while (!get(client, running, JSON).contains("simulated://") && System.nanoTime() < end) {
             Thread.sleep(100);
         }
     }
 
     private static String get(KubernetesClient client, String path, String accept) {
-        return responseTo(client, request(client, path).header("Accept", accept));
+        return execute(client, request(client, path).header("Accept", accept));
     }
 
     private static void send(KubernetesClient client, String method, String path, String body) {
-        responseTo(client, request(client, path).method(method, JSON, body));
+        execute(client, request(client, path).method(method, JSON, body));
     }
 
     private static HttpRequest.Builder request(KubernetesClient client, String path) {
         return client.getHttpClient().newHttpRequestBuilder().uri(client.getMasterUrl() + path.substring(1));
     }
 
-    private static String responseTo(KubernetesClient client, HttpRequest.Builder request) {
+    private static String execute(KubernetesClient client, HttpRequest.Builder request) {
         return client.getHttpClient()
                 .sendAsync(request.build(), String.class)
                 .join()

@@ -88,7 +88,7 @@ public final class UpCommand implements Callable<Integer> {
             names = "--encryption-provider-config",
             paramLabel = "FILE",
             description = "An EncryptionConfiguration for encryption at rest, as for kube-apiserver.")
-    private @Nullable Path encryption;
+    private @Nullable Path encryptionConfig;
 
     @OptionGroup(Heading.STORAGE)
     @Option(
@@ -121,13 +121,13 @@ public final class UpCommand implements Callable<Integer> {
             paramLabel = "FILE",
             description = "Scheduler profiles and plugins: a KubeSchedulerConfiguration"
                     + " (default: default-scheduler alone).")
-    private @Nullable Path schedulers;
+    private @Nullable Path schedulerConfigFile;
 
     @Mixin
     private KubeconfigSecret secret = new KubeconfigSecret();
 
     @Mixin
-    private SharedStoreFlags sharing = new SharedStoreFlags();
+    private SharedStoreFlags sharedStore = new SharedStoreFlags();
 
     @Mixin
     private NodesFlag nodes = new NodesFlag();
@@ -139,7 +139,7 @@ public final class UpCommand implements Callable<Integer> {
     private ScalingFlags scaling = new ScalingFlags();
 
     @Mixin
-    private DnsFlag names = new DnsFlag();
+    private DnsFlag dnsFlag = new DnsFlag();
 
     @Mixin
     private ConsoleFlag console = new ConsoleFlag();
@@ -157,7 +157,7 @@ public final class UpCommand implements Callable<Integer> {
     private TracingFlags tracing = new TracingFlags();
 
     @Mixin
-    private FlowControlFlags flow = new FlowControlFlags();
+    private FlowControlFlags flowControl = new FlowControlFlags();
 
     @Mixin
     private AdmissionFlags admission = new AdmissionFlags();
@@ -188,52 +188,55 @@ public final class UpCommand implements Callable<Integer> {
     /**
      * @param directory null if nothing is stored on disk
      */
-    record Started(RunningServer launch, @Nullable Path directory, Optional<ClusterDns> dns) {}
+    record StartedServer(RunningServer server, @Nullable Path directory, Optional<ClusterDns> dns) {}
 
     /** Starts the server as configured by the flags. The caller must close it. */
-    Started start() {
+    StartedServer start() {
         if (port < 0 || port > 65535) {
             throw new ParameterException(spec.commandLine(), "--port must be between 0 and 65535, not " + port);
         }
-        Logging.verbosity(verbosity.length);
+        Logging.setVerbosity(verbosity.length);
         secret.check();
         Path directory = dataDirectory();
-        SharedStoreSettings shared = sharing.read(inMemory ? null : directory, access.reach());
+        SharedStoreSettings shared = sharedStore.read(inMemory ? null : directory, access.serverAddresses());
         if (shared != null && salvage) {
             throw new ParameterException(
                     spec.commandLine(), "--open-damaged only applies to a store in a data directory, not to etcd");
         }
-        Duration events = DurationFlag.withDays(spec, "--event-ttl", eventTtl, Duration.ZERO);
+        Duration events = DurationFlag.parseWithDays(spec, "--event-ttl", eventTtl, Duration.ZERO);
         UnaryOperator<DavitServerOptions> customizer = access.settings();
         UnaryOperator<DavitServerOptions> settings =
-                options -> customizer.apply(runtime.isReal() ? options.withBootstrapTokens() : options);
+                options -> customizer.apply(runtime.usesRealNodes() ? options.withBootstrapTokens() : options);
         UnaryOperator<DavitServerOptions> pages = console.settings(access::issuers);
         UnaryOperator<DavitServerOptions> network = runtime.networkSettings();
         AuditOptions audited = audit.read();
         List<Controller> real = runtime.controllers(
-                data != null ? data : DefaultPaths.DATA, access.reach(), port, !balancer.isDisabled());
-        List<Node> simulated = runtime.isReal() ? List.of() : nodes.read();
+                data != null ? data : DefaultPaths.DATA_DIRECTORY,
+                access.serverAddresses(),
+                port,
+                !balancer.isDisabled());
+        List<Node> simulated = runtime.usesRealNodes() ? List.of() : nodes.read();
         List<Controller> outside = simulated.isEmpty() ? real : balancer.controllers();
-        Optional<ClusterDns> dns = names.open();
+        Optional<ClusterDns> dns = dnsFlag.open();
         List<Controller> running =
                 new ArrayList<>(ControllerNames.withNodes(selectedControllers(), simulated, scaling.read()));
         running.addAll(outside);
         dns.ifPresent(running::add);
         TracingSettings traced = tracing.read();
-        UnaryOperator<DavitServerOptions> limits = flow.settings();
+        UnaryOperator<DavitServerOptions> limits = flowControl.settings();
         UnaryOperator<DavitServerOptions> plugins = admission.settings();
-        RunningServer runningServer = RunningServer.of(new RunningServer.Plan(
+        RunningServer runningServer = RunningServer.of(new RunningServer.StartupConfig(
                 directory,
                 inMemory,
                 port,
                 kubeconfig,
-                DurationFlag.withDays(spec, "--keep-history", keepHistory, Duration.ofSeconds(1)),
+                DurationFlag.parseWithDays(spec, "--keep-history", keepHistory, Duration.ofSeconds(1)),
                 running,
                 backups.defaultLocation(directory),
                 salvage,
-                access.reach(),
-                options -> network.apply(
-                        pages.apply(plugins.apply(encrypt(settings.apply(limits.apply(options.withServiceAccounts()
+                access.serverAddresses(),
+                options -> network.apply(pages.apply(
+                        plugins.apply(withEncryption(settings.apply(limits.apply(options.withServiceAccounts()
                                 .withEventTtl(events)
                                 .withAudit(audited)
                                 .withTracing(traced))))))),
@@ -244,20 +247,21 @@ public final class UpCommand implements Callable<Integer> {
             runningServer.close();
             throw e;
         }
-        return new Started(runningServer, directory, dns);
+        return new StartedServer(runningServer, directory, dns);
     }
 
-    private int serve(Started started) throws InterruptedException {
-        RunningServer runningServer = started.launch();
+    private int serve(StartedServer started) throws InterruptedException {
+        RunningServer runningServer = started.server();
         Path directory = started.directory();
         CountDownLatch stopped = new CountDownLatch(1);
         CompletableFuture<Runnable> stopNode = new CompletableFuture<>();
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(() -> stop(stopNode.getNow(() -> {}), runningServer, stopped), "stop"));
         PrintWriter out = spec.commandLine().getOut();
-        Optional<String> consoleLine = console.serve(runningServer.server(), runningServer.address(), schedulers);
+        Optional<String> consoleLine =
+                console.serve(runningServer.server(), runningServer.address(), schedulerConfigFile);
         secret.startSync(runningServer.kubeconfig());
-        new GcOverheadMonitor(this::endWithoutMemory).watch();
+        new GcOverheadMonitor(this::exitOnOutOfMemory).watch();
         out.println(readyLine(runningServer.address(), runningServer.awaitReady()));
         out.println(Kubeconfig.export(runningServer.kubeconfig()));
         consoleLine.ifPresent(out::println);
@@ -266,7 +270,7 @@ public final class UpCommand implements Callable<Integer> {
                         out.println("DNS is at 127.0.0.1:" + each.address().getPort()));
         out.flush();
         if (directory != null) {
-            sharing.printJoinCommand(out, directory, runningServer.kubeconfig());
+            sharedStore.printJoinCommand(out, directory, runningServer.kubeconfig());
         }
         AtomicInteger code = new AtomicInteger(ExitCode.OK);
         Consumer<RuntimeException> fail = cause -> {
@@ -287,13 +291,15 @@ public final class UpCommand implements Callable<Integer> {
                         .formatted(address, String.join(", ", missing));
     }
 
-    private DavitServerOptions encrypt(DavitServerOptions options) {
-        return encryption == null ? options : options.withEncryption(encryption);
+    private DavitServerOptions withEncryption(DavitServerOptions options) {
+        return encryptionConfig == null ? options : options.withEncryption(encryptionConfig);
     }
 
     private List<Controller> selectedControllers() {
-        List<Controller> selected = eviction.in(ControllerNames.choose(controllers));
-        return schedulers == null ? selected : ControllerNames.withSchedulers(selected, SchedulerFile.read(schedulers));
+        List<Controller> selected = eviction.applyTo(ControllerNames.choose(controllers));
+        return schedulerConfigFile == null
+                ? selected
+                : ControllerNames.withSchedulers(selected, SchedulerFile.read(schedulerConfigFile));
     }
 
     /**
@@ -302,11 +308,11 @@ public final class UpCommand implements Callable<Integer> {
      */
     private @Nullable Path dataDirectory() {
         boolean required = !inMemory || data != null || kubeconfig == null;
-        return !required ? null : data != null ? data : DefaultPaths.DATA;
+        return !required ? null : data != null ? data : DefaultPaths.DATA_DIRECTORY;
     }
 
     /* As the JVM itself ends where it finds no memory at all. */
-    private void endWithoutMemory(String reason) {
+    private void exitOnOutOfMemory(String reason) {
         printError("out of memory: " + reason + "; restart with a larger heap");
         Runtime.getRuntime().halt(OUT_OF_MEMORY_EXIT_CODE);
     }

@@ -34,7 +34,7 @@ class AuditCommandTest {
     @TempDir
     static Path temp;
 
-    private static RunningServer broken;
+    private static RunningServer misconfiguredCluster;
 
     private record Run(int code, String out, String err) {
 
@@ -50,17 +50,17 @@ class AuditCommandTest {
 
     @BeforeAll
     static void start() throws Exception {
-        broken = cluster("broken");
+        misconfiguredCluster = cluster("broken");
     }
 
     @AfterAll
     static void stop() {
-        broken.close();
+        misconfiguredCluster.close();
     }
 
     @Test
     void reportsFailedChecksAndListsManualOnes() {
-        Run run = audit(broken.kubeconfig(), "-o", "json");
+        Run run = audit(misconfiguredCluster.kubeconfig(), "-o", "json");
 
         assertThat(run.code()).as(run.err()).isEqualTo(1);
         assertThat(run.withStatus("pass")).isEmpty();
@@ -77,14 +77,14 @@ class AuditCommandTest {
                         "declarative-management",
                         "version-kubectl");
         assertThat(run.withStatus("fail")).hasSize(38);
-        assertThat(ProductionAudit.points().stream().filter(id -> !id.startsWith("version-")))
+        assertThat(ProductionAudit.checkIds().stream().filter(id -> !id.startsWith("version-")))
                 .hasSize(42)
                 .doesNotHaveDuplicates();
     }
 
     @Test
     void reportsAffectedObjectsAndRemedies() throws IOException {
-        String report = audit(broken.kubeconfig(), "--all").out();
+        String report = audit(misconfiguredCluster.kubeconfig(), "--all").out();
         Path actual = Files.writeString(Path.of("target/broken.txt"), report.substring(report.indexOf("Availability")));
 
         assertThat(actual).hasSameTextualContentAs(FIXTURES.resolve("broken.txt"), StandardCharsets.UTF_8);
@@ -113,13 +113,14 @@ class AuditCommandTest {
 
     @Test
     void writesSarif() {
-        JsonNode run =
-                Json.parse(audit(broken.kubeconfig(), "-o", "sarif").out()).at("/runs/0");
+        JsonNode run = Json.parse(
+                        audit(misconfiguredCluster.kubeconfig(), "-o", "sarif").out())
+                .at("/runs/0");
 
         assertThat(run.at("/tool/driver/rules")
                         .valueStream()
                         .map(rule -> rule.path("id").asString()))
-                .containsExactlyElementsOf(ProductionAudit.points());
+                .containsExactlyElementsOf(ProductionAudit.checkIds());
         assertThat(run.path("results")
                         .valueStream()
                         .map(result -> String.join(
@@ -157,7 +158,8 @@ class AuditCommandTest {
 
     @Test
     void skipsExcludedChecksAndNamespaces() {
-        Run run = audit(broken.kubeconfig(), "-o", "json", "--skip", "logs,cni", "--exclude-namespaces", "shop");
+        Run run = audit(
+                misconfiguredCluster.kubeconfig(), "-o", "json", "--skip", "logs,cni", "--exclude-namespaces", "shop");
 
         assertThat(run.withStatus("skipped")).containsExactly("logs", "cni");
         assertThat(run.withStatus("pass")).contains("replicas", "quotas", "volume-backups");
@@ -165,7 +167,7 @@ class AuditCommandTest {
 
     @Test
     void rejectsAnUnknownCheckAndAMissingKubeconfig() {
-        Run misspelt = audit(broken.kubeconfig(), "--skip", "log");
+        Run misspelt = audit(misconfiguredCluster.kubeconfig(), "--skip", "log");
         Run missing = audit(temp.resolve("none"));
 
         assertThat(misspelt.code()).isEqualTo(2);
@@ -178,7 +180,7 @@ class AuditCommandTest {
     void theGuideListsEveryCheck() {
         assertThat(Path.of("../../src-docs/guide/production-readiness.md"))
                 .content()
-                .contains(ProductionAudit.points().stream()
+                .contains(ProductionAudit.checkIds().stream()
                         .map(id -> "`" + id + "`")
                         .toList());
     }

@@ -63,45 +63,45 @@ class BackupCommandTest {
             client.resource(
                             "apiVersion: rbac.authorization.k8s.io/v1\nkind: Role\nmetadata: {name: 'shop:reader', namespace: default}")
                     .create();
-            client.resource(map("before")).create();
+            client.resource(configMap("before")).create();
 
             assertThat(run("now", "nightly", "--kubeconfig", kubeconfig)).isZero();
             assertThat(output.toString())
                     .contains("Using the cluster https://", "Started nightly-", "objects were restored unchanged");
-            client.resource(map("after")).update();
+            client.resource(configMap("after")).update();
             assertThat(run("now", "nightly", "--kubeconfig", kubeconfig)).isZero();
             assertThat(run("now", "weekly", "--kubeconfig", kubeconfig)).isEqualTo(1);
             assertThat(output.toString()).contains("Backup \"weekly\" not found in namespace default");
         }
-        assertThat(read("list")).isZero();
+        assertThat(runOffline("list")).isZero();
         assertThat(output.toString().lines())
                 .hasSize(3)
                 .last()
                 .asString()
                 .startsWith("default/nightly")
                 .endsWith("yes");
-        assertThat(read("describe", "nightly")).isZero();
+        assertThat(runOffline("describe", "nightly")).isZero();
         assertThat(output.toString()).containsPattern("configmaps +1\n");
-        assertThat(read("diff", "nightly")).isZero();
+        assertThat(runOffline("diff", "nightly")).isZero();
         assertThat(output.toString()).contains("~ configmaps/default/greeting: data.text (after, was before)");
-        assertThat(read("verify", "nightly")).isZero();
+        assertThat(runOffline("verify", "nightly")).isZero();
         String newest = newestRun();
         damageVerifications();
-        assertThat(read("list")).isEqualTo(1);
+        assertThat(runOffline("list")).isEqualTo(1);
         assertThat(output.toString()).contains("not verified", "verifications/", "is damaged");
-        assertThat(read("verify", "nightly")).isEqualTo(1);
+        assertThat(runOffline("verify", "nightly")).isEqualTo(1);
         assertThat(output.toString()).contains("the newest run of default/nightly may be damaged", "verifications/");
-        assertThat(read("verify", "nightly", newest)).isZero();
+        assertThat(runOffline("verify", "nightly", newest)).isZero();
         Path files = temp.resolve("files");
-        assertThat(read("restore", "nightly", "--to", files.toString())).isZero();
+        assertThat(runOffline("restore", "nightly", "--to", files.toString())).isZero();
         assertThat(files.resolve("namespaces/default/configmaps/greeting.yaml"))
                 .content()
                 .contains("text: \"after\"")
                 .doesNotContain("resourceVersion");
-        assertThat(read("describe", "weekly")).isEqualTo(1);
+        assertThat(runOffline("describe", "weekly")).isEqualTo(1);
         assertThat(output.toString()).contains("no runs of default/weekly found");
 
-        assertThat(read("restore", "nightly", "--to", "C:\\My Export"))
+        assertThat(runOffline("restore", "nightly", "--to", "C:\\My Export"))
                 .as(output::toString)
                 .isZero();
 
@@ -111,7 +111,7 @@ class BackupCommandTest {
                 .contains("shop:reader");
     }
 
-    private static io.fabric8.kubernetes.api.model.ConfigMap map(String text) {
+    private static io.fabric8.kubernetes.api.model.ConfigMap configMap(String text) {
         return new ConfigMapBuilder()
                 .withNewMetadata()
                 .withNamespace("default")
@@ -122,7 +122,7 @@ class BackupCommandTest {
     }
 
     private String newestRun() {
-        assertThat(read("list")).isZero();
+        assertThat(runOffline("list")).isZero();
         return output.toString().lines().skip(1).findFirst().orElseThrow().split(" +")[1];
     }
 
@@ -136,8 +136,8 @@ class BackupCommandTest {
         }
     }
 
-    private RunningServer.Plan plan(DefaultLocation defaultLocation) {
-        return new RunningServer.Plan(
+    private RunningServer.StartupConfig plan(DefaultLocation defaultLocation) {
+        return new RunningServer.StartupConfig(
                 null,
                 true,
                 0,
@@ -146,13 +146,13 @@ class BackupCommandTest {
                 List.of(),
                 defaultLocation,
                 false,
-                ServerAddresses.THIS_MACHINE,
+                ServerAddresses.LOOPBACK,
                 UnaryOperator.identity(),
                 null);
     }
 
     /** Without a cluster. */
-    private int read(String... words) {
+    private int runOffline(String... words) {
         List<String> arguments = new ArrayList<>(List.of(words));
         arguments.addAll(List.of("--location", temp.resolve("backups/own").toString()));
         arguments.addAll(List.of("--key-file", temp.resolve("backup.key").toString()));

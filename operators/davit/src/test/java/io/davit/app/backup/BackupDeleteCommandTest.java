@@ -62,7 +62,7 @@ class BackupDeleteCommandTest {
     }
 
     @Test
-    void requiresIntentForSharedLocationsAndVolumeSnapshots() {
+    void requiresExplicitFlagsForSharedLocationsAndVolumeSnapshots() {
         ObjectNode snapshots = Json.object();
         snapshots.putArray("snapshots").add("disk");
         write("west", "monday", snapshots);
@@ -78,10 +78,11 @@ class BackupDeleteCommandTest {
     }
 
     private Run write(String cluster, String name, ObjectNode metadata) {
-        try (RunWriter writer = repository.usedBy(_ -> new Origin(cluster, 0)).begin(new RunId("shop/nightly", name))) {
+        try (RunWriter writer =
+                repository.forCluster(_ -> new Origin(cluster, 0)).begin(new RunId("shop/nightly", name))) {
             writer.add("data", new byte[10]);
             Run run = writer.commit(metadata);
-            repository.add(run.id(), new Verification(run.completed(), true, 1, "intact"));
+            repository.recordVerification(run.id(), new Verification(run.completed(), true, 1, "intact"));
             return repository.run(run.id()).orElseThrow();
         }
     }

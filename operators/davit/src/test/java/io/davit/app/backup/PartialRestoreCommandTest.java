@@ -116,7 +116,7 @@ class PartialRestoreCommandTest {
     @Test
     void restoresOneObjectOrNamespaceIntoACluster() throws IOException {
         Files.writeString(temp.resolve("patches.yaml"), "- {target: {name: web}, patch: 'spec: {paused: true}'}");
-        try (RunningServer server = RunningServer.of(new RunningServer.Plan(
+        try (RunningServer server = RunningServer.of(new RunningServer.StartupConfig(
                 null,
                 true,
                 0,
@@ -125,7 +125,7 @@ class PartialRestoreCommandTest {
                 List.of(),
                 new DefaultLocation(temp.resolve("backups"), temp.resolve("backup.key")),
                 false,
-                ServerAddresses.THIS_MACHINE,
+                ServerAddresses.LOOPBACK,
                 UnaryOperator.identity(),
                 null))) {
             String cluster = " --kubeconfig " + server.kubeconfig();

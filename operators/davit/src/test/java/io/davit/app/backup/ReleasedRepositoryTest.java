@@ -64,11 +64,13 @@ class ReleasedRepositoryTest {
 
     @Test
     void verifiesAndRestoresObjectsAndVolumeData() {
-        assertThat(local("backup", "verify", "shop/nightly")).as("%s", output).isZero();
+        assertThat(runWithLocalRepository("backup", "verify", "shop/nightly"))
+                .as("%s", output)
+                .isZero();
         assertThat(output.toString()).contains("shop/nightly/nightly-1 passed verification: 6 objects");
 
         Path files = temp.resolve("files");
-        assertThat(local("backup", "restore", "shop/nightly", "--to", files.toString()))
+        assertThat(runWithLocalRepository("backup", "restore", "shop/nightly", "--to", files.toString()))
                 .as("%s", output)
                 .isZero();
         assertThat(files.resolve("namespaces/shop/configmaps/settings.yaml"))
@@ -84,7 +86,7 @@ class ReleasedRepositoryTest {
     @Test
     void restoresAnEtcdSnapshotWithItsChanges() throws IOException {
         Path data = temp.resolve("etcd");
-        assertThat(local("etcd", "restore", "--data-dir", data.toString()))
+        assertThat(runWithLocalRepository("etcd", "restore", "--data-dir", data.toString()))
                 .as("%s", output)
                 .isZero();
         assertThat(output.toString()).contains("Restored revision 5");
@@ -226,7 +228,7 @@ class ReleasedRepositoryTest {
 
             assertThat(run(list)).as("%s", output).isZero();
             assertThat(output.toString()).contains("nightly-1");
-            assertThat(local("backup", "list")).isOne();
+            assertThat(runWithLocalRepository("backup", "list")).isOne();
         }
         Files.deleteIfExists(socket);
         assertThat(run(list)).isOne();
@@ -237,19 +239,19 @@ class ReleasedRepositoryTest {
     void rotatesTheKey() throws IOException {
         Path next = Files.write(temp.resolve("next.key"), KeyEncryptionKey.random());
 
-        assertThat(local("backup", "rotate-key", "--new-key-file", next.toString()))
+        assertThat(runWithLocalRepository("backup", "rotate-key", "--new-key-file", next.toString()))
                 .as("%s", output)
                 .isZero();
 
-        assertThat(local("backup", "list")).isOne();
+        assertThat(runWithLocalRepository("backup", "list")).isOne();
         Files.write(temp.resolve("backup.key"), Files.readAllBytes(next));
-        assertThat(local("backup", "list")).isZero();
+        assertThat(runWithLocalRepository("backup", "list")).isZero();
         assertThat(output.toString()).contains("nightly-1");
     }
 
     @Test
     void rejectsTwoKindsOfKey() {
-        assertThat(local("backup", "list", "--kms-endpoint", "unix://" + temp.resolve("kms.sock")))
+        assertThat(runWithLocalRepository("backup", "list", "--kms-endpoint", "unix://" + temp.resolve("kms.sock")))
                 .isOne();
         assertThat(output.toString()).contains("omit --key-file");
     }
@@ -289,7 +291,7 @@ class ReleasedRepositoryTest {
         }
     }
 
-    private int local(String... words) {
+    private int runWithLocalRepository(String... words) {
         return run(
                 List.of(words),
                 "--location",

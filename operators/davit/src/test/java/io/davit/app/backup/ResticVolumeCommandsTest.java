@@ -68,7 +68,7 @@ class ResticVolumeCommandsTest {
     }
 
     @Test
-    void aFlippedBitCostsOnlyItsFile() throws IOException {
+    void aFlippedBitAffectsOnlyItsFile() throws IOException {
         try (Stream<Path> stored = Files.walk(temp.resolve("repository"))) {
             Path pack = stored.max(
                             Comparator.comparingLong(file -> file.toFile().length()))

@@ -33,7 +33,7 @@ class RunReporterTest {
     }
 
     @Test
-    void failsWithTheRunAndSucceedsWithAGitExport() {
+    void failsForAFailedRunAndSucceedsForAGitExport() {
         assertThat(reporter.report(Json.parse("""
                 {"conditions": [{"type": "Verified", "status": "False", "message": "the bucket is full"}]}"""))).hasValue(1);
         assertThat(reporter.report(Json.parse("""

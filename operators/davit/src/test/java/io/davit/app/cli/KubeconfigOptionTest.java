@@ -41,14 +41,16 @@ class KubeconfigOptionTest {
     }
 
     @Test
-    void namesTheClusterBeforeWriting() throws IOException {
+    void printsTheClusterBeforeWriting() throws IOException {
         Path file = Files.writeString(home.resolve("config"), """
                 clusters: [{name: c, cluster: {server: 'https://127.0.0.1:1'}}]
                 contexts: [{name: production, context: {cluster: c}}]
                 """);
         StringWriter err = new StringWriter();
 
-        options("--context=production").or(options("--kubeconfig=" + file)).accessToWrite(new PrintWriter(err));
+        options("--context=production")
+                .withDefaultsFrom(options("--kubeconfig=" + file))
+                .clientConfigForWrite(new PrintWriter(err));
 
         assertThat(err.toString().lines())
                 .containsExactly("Using the cluster https://127.0.0.1:1 (context production)");
@@ -56,8 +58,8 @@ class KubeconfigOptionTest {
 
     @Test
     void testsCannotReachTheDevelopersCluster() {
-        assertThat(options().files(System.getenv(), DefaultPaths.DATA))
-                .containsExactly(DefaultPaths.DATA.resolve("kubeconfig"));
+        assertThat(options().files(System.getenv(), DefaultPaths.DATA_DIRECTORY))
+                .containsExactly(DefaultPaths.DATA_DIRECTORY.resolve("kubeconfig"));
     }
 
     private static KubeconfigOption options(String... words) {

@@ -74,7 +74,7 @@ class KubeconfigsAsKubectlTest {
     private static TunnelProxy proxy;
 
     /** Reserves a port that refuses connections. */
-    private static Socket closed;
+    private static Socket closedPort;
 
     @TempDir
     Path directory;
@@ -88,13 +88,13 @@ class KubeconfigsAsKubectlTest {
                         ? Identity.of(Caller.of(credentials.token(), Keyring.ADMINISTRATORS))
                         : null)));
         proxy = new TunnelProxy(server.url().getPort());
-        closed = new Socket();
-        closed.bind(new InetSocketAddress("127.0.0.1", 0));
+        closedPort = new Socket();
+        closedPort.bind(new InetSocketAddress("127.0.0.1", 0));
     }
 
     @AfterAll
     static void stop() throws IOException {
-        closed.close();
+        closedPort.close();
         proxy.close();
         server.close();
         store.close();
@@ -132,14 +132,14 @@ class KubeconfigsAsKubectlTest {
             server: $CLOSED, proxy-url: 'http://$USER@$PROXY'                     | token: ada, as: carol        |                 | carol
             server: $CLOSED, proxy-url: 'socks5://$PROXY'                         | token: ada                   |                 | ada
             """)
-    void allClientsAreTheSameUser(String cluster, String user, String option, String name) throws Exception {
+    void allClientsAuthenticateAsTheSameUser(String cluster, String user, String option, String name) throws Exception {
         String file = kubeconfig(cluster, user).toString();
         String[] options = option == null ? new String[0] : new String[] {option};
 
         JsonNode expected = kubectl(file, options);
 
         assertThat(expected.path("username").asString("")).as("%s", expected).isEqualTo(name);
-        ClientConfig config = access(file, options);
+        ClientConfig config = clientConfig(file, options);
         try (RawApiClient command = new RawApiClient(config);
                 OperatorClient operator = new OperatorClient(config);
                 Console console = new Console(file, options)) {
@@ -161,7 +161,7 @@ class KubeconfigsAsKubectlTest {
         String file = kubeconfig(cluster, "token: ada").toString();
 
         assertThat(kubectl(file).asString()).containsAnyOf("x509", "Proxy Authentication Required");
-        ClientConfig config = access(file);
+        ClientConfig config = clientConfig(file);
         try (RawApiClient command = new RawApiClient(config);
                 OperatorClient operator = new OperatorClient(config)) {
             operator.client().getConfiguration().setRequestRetryBackoffLimit(0);
@@ -187,7 +187,7 @@ class KubeconfigsAsKubectlTest {
                 "",
                 kubeconfig("server: $URL", "token: bob").toString());
 
-        try (RawApiClient command = new RawApiClient(access(files))) {
+        try (RawApiClient command = new RawApiClient(clientConfig(files))) {
             JsonNode user = user(command);
             assertThat(user).isEqualTo(kubectl(files));
             assertThat(user.path("username").asString()).isEqualTo("ada");
@@ -198,8 +198,8 @@ class KubeconfigsAsKubectlTest {
     @ValueSource(strings = {"tokenFile: token", "$EXEC"})
     void runningClientsUseARotatedToken(String user) throws Exception {
         String file = kubeconfig("server: $URL", user).toString();
-        try (RawApiClient command = new RawApiClient(access(file));
-                OperatorClient operator = new OperatorClient(access(file));
+        try (RawApiClient command = new RawApiClient(clientConfig(file));
+                OperatorClient operator = new OperatorClient(clientConfig(file));
                 Console console = new Console(file)) {
             assertThat(List.of(user(command), user(operator), console.user()))
                     .allMatch(each -> each.path("username").asString().equals("bob"));
@@ -220,7 +220,7 @@ class KubeconfigsAsKubectlTest {
         ObjectNode map = Json.object().put("apiVersion", "v1").put("kind", "ConfigMap");
         map.putObject("metadata").put("name", "large");
         map.putObject("data").put("text", "ü".repeat(300_000));
-        try (RawApiClient command = new RawApiClient(access(file.toString()))) {
+        try (RawApiClient command = new RawApiClient(clientConfig(file.toString()))) {
             assertThat(command.apply(path + "/large", map).code()).isEqualTo(201);
 
             try (InputStream stream = command.download(path + "/large")) {
@@ -249,7 +249,7 @@ class KubeconfigsAsKubectlTest {
                 """.formatted(cluster, user)
                 .replace("$URL", "'https://127.0.0.1:$PORT'")
                 .replace("$PORT", Integer.toString(server.url().getPort()))
-                .replace("$CLOSED", "'https://127.0.0.1:" + closed.getLocalPort() + "'")
+                .replace("$CLOSED", "'https://127.0.0.1:" + closedPort.getLocalPort() + "'")
                 .replace("$USER", TunnelProxy.USER)
                 .replace("$PROXY", proxy.address())
                 .replace(
@@ -274,8 +274,8 @@ class KubeconfigsAsKubectlTest {
                 : Json.object().stringNode(Files.readString(errors));
     }
 
-    private static ClientConfig access(String files, String... options) {
-        return CommandLine.populateCommand(new KubeconfigOption(), options).access(Map.of("KUBECONFIG", files));
+    private static ClientConfig clientConfig(String files, String... options) {
+        return CommandLine.populateCommand(new KubeconfigOption(), options).clientConfig(Map.of("KUBECONFIG", files));
     }
 
     private static JsonNode user(RawApiClient command) {

@@ -33,7 +33,7 @@ class EnvtestCommandTest {
 
     private final StringWriter output = new StringWriter();
 
-    private int layOut(Path directory) {
+    private int install(Path directory) {
         return Davit.commandLine("envtest")
                 .setOut(new PrintWriter(output))
                 .setErr(new PrintWriter(output))
@@ -43,19 +43,19 @@ class EnvtestCommandTest {
     @Test
     @Tag("e2e")
     void oneDaemonServesADirectoryUntilStopped() throws Exception {
-        ProcessHandle daemon = layOutWithDaemon();
+        ProcessHandle daemon = installWithDaemon();
         try {
-            assertThat(layOutWithDaemon()).isEqualTo(daemon);
+            assertThat(installWithDaemon()).isEqualTo(daemon);
             useWithFabric8(temp);
 
-            assertThat(layOut(temp)).isEqualTo(ExitCode.OK);
+            assertThat(install(temp)).isEqualTo(ExitCode.OK);
             assertThat(daemon.onExit()).succeedsWithin(Duration.ofSeconds(30));
         } finally {
             daemon.destroy();
         }
     }
 
-    private ProcessHandle layOutWithDaemon() {
+    private ProcessHandle installWithDaemon() {
         StringWriter err = new StringWriter();
         assertThat(Davit.commandLine("envtest")
                         .setOut(new PrintWriter(output))
@@ -79,7 +79,7 @@ class EnvtestCommandTest {
     @Tag("e2e")
     void fabric8RunsTheBinariesEvenAfterAWarmServerIsKilled() throws IOException {
         Path directory = temp.resolve("it's here");
-        assertThat(layOut(directory)).isEqualTo(ExitCode.OK);
+        assertThat(install(directory)).isEqualTo(ExitCode.OK);
         try (WarmServer _ = EnvtestCommand.warmServer(directory)) {
             Files.copy(directory.resolve(".server"), temp.resolve("left"));
         }
@@ -90,8 +90,8 @@ class EnvtestCommandTest {
 
     @Test
     @Tag("e2e")
-    void aWarmServerGivesEachTestAnEmptyApiServerAndNamesErrors() throws Exception {
-        assertThat(layOut(temp)).isEqualTo(ExitCode.OK);
+    void aWarmServerGivesEachTestAnEmptyApiServerAndReportsErrors() throws Exception {
+        assertThat(install(temp)).isEqualTo(ExitCode.OK);
         try (WarmServer server = EnvtestCommand.warmServer(temp)) {
             var _ = Executors.newVirtualThreadPerTaskExecutor().submit(() -> {
                 server.serve(Duration.ofMinutes(5));
@@ -159,7 +159,7 @@ class EnvtestCommandTest {
             matches = "true",
             disabledReason = "-Ddavit.go runs it: the first build of its Go modules takes minutes")
     void controllerRuntimeRunsTheBinaries() throws Exception {
-        assertThat(layOut(temp)).isEqualTo(ExitCode.OK);
+        assertThat(install(temp)).isEqualTo(ExitCode.OK);
         Path log = temp.resolve("go.log");
         ProcessBuilder go = new ProcessBuilder("go", "test", "-count=1", "-vet=off", "-v", ".")
                 .directory(Path.of("src/test/go/envtest").toFile())
@@ -175,11 +175,11 @@ class EnvtestCommandTest {
 
     @Test
     void replacesOnlyItsOwnBinaries() throws IOException {
-        assertThat(layOut(temp)).isEqualTo(ExitCode.OK);
-        assertThat(layOut(temp)).isEqualTo(ExitCode.OK);
+        assertThat(install(temp)).isEqualTo(ExitCode.OK);
+        assertThat(install(temp)).isEqualTo(ExitCode.OK);
         Files.writeString(temp.resolve("etcd"), "the real one");
 
-        assertThat(layOut(temp)).isEqualTo(ExitCode.SOFTWARE);
+        assertThat(install(temp)).isEqualTo(ExitCode.SOFTWARE);
 
         assertThat(output.toString()).contains("etcd already exists and was not written by Davit");
         assertThat(temp.resolve("etcd")).hasContent("the real one");

@@ -57,7 +57,7 @@ class EtcdCommandTest {
     private Path temp;
 
     @BeforeEach
-    void keepASnapshot() throws IOException {
+    void storeSnapshot() throws IOException {
         Path file = temp.resolve("snapshot");
         try (InputStream recorded = new GZIPInputStream(Files.newInputStream(RECORDED))) {
             Files.copy(recorded, file);
@@ -78,7 +78,7 @@ class EtcdCommandTest {
             ObjectNode metadata = Json.object();
             metadata.putObject("etcd").put("revision", revision);
             writer.commit(metadata);
-            repository.add(id, new Verification(Instant.now(), true, 1, "restored"));
+            repository.recordVerification(id, new Verification(Instant.now(), true, 1, "restored"));
         }
     }
 
@@ -162,7 +162,7 @@ class EtcdCommandTest {
     }
 
     @Test
-    void restoresLessThanWasRecordedOnlyOnRequest() throws IOException {
+    void performsAPartialRestoreOnlyOnRequest() throws IOException {
         useEarlierRelease();
         Path link = temp.resolve("copies/journals/adf10c530515f7af-b92f6e68ed294c43-0000000000000006");
         byte[] content = Files.readAllBytes(link);
@@ -206,20 +206,20 @@ class EtcdCommandTest {
     }
 
     @Test
-    void doesNotGuessAmongTheSnapshotsOfSeveralClusters() throws IOException {
+    void rejectsAmbiguousSnapshotsOfSeveralClusters() throws IOException {
         for (String cluster : List.of("production", "rehearsal")) {
             RunId id = new RunId("shop/etcd/main", "of-" + cluster);
             try (Repository repository = Repository.open(
                                     new FileBlobStore(temp.resolve("copies")),
                                     KeyEncryptionKey.of(Files.readAllBytes(temp.resolve("key"))),
                                     InstantSource.system())
-                            .usedBy(_ -> new Origin(cluster, 1));
+                            .forCluster(_ -> new Origin(cluster, 1));
                     RunWriter writer = repository.begin(id)) {
                 writer.add("snapshot.db", Files.readAllBytes(temp.resolve("snapshot")));
                 ObjectNode metadata = Json.object();
                 metadata.putObject("etcd").put("revision", revision).put("history", id.name());
                 writer.commit(metadata);
-                repository.add(id, new Verification(Instant.now(), true, 1, "restored"));
+                repository.recordVerification(id, new Verification(Instant.now(), true, 1, "restored"));
             }
         }
         String data = temp.resolve("data").toString();
@@ -236,7 +236,7 @@ class EtcdCommandTest {
                         new FileBlobStore(temp.resolve("copies")),
                         KeyEncryptionKey.of(Files.readAllBytes(temp.resolve("key"))),
                         InstantSource.system())
-                .usedBy(_ -> new Origin("production", 1))) {
+                .forCluster(_ -> new Origin("production", 1))) {
             assertThat(new RecoveryPoints(production, "shop/etcd/main")
                             .find(new RecoveryTarget(null, null, null), Instant.now())
                             .run()

@@ -85,8 +85,8 @@ class ScheduledSnapshotTest {
         }
     }
 
-    private RunningServer.Plan plan() {
-        return new RunningServer.Plan(
+    private RunningServer.StartupConfig plan() {
+        return new RunningServer.StartupConfig(
                 temp.resolve("data"),
                 false,
                 0,
@@ -95,7 +95,7 @@ class ScheduledSnapshotTest {
                 List.of(),
                 new DefaultLocation(temp.resolve("backups"), temp.resolve("backup.key")),
                 false,
-                ServerAddresses.THIS_MACHINE,
+                ServerAddresses.LOOPBACK,
                 UnaryOperator.identity(),
                 null);
     }

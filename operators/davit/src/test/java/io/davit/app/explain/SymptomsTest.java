@@ -116,9 +116,9 @@ class SymptomsTest {
     static void start() throws IOException {
         List<Controller> controllers = new ArrayList<>(ControlPlane.controllers());
         controllers.addAll(ControlPlane.workloads());
-        controllers.add(new Scheduler(Scheduler.DEFAULT));
+        controllers.add(new Scheduler(Scheduler.DEFAULT_SCHEDULER_NAME));
         controllers.add(KubeletController.withTokens(KubeletController.defaultNodes(2), new SimulatedRuntime()));
-        runningServer = RunningServer.of(new RunningServer.Plan(
+        runningServer = RunningServer.of(new RunningServer.StartupConfig(
                 null,
                 true,
                 0,
@@ -127,7 +127,7 @@ class SymptomsTest {
                 controllers,
                 null,
                 false,
-                ServerAddresses.THIS_MACHINE,
+                ServerAddresses.LOOPBACK,
                 DavitServerOptions::withServiceAccounts,
                 null));
         client = new KubernetesClientBuilder()
@@ -152,7 +152,7 @@ class SymptomsTest {
     }
 
     /** Until the cluster has come that far, the answer is another. */
-    private static void explains(String request, String... expected) {
+    private static void awaitExplanation(String request, String... expected) {
         Await.atMost(Duration.ofMinutes(1))
                 .pollInterval(Duration.ofMillis(100))
                 .untilAsserted(() -> assertThat(explain(request)).contains(expected));
@@ -176,20 +176,20 @@ class SymptomsTest {
 
     @Test
     void explainsAPendingPod() throws InterruptedException {
-        explains("pod large", "default/large: it has no node: 0/2 nodes are available:", "Insufficient cpu");
-        explains("pod picky", "node(s) didn't match Pod's node affinity/selector", "PodScheduled=False");
-        explains("pod unbound", "PVC unknown is not bound: there is no storage class none, only broken");
-        explains("schedule large", "Insufficient cpu");
+        awaitExplanation("pod large", "default/large: it has no node: 0/2 nodes are available:", "Insufficient cpu");
+        awaitExplanation("pod picky", "node(s) didn't match Pod's node affinity/selector", "PodScheduled=False");
+        awaitExplanation("pod unbound", "PVC unknown is not bound: there is no storage class none, only broken");
+        awaitExplanation("schedule large", "Insufficient cpu");
         assertThat(events("large")).contains("FailedScheduling");
     }
 
     @Test
     void explainsACrashLoop() throws InterruptedException {
-        explains(
+        awaitExplanation(
                 "pod failing",
                 "default/failing: container app fails with exit code 3, with the message: no configuration",
                 "BackOff");
-        explains(
+        awaitExplanation(
                 "pod greedy",
                 "default/greedy: container app was killed because it needs more memory than its limit of 100Mi",
                 "BackOff");
@@ -203,25 +203,25 @@ class SymptomsTest {
 
     @Test
     void explainsAnUnreachableService() throws InterruptedException {
-        explains(
+        awaitExplanation(
                 "connection failing mislabelled:80",
                 "the selector of Service default/mislabelled, app=wbe, matches no pod; the closest is default/web with app=web");
-        explains("connection failing web:8080", "default/web has no port 8080/TCP, only 80/TCP");
-        explains("connection failing web:80", "NetworkPolicy default/closed isolates the pod for ingress");
+        awaitExplanation("connection failing web:8080", "default/web has no port 8080/TCP, only 80/TCP");
+        awaitExplanation("connection failing web:80", "NetworkPolicy default/closed isolates the pod for ingress");
     }
 
     @Test
     void explainsANotReadyNode() throws InterruptedException {
         setFault("\"network\"");
-        explains(
+        awaitExplanation(
                 "node node2",
                 "node node2: it is not ready: container runtime network not ready",
                 "Ready=False",
                 "KubeletNotReady");
         setFault("\"memory\"");
-        explains("node node2", "it is under resource pressure: kubelet has insufficient memory available");
+        awaitExplanation("node node2", "it is under resource pressure: kubelet has insufficient memory available");
         setFault("null");
-        explains("node node2", "node node2: nothing is wrong.");
+        awaitExplanation("node node2", "node node2: nothing is wrong.");
     }
 
     /** A merge patch cannot conflict with the kubelet's status updates. */
@@ -235,8 +235,9 @@ class SymptomsTest {
 
     @Test
     void explainsAPendingPvc() throws InterruptedException {
-        explains("claim unknown", "default/unknown: there is no storage class none, only broken", "ProvisioningFailed");
-        explains(
+        awaitExplanation(
+                "claim unknown", "default/unknown: there is no storage class none, only broken", "ProvisioningFailed");
+        awaitExplanation(
                 "claim stuck",
                 "default/stuck: the provisioner storage.example.com has not provisioned its volume: is it running?",
                 "ExternalProvisioning");

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class LocalClientsTest {
 
-    private static final String MAPS = "/api/v1/namespaces/default/configmaps";
+    private static final String CONFIG_MAPS_PATH = "/api/v1/namespaces/default/configmaps";
 
     /** Nothing listens here: a request that succeeds with this address has not used the network. */
     private static final String UNREACHABLE_URL = "https://127.0.0.1:1";
@@ -68,7 +68,7 @@ class LocalClientsTest {
     @Test
     void writesAndReadsWithoutAConnection() {
         try (KubernetesClient client = client(UNREACHABLE_URL, "admin")) {
-            client.resource(map("plain", "größe")).create();
+            client.resource(configMap("plain", "größe")).create();
             client.configMaps()
                     .withName("plain")
                     .edit(configMap -> configMap.edit().addToData("b", "2").build());
@@ -84,7 +84,7 @@ class LocalClientsTest {
         try (KubernetesClient client = client(UNREACHABLE_URL, "admin")) {
             String value = "x".repeat(200_000);
             for (int i = 0; i < 10; i++) {
-                client.resource(map("large-" + i, value)
+                client.resource(configMap("large-" + i, value)
                                 .edit()
                                 .editMetadata()
                                 .addToLabels("large", "")
@@ -100,23 +100,23 @@ class LocalClientsTest {
     }
 
     @Test
-    void isRejectedAsAnyOtherClient() {
-        assertThat(rejection("unknown", map("refused", ""))).isEqualTo(401);
-        assertThat(rejection("guest", map("refused", ""))).isEqualTo(403);
-        assertThat(rejection("admin", map("No Name", ""))).isEqualTo(422);
-        assertThat(rejection("admin", map("huge", "x".repeat(4 << 20)))).isEqualTo(413);
+    void isRejectedLikeARemoteClient() {
+        assertThat(rejection("unknown", configMap("refused", ""))).isEqualTo(401);
+        assertThat(rejection("guest", configMap("refused", ""))).isEqualTo(403);
+        assertThat(rejection("admin", configMap("No Name", ""))).isEqualTo(422);
+        assertThat(rejection("admin", configMap("huge", "x".repeat(4 << 20)))).isEqualTo(413);
     }
 
     @Test
     void watchesUntilItIsClosed() throws IOException {
         KubernetesClient client = client(UNREACHABLE_URL, "admin");
         ApiClient api = new ApiClient(client, JSON, Duration.ofSeconds(30));
-        String path = MAPS + "?fieldSelector=metadata.name%3Dwatched";
+        String path = CONFIG_MAPS_PATH + "?fieldSelector=metadata.name%3Dwatched";
         String now = api.list(path, ConfigMap.class).revision();
 
         try (WatchStream<ConfigMap> events = api.watch(path, ConfigMap.class, now, Duration.ofMinutes(5))) {
-            client.resource(map("watched", "1")).create();
-            client.resource(map("watched", "2"))
+            client.resource(configMap("watched", "1")).create();
+            client.resource(configMap("watched", "2"))
                     .fieldManager("applier")
                     .forceConflicts()
                     .serverSideApply();
@@ -142,13 +142,13 @@ class LocalClientsTest {
     @Test
     void usesTheNetworkForWebSockets() {
         try (KubernetesClient client = client(server.url().toString(), "admin")) {
-            client.resource(map("informed", "1")).create();
+            client.resource(configMap("informed", "1")).create();
             var changed = client.configMaps()
                     .withName("informed")
                     .informOnCondition(configMaps ->
                             configMaps.stream().anyMatch(each -> each.getData().containsValue("2")));
 
-            client.resource(map("informed", "2")).update();
+            client.resource(configMap("informed", "2")).update();
 
             assertThat(changed).succeedsWithin(30, TimeUnit.SECONDS);
         }
@@ -189,7 +189,7 @@ class LocalClientsTest {
         }
     }
 
-    private static ConfigMap map(String name, String value) {
+    private static ConfigMap configMap(String name, String value) {
         return new ConfigMapBuilder()
                 .withNewMetadata()
                 .withNamespace("default")
@@ -208,7 +208,7 @@ class LocalClientsTest {
                 .withNamespace("default")
                 .withRequestRetryBackoffLimit(0)
                 .build();
-        return Connections.to(config, JSON, new LocalClients(server.localCalls(), config))
+        return Connections.connect(config, JSON, new LocalClients(server.localCalls(), config))
                 .build();
     }
 }

@@ -33,7 +33,7 @@ class ClusterRangesTest {
         "10.244.7.5/24, --cluster-cidr",
         "10.240.0.5/12, --cluster-cidr"
     })
-    void anOverlapStopsOnlyAClusterThatHadNoRealNodes(String network, String flag) {
+    void aCidrOverlapIsFatalOnlyBeforeRealNodesExist(String network, String flag) {
         StoredRanges simulated = new StoredRanges(Optional.of(DEFAULTS.services()), Optional.empty(), false);
         StoredRanges real = new StoredRanges(Optional.of(DEFAULTS.services()), Optional.empty(), true);
 

@@ -46,7 +46,7 @@ class ContainersTest {
     static void start() throws Exception {
         TestMachine.requireContainers();
         machine = new TestMachine(folder, "one");
-        machine.plugIn();
+        machine.createVethPair();
         if (IPTABLES) {
             machine.hideNftables();
         }
@@ -57,8 +57,8 @@ class ContainersTest {
                 spec: {hostNetwork: true, containers: [{name: c, image: "busybox:1"}]}\r
                 """);
         up = startServer();
-        machine.sh("gzip --keep images/docker.tar").ok();
-        assertThat(machine.davit("image", "load", "images/docker.tar.gz").ok())
+        machine.sh("gzip --keep images/docker.tar").requireSuccess();
+        assertThat(machine.davit("image", "load", "images/docker.tar.gz").requireSuccess())
                 .contains("Loaded image: docker.io/library/busybox:1");
         up.awaitLine("Node one is ready at 192.168.77.1");
         eventually(() -> machine.kubectl("get serviceaccount/default configmap/kube-root-ca.crt storageclass/local"));
@@ -88,9 +88,9 @@ class ContainersTest {
         }
     }
 
-    private static String inClient(String script) {
+    private static String execInClient(String script) {
         return machine.run("kubectl", "exec", "client", "-c", "main", "--", "sh", "-c", script)
-                .ok();
+                .requireSuccess();
     }
 
     private static String field(String object, String path) {
@@ -104,7 +104,7 @@ class ContainersTest {
 
     @Test
     void containersGetTheirVariablesVolumesAndSecurityContext() {
-        assertThat(inClient("""
+        assertThat(execInClient("""
                 id; echo $GREETING $OWN_IP; cat /shared/from-init /secret/password /one-key; echo
                 touch /file 2>&1; grep -E 'CapEff|NoNewPrivs|Seccomp:' /proc/1/status; stat -f -c %T /secret; stat -c %g /shared/from-init
                 cat /sys/fs/cgroup/memory/memory.limit_in_bytes /sys/fs/cgroup/memory.max 2>/dev/null; true""").lines())
@@ -124,14 +124,15 @@ class ContainersTest {
 
     @Test
     void aChangedConfigMapReachesTheVolume() {
-        eventually(() -> assertThat(inClient("ls /changing; cat /changing/*")).isEqualTo("new\n2"));
+        eventually(
+                () -> assertThat(execInClient("ls /changing; cat /changing/*")).isEqualTo("new\n2"));
     }
 
     @Test
     void execPassesStreamsAndTheExitCode() {
         assertThat(machine.sh(
                                 "head -c 3000000 /dev/urandom >sent; kubectl exec -i client -c main -- cat <sent | cmp - sent")
-                        .ok())
+                        .requireSuccess())
                 .isEmpty();
         assertThat(machine.sh("kubectl exec client -c main -- sh -c 'exit 7'").code())
                 .isEqualTo(7);
@@ -143,53 +144,53 @@ class ContainersTest {
     }
 
     @Test
-    void attachAndFollowedLogsShowWhatIsTyped() {
+    void attachAndLogsFollowEchoStdin() {
         machine.kubectl("wait --for=condition=Ready pod/echo" + WAIT);
         Daemon following = machine.start("logs", List.of("kubectl", "logs", "-f", "echo"));
         following.awaitLine("waiting");
-        machine.sh("echo typed | kubectl attach -i echo").ok();
+        machine.sh("echo typed | kubectl attach -i echo").requireSuccess();
         following.awaitLine("got typed");
-        assertThat(following.entering().onExit().join().exitValue()).isZero();
+        assertThat(following.nsenter().onExit().join().exitValue()).isZero();
         assertThat(machine.kubectl("logs echo --tail=1")).isEqualTo("got typed");
     }
 
     @Test
     void aServiceIsReachableByNameAndExternally() {
         machine.kubectl("rollout status deployment/web" + WAIT);
-        eventually(() -> assertThat(inClient("for i in $(seq 30); do wget -qO- web:8080/name; done | sort -u")
+        eventually(() -> assertThat(execInClient("for i in $(seq 30); do wget -qO- web:8080/name; done | sort -u")
                         .lines())
                 .hasSize(2));
-        assertThat(inClient("for i in $(seq 15); do wget -qO- sticky/name; done | sort -u")
+        assertThat(execInClient("for i in $(seq 15); do wget -qO- sticky/name; done | sort -u")
                         .lines())
                 .hasSize(1);
-        assertThat(inClient("wget -qO- nobody 2>&1; true")).contains("Connection refused");
+        assertThat(execInClient("wget -qO- nobody 2>&1; true")).contains("Connection refused");
         assertThat(machine.sh(
                                 "curl -s 192.168.77.1:30080; curl -s 192.168.77.1:8080; curl -s -H 'Host: shop.example' 192.168.77.1")
-                        .ok()
+                        .requireSuccess()
                         .lines())
                 .containsExactly("it works", "it works", "it works");
         assertThat(field("service/web", "{.status.loadBalancer.ingress[0].ip}")).isEqualTo("192.168.77.1");
 
         Daemon forwarding = machine.start("forward", List.of("kubectl", "port-forward", "deployment/web", "9000:80"));
         forwarding.awaitLine("Forwarding from");
-        assertThat(machine.sh("curl -s 127.0.0.1:9000").ok()).isEqualTo("it works");
+        assertThat(machine.sh("curl -s 127.0.0.1:9000").requireSuccess()).isEqualTo("it works");
         forwarding.stop();
     }
 
     @Test
     void podsReachTheApiServerWithTheirToken() {
         // busybox has no usable TLS, so the machine's curl joins the pod's network.
-        String address = inClient("echo $KUBERNETES_SERVICE_HOST");
+        String address = execInClient("echo $KUBERNETES_SERVICE_HOST");
         String response = machine.sh("""
                 pid=$(pgrep -f '^sleep 1000000$'); account=/proc/$pid/root/var/run/secrets/kubernetes.io/serviceaccount
-                nsenter -t $pid -n curl -s --cacert $account/ca.crt -H "Authorization: Bearer $(cat $account/token)" https://%s/api/v1/secrets""".formatted(address)).ok();
+                nsenter -t $pid -n curl -s --cacert $account/ca.crt -H "Authorization: Bearer $(cat $account/token)" https://%s/api/v1/secrets""".formatted(address)).requireSuccess();
         assertThat(response).contains("system:serviceaccount:default:default").contains("cannot list");
         assertThat(field("endpointslice/kubernetes", "{.endpoints[*].addresses[*]}"))
                 .isEqualTo("10.244.0.1");
     }
 
     @Test
-    void topShowsWhatContainersUse() {
+    void topShowsContainerUsage() {
         eventually(() -> assertThat(
                         machine.kubectl("get --raw /apis/metrics.k8s.io/v1beta1/namespaces/default/pods/client"))
                 .containsPattern("\"memory\": ?\"[1-9]"));
@@ -289,7 +290,7 @@ class ContainersTest {
     }
 
     @Test
-    void aStaticPodHasAMirror() {
+    void aStaticPodHasAMirrorPod() {
         eventually(() -> assertThat(field("pod/clock-one", "{.status.phase} {.status.podIP}"))
                 .isEqualTo("Running 192.168.77.1"));
     }
@@ -306,7 +307,7 @@ class ContainersTest {
     }
 
     @Test
-    void clientsSeeTheSameAsOnASimulatedNode() throws IOException {
+    void realAndSimulatedNodesBehaveAlike() throws IOException {
         Daemon simulated = machine.startDavit(
                 "up", "--port=0", "--in-memory", "--kubeconfig=simulated", "--load-balancer-range=none");
         simulated.awaitLine("export KUBECONFIG");
@@ -334,7 +335,7 @@ class ContainersTest {
         return machine.sh("""
                 kubectl %s get pods -l case -o 'jsonpath=%s' | sort
                 kubectl %s get job same-job -o 'jsonpath={.status.failed} {.status.conditions[*].reason}{"\\n"}'
-                kubectl %s get events -o 'jsonpath=%s' | grep '^same-' | sed 's/^same-job-[a-z0-9]*/same-job/' | sort -u""".formatted(flags, pods, flags, flags, events)).ok();
+                kubectl %s get events -o 'jsonpath=%s' | grep '^same-' | sed 's/^same-job-[a-z0-9]*/same-job/' | sort -u""".formatted(flags, pods, flags, flags, events)).requireSuccess();
     }
 
     @Test
@@ -359,8 +360,8 @@ class ContainersTest {
         eventually(
                 () -> assertThat(machine.kubectl("get pods -l app=web -o name").lines())
                         .hasSize(2));
-        inClient("touch /shared/stop");
-        loop.entering().onExit().join();
+        execInClient("touch /shared/stop");
+        loop.nsenter().onExit().join();
         assertThat(loop.output().lines().distinct())
                 .allMatch(line -> line.startsWith("web-"))
                 .hasSizeGreaterThan(2);
@@ -370,15 +371,19 @@ class ContainersTest {
     @Order(LATE + 1)
     void aSecondNodeJoinsAndPoliciesHoldAcrossNodes() throws IOException {
         up.kill();
-        String before = machine.sh("pgrep -f '^sleep 1000000$'").ok();
+        String before = machine.sh("pgrep -f '^sleep 1000000$'").requireSuccess();
         up = machine.startNode("up", "--runtime=containerd", "--pod-manifest-path=static", "--bind-address=0.0.0.0");
         TestMachine second = new TestMachine(folder, "two");
         ContainersTest.second = second; // its end takes the first machine's cable along
-        second.plugInto(machine);
+        second.connectTo(machine);
         second.hideNftables();
         up.awaitLine("Node one is ready");
-        List<String> line = List.of(
-                machine.davit("node", "token").ok().lines().toList().getLast().split(" "));
+        List<String> line = List.of(machine.davit("node", "token")
+                .requireSuccess()
+                .lines()
+                .toList()
+                .getLast()
+                .split(" "));
         second.startNode(line.subList(2, line.size()).toArray(String[]::new))
                 .awaitLine("Node two is ready at 192.168.77.2");
         machine.apply(
@@ -389,13 +394,13 @@ class ContainersTest {
                 .output()
                 .contains("it works");
         eventually(() -> assertThat(fromFar.get()).isTrue());
-        assertThat(second.sh("iptables-save").ok()).contains("DAVIT-SVC-");
+        assertThat(second.sh("iptables-save").requireSuccess()).contains("DAVIT-SVC-");
 
         machine.apply("""
                     {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: web},
                      spec: {podSelector: {matchLabels: {app: web}}, ingress: [{from: [{podSelector: {matchLabels: {role: client}}}], ports: [{port: http}]}]}}""");
         eventually(() -> assertThat(fromFar.get()).isFalse());
-        assertThat(inClient("wget -qO- web:8080")).isEqualTo("it works");
+        assertThat(execInClient("wget -qO- web:8080")).isEqualTo("it works");
         machine.kubectl("label pod far role=client --overwrite");
         eventually(() -> assertThat(fromFar.get()).isTrue());
         machine.apply("""
@@ -404,7 +409,7 @@ class ContainersTest {
         eventually(() -> assertThat(fromFar.get()).isFalse());
         machine.kubectl("delete pod far" + WAIT);
 
-        assertThat(machine.sh("pgrep -f '^sleep 1000000$'").ok())
+        assertThat(machine.sh("pgrep -f '^sleep 1000000$'").requireSuccess())
                 .as("the agent's restart has stopped no pod")
                 .isEqualTo(before);
         assertThat(field("pod/client", "{.status.containerStatuses[*].restartCount}"))
@@ -417,13 +422,13 @@ class ContainersTest {
         machine.sh(
                         "ctr -a containerd.sock -n k8s.io tasks kill -s KILL $(ctr -a containerd.sock -n k8s.io containers list -q"
                                 + " 'labels.\"io.kubernetes.pod.name\"==client,labels.\"io.cri-containerd.kind\"==sandbox')")
-                .ok();
+                .requireSuccess();
         eventually(() -> assertThat(
                         field(
                                 "pod/client",
                                 "{.status.initContainerStatuses[0].restartCount} {.status.containerStatuses[0].restartCount} {.status.containerStatuses[0].ready}"))
                 .isEqualTo("1 1 true"));
-        assertThat(inClient("cat /shared/from-init").lines()).hasSize(2);
+        assertThat(execInClient("cat /shared/from-init").lines()).hasSize(2);
     }
 
     @Test
@@ -433,13 +438,13 @@ class ContainersTest {
         machine.sh(
                         nft
                                 + " add table ip other && iptables -A INPUT -p tcp --dport 7 -j DROP && ip route add blackhole 10.99.0.0/24")
-                .ok();
+                .requireSuccess();
         up.stop();
         assertThat(machine.leftovers()).isNotEmpty();
-        assertThat(machine.davit("node", "reset").ok()).startsWith("Removed");
+        assertThat(machine.davit("node", "reset").requireSuccess()).startsWith("Removed");
         eventually(() -> assertThat(machine.leftovers()).isEmpty());
         assertThat(machine.sh(nft + " list tables; iptables-save; ip route; ip -o address; ls cni")
-                        .ok())
+                        .requireSuccess())
                 .contains("table ip other", "--dport 7", "10.99.0.0/24")
                 .doesNotContain("davit", "DAVIT", "10.244.");
     }

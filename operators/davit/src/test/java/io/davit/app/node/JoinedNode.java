@@ -11,12 +11,16 @@ final class JoinedNode {
 
     /** Returns the agent when the node is ready. */
     static Daemon start(TestMachine machine, String... agentFlags) {
-        machine.plugIn();
+        machine.createVethPair();
         Daemon server = machine.startDavit("up", "--runtime=none", "--bind-address=0.0.0.0");
-        machine.davit("image", "load", "images/docker.tar").ok();
+        machine.davit("image", "load", "images/docker.tar").requireSuccess();
         server.awaitLine("export KUBECONFIG");
-        List<String> arguments = new ArrayList<>(List.of(
-                machine.davit("node", "token").ok().lines().toList().getLast().split(" ")));
+        List<String> arguments = new ArrayList<>(List.of(machine.davit("node", "token")
+                .requireSuccess()
+                .lines()
+                .toList()
+                .getLast()
+                .split(" ")));
         arguments.subList(0, 2).clear(); // sudo ./davit
         arguments.addAll(List.of(agentFlags));
         Daemon agent = machine.startNode(arguments.toArray(String[]::new));

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 class NodeBenchTest {
 
     private static final int PODS = 100;
-    private static final Duration SETTLING = Duration.ofSeconds(20);
-    private static final Duration IDLE = Duration.ofSeconds(40);
+    private static final Duration SETTLE_TIME = Duration.ofSeconds(20);
+    private static final Duration IDLE_TIME = Duration.ofSeconds(40);
 
     @Test
     void measuresPodStarts(@TempDir Path folder) throws Exception {
@@ -30,7 +30,7 @@ class NodeBenchTest {
                                     PodStarts.class.getName(),
                                     machine.file("containerd.sock").toString())
                             .toArray(String[]::new))
-                    .ok());
+                    .requireSuccess());
         }
     }
 
@@ -43,12 +43,12 @@ class NodeBenchTest {
             TestMachine.eventually(
                     () -> assertThat(machine.kubectl("get deployment idle -o 'jsonpath={.status.readyReplicas}'"))
                             .isEqualTo(Integer.toString(PODS)));
-            Thread.sleep(SETTLING);
+            Thread.sleep(SETTLE_TIME);
             ProcessHandle process = agent.process();
             Duration before = process.info().totalCpuDuration().orElseThrow();
-            Thread.sleep(IDLE);
+            Thread.sleep(IDLE_TIME);
             Duration used = process.info().totalCpuDuration().orElseThrow().minus(before);
-            String resident = HostInfo.text("/proc/" + process.pid() + "/status")
+            String resident = HostInfo.readFile("/proc/" + process.pid() + "/status")
                     .lines()
                     .filter(line -> line.startsWith("VmRSS"))
                     .findFirst()
@@ -56,7 +56,7 @@ class NodeBenchTest {
             System.out.printf(
                     "agent with %d idle pods: %.1f%% of a core, %d MiB resident%n",
                     PODS,
-                    100.0 * used.toMillis() / IDLE.toMillis(),
+                    100.0 * used.toMillis() / IDLE_TIME.toMillis(),
                     Long.parseLong(resident.replaceAll("\\D", "")) / 1024);
         }
     }

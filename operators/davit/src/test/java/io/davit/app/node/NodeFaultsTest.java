@@ -63,7 +63,7 @@ class NodeFaultsTest {
                     machine.containerd().kill();
                     machine.startContainerd();
                     eventually(() -> machine.run("ctr", "-a", "containerd.sock", "version")
-                            .ok());
+                            .requireSuccess());
                 }
                 if ((victims & 1) != 0) {
                     agent = machine.startNode("node", "join");
@@ -87,13 +87,13 @@ class NodeFaultsTest {
                     .isEqualTo("Running 0");
             machine.kubectl("delete deployments,pods --all --timeout=180s");
             eventually(() -> assertThat(machine.leftovers()).isEmpty());
-            eventually(() -> assertThat(machine.sh("nft list table ip davit").ok())
+            eventually(() -> assertThat(machine.sh("nft list table ip davit").requireSuccess())
                     .doesNotContain("default/web", "ingress-10."));
         }
     }
 
     @Test
-    void aNodeThatLacksMemoryEvictsPods() throws IOException {
+    void aNodeUnderMemoryPressureEvictsPods() throws IOException {
         try (TestMachine machine = new TestMachine(folder, "one")) {
             Daemon agent = JoinedNode.start(machine);
             machine.apply(

@@ -35,10 +35,10 @@ class NodeOutagesTest {
     static void start() throws Exception {
         TestMachine.requireContainers();
         machine = new TestMachine(folder, "one");
-        machine.plugIn();
+        machine.createVethPair();
         configureBridge("87-podman-bridge", "podman", "10.88.0.0/16");
         machine.sh("mkdir .davit && mount -t tmpfs -o size=400m,mode=700 tmpfs .davit")
-                .ok();
+                .requireSuccess();
         up = machine.startNode("up", "--runtime=containerd", "--eviction-hard=nodefs.available<50%");
         up.awaitLine("Node one is ready");
         start("idle", "true");
@@ -151,18 +151,18 @@ class NodeOutagesTest {
     @Order(LATE + 2)
     void anotherDataDirectoryLeavesThePodsAlone() {
         up.stop();
-        String before = machine.sh(TASKS).ok();
+        String before = machine.sh(TASKS).requireSuccess();
 
         assertThat(machine.davit("up", "--runtime=containerd", "--data=other").output())
                 .contains("use --data " + machine.file(".davit"));
         assertThat(machine.davit("node", "reset", "--data=other", "--force").output())
                 .contains("pods of another data directory");
-        machine.sh("umount --recursive .davit").ok();
+        machine.sh("umount --recursive .davit").requireSuccess();
         assertThat(machine.davit("up", "--runtime=containerd").output()).contains("davit node reset --force");
-        assertThat(machine.sh(TASKS).ok()).contains("RUNNING").isEqualTo(before);
+        assertThat(machine.sh(TASKS).requireSuccess()).contains("RUNNING").isEqualTo(before);
 
-        assertThat(machine.davit("node", "reset", "--force").ok()).startsWith("Removed");
-        assertThat(machine.sh(TASKS).ok()).doesNotContain("RUNNING");
+        assertThat(machine.davit("node", "reset", "--force").requireSuccess()).startsWith("Removed");
+        assertThat(machine.sh(TASKS).requireSuccess()).doesNotContain("RUNNING");
         assertThat(machine.file("other")).doesNotExist();
         machine.startNode("up", "--runtime=containerd").awaitLine("Node one is ready");
     }

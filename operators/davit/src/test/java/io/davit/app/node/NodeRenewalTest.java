@@ -23,7 +23,7 @@ class NodeRenewalTest {
 
     @Test
     void aNodeRenewsItsCertificateWithTheOldOne() throws Exception {
-        try (RunningServer runningServer = RunningServer.of(new RunningServer.Plan(
+        try (RunningServer runningServer = RunningServer.of(new RunningServer.StartupConfig(
                 temp.resolve("data"),
                 true,
                 0,
@@ -34,13 +34,13 @@ class NodeRenewalTest {
                         .toList(),
                 null,
                 false,
-                ServerAddresses.THIS_MACHINE,
+                ServerAddresses.LOOPBACK,
                 DavitServerOptions::withBootstrapTokens,
                 null))) {
             Instant now = Instant.now();
             JoinToken token = JoinToken.create(ClientConfig.read(runningServer.kubeconfig()), now.plusSeconds(600));
             NodeIdentity identity = new NodeIdentity(temp, "one");
-            Kubeconfig first = identity.join(token.access(runningServer.address()), now);
+            Kubeconfig first = identity.join(token.discoverCluster(runningServer.address()), now);
             Instant end = first.user().certificate().getNotAfter().toInstant();
 
             assertThat(identity.renewIfDue(first, now)).isEqualTo(first);

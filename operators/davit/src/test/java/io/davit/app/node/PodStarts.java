@@ -24,9 +24,9 @@ import java.util.function.Predicate;
 /** Starts pods in turns through the API and by the same calls straight to the runtime, and prints the medians. It runs in a {@link TestMachine}. */
 public final class PodStarts {
 
-    private static final int WARM_UP = 60;
-    private static final int MEASURED = 30;
-    private static final Duration REST = Duration.ofMillis(150);
+    private static final int WARM_UP_STARTS = 60;
+    private static final int MEASURED_STARTS = 30;
+    private static final Duration IDLE_DELAY = Duration.ofMillis(150);
     private static final String IMAGE = "busybox:1";
 
     private PodStarts() {}
@@ -49,25 +49,25 @@ public final class PodStarts {
                     cause.printStackTrace();
                 }
             });
-            for (int i = 0; i < WARM_UP + MEASURED; i++) {
-                awaitRest(cri);
-                direct.add(direct(cri, "direct-" + i));
-                awaitRest(cri);
-                through.add(through(client, changes, "through-" + i));
+            for (int i = 0; i < WARM_UP_STARTS + MEASURED_STARTS; i++) {
+                awaitIdle(cri);
+                direct.add(startThroughCri(cri, "direct-" + i));
+                awaitIdle(cri);
+                through.add(startThroughApi(client, changes, "through-" + i));
             }
         }
         System.out.printf(
                 "pod start, median of %d: %d ms from the request until a watch shows it running, %d ms for the runtime's calls alone%n",
-                MEASURED, median(through), median(direct));
+                MEASURED_STARTS, median(through), median(direct));
         System.exit(0);
     }
 
     /** The kernel removes a pod's network after the runtime has answered, and holds up the next pod meanwhile. */
-    private static void awaitRest(CriClient cri) throws InterruptedException {
-        while (!cri.sandboxes("").isEmpty()) {
-            Thread.sleep(REST.dividedBy(10));
+    private static void awaitIdle(CriClient cri) throws InterruptedException {
+        while (!cri.listSandboxes("").isEmpty()) {
+            Thread.sleep(IDLE_DELAY.dividedBy(10));
         }
-        Thread.sleep(REST);
+        Thread.sleep(IDLE_DELAY);
     }
 
     private static Pod pod(String name) {
@@ -86,7 +86,7 @@ public final class PodStarts {
                 .build();
     }
 
-    private static long through(KubernetesClient client, BlockingQueue<Pod> changes, String name)
+    private static long startThroughApi(KubernetesClient client, BlockingQueue<Pod> changes, String name)
             throws InterruptedException {
         Pod pod = pod(name);
         long start = System.nanoTime();
@@ -109,7 +109,7 @@ public final class PodStarts {
     }
 
     /** With the mounts, the resolver, the resources and the security settings that the agent gives every pod. */
-    private static long direct(CriClient cri, String name) throws IOException {
+    private static long startThroughCri(CriClient cri, String name) throws IOException {
         Path files = Files.createDirectories(Path.of("files")).toAbsolutePath();
         String file = Files.writeString(files.resolve("file"), "").toString();
         List<Mount> mounts = List.of(
@@ -139,7 +139,7 @@ public final class PodStarts {
         PodSandboxConfig sandbox = config.build();
         long start = System.nanoTime();
         String id = cri.runSandbox(sandbox, "");
-        cri.address(id);
+        cri.sandboxIp(id);
         CriClient.Image image = cri.image(IMAGE).orElseThrow();
         var container = ContainerConfig.newBuilder().addAllMounts(mounts).setLogPath(name + ".log");
         container.getMetadataBuilder().setName("c");
@@ -149,7 +149,7 @@ public final class PodStarts {
         linux.getResourcesBuilder().setCpuPeriod(100_000).setCpuShares(2).setOomScoreAdj(1_000);
         String started = cri.createContainer(id, container.build(), sandbox);
         cri.startContainer(started);
-        var _ = cri.container(started).orElseThrow();
+        var _ = cri.containerStatus(started).orElseThrow();
         long time = System.nanoTime() - start;
         cri.stopSandbox(id);
         cri.removeSandbox(id);
@@ -157,7 +157,8 @@ public final class PodStarts {
     }
 
     private static long median(List<Long> nanos) {
-        return Duration.ofNanos(nanos.stream().skip(WARM_UP).sorted().toList().get(MEASURED / 2))
+        return Duration.ofNanos(
+                        nanos.stream().skip(WARM_UP_STARTS).sorted().toList().get(MEASURED_STARTS / 2))
                 .toMillis();
     }
 }

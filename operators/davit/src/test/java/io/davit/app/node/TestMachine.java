@@ -34,20 +34,20 @@ final class TestMachine implements AutoCloseable {
     private final String name;
     private final String cgroup = "davit-test-" + UUID.randomUUID();
     private final Process namespaces;
-    private final long init;
+    private final long initPid;
     private Daemon containerd;
 
     /** Of a command. */
     record Result(int code, String output) {
 
-        String ok() {
+        String requireSuccess() {
             assertThat(code).as(output).isZero();
             return output.strip();
         }
     }
 
     /** A process that keeps running in the machine. */
-    record Daemon(Process entering, Path log) {
+    record Daemon(Process nsenter, Path log) {
 
         String output() {
             return read(log);
@@ -56,7 +56,7 @@ final class TestMachine implements AutoCloseable {
         /** Waits for a line that contains the text. */
         String awaitLine(String text) {
             eventually(() -> {
-                boolean alive = entering.isAlive();
+                boolean alive = nsenter.isAlive();
                 if (!output().contains(text) && !alive) {
                     throw new IllegalStateException("it has ended:\n" + output());
                 }
@@ -71,19 +71,19 @@ final class TestMachine implements AutoCloseable {
         /** As the machine that runs the tests sees it. */
         ProcessHandle process() {
             eventually(() -> assertThat(
-                            !entering.isAlive() || entering.children().findAny().isPresent())
+                            !nsenter.isAlive() || nsenter.children().findAny().isPresent())
                     .isTrue());
-            return entering.children().findFirst().orElse(entering.toHandle());
+            return nsenter.children().findFirst().orElse(nsenter.toHandle());
         }
 
         void stop() {
             process().destroy();
-            entering.onExit().join();
+            nsenter.onExit().join();
         }
 
         void kill() {
             process().destroyForcibly();
-            entering.onExit().join();
+            nsenter.onExit().join();
         }
     }
 
@@ -108,14 +108,14 @@ final class TestMachine implements AutoCloseable {
                 .redirectErrorStream(true)
                 .start();
         assertThat(namespaces.inputReader().readLine()).isEqualTo("ready");
-        this.init = namespaces.children().findFirst().orElseThrow().pid();
+        this.initPid = namespaces.children().findFirst().orElseThrow().pid();
         this.containerd = startContainerd();
         Daemon registry = start(
                 "registry",
                 java("-Xmx32m", RegistryMock.class.getName(), file("images").toString()));
         registry.awaitLine("listening");
         eventually(() ->
-                run("ctr", "-a", file("containerd.sock").toString(), "version").ok());
+                run("ctr", "-a", file("containerd.sock").toString(), "version").requireSuccess());
     }
 
     /** Fails, with the reason, where containers cannot run. */
@@ -151,32 +151,32 @@ final class TestMachine implements AutoCloseable {
     /** Its node then uses iptables, and nft is {@code ./nft}. */
     void hideNftables() {
         sh("cp $(command -v nft) nft && mount --bind /dev/null $(command -v nft)")
-                .ok();
+                .requireSuccess();
     }
 
     /** Gives it the address 192.168.77.1, on a cable whose other end is loose. */
-    void plugIn() {
+    void createVethPair() {
         sh("ip link add eth0 type veth peer name peer0 && ip link set peer0 up && " + configure("eth0", 1))
-                .ok();
+                .requireSuccess();
     }
 
     /** Takes the other end of that cable, with the address 192.168.77.2. */
-    void plugInto(TestMachine other) {
-        other.finish(
+    void connectTo(TestMachine other) {
+        other.runToCompletion(
                         other.builder(List.of(
                                 "nsenter",
                                 "--target",
-                                Long.toString(other.init),
+                                Long.toString(other.initPid),
                                 "--net",
                                 "ip",
                                 "link",
                                 "set",
                                 "peer0",
                                 "netns",
-                                Long.toString(init))),
+                                Long.toString(initPid))),
                         "")
-                .ok();
-        sh(configure("peer0", 2)).ok();
+                .requireSuccess();
+        sh(configure("peer0", 2)).requireSuccess();
     }
 
     private static String configure(String link, int host) {
@@ -230,11 +230,11 @@ final class TestMachine implements AutoCloseable {
     }
 
     Result davit(String... arguments) {
-        return finish(builder(inside(davitCommand(arguments))), "");
+        return runToCompletion(builder(nsenterCommand(davitCommand(arguments))), "");
     }
 
     Result run(String... command) {
-        return finish(builder(inside(List.of(command))), "");
+        return runToCompletion(builder(nsenterCommand(List.of(command))), "");
     }
 
     Result sh(String script) {
@@ -245,19 +245,23 @@ final class TestMachine implements AutoCloseable {
     void apply(String yaml, String... flags) {
         List<String> command = new ArrayList<>(List.of("kubectl", "apply", "--validate=false", "-f", "-"));
         command.addAll(List.of(flags));
-        finish(builder(inside(command)), "---\n" + yaml).ok(); // kubectl takes a leading brace for JSON
+        runToCompletion(builder(nsenterCommand(command)), "---\n" + yaml)
+                .requireSuccess(); // kubectl takes a leading brace for JSON
     }
 
     /** The arguments are read by a shell. */
     String kubectl(String arguments) {
-        return sh("kubectl " + arguments).ok();
+        return sh("kubectl " + arguments).requireSuccess();
     }
 
     Daemon start(String logName, List<String> command) {
         try {
             Path log = Files.createTempFile(directory, logName, ".log");
             return new Daemon(
-                    builder(inside(command)).redirectOutput(log.toFile()).start(), log);
+                    builder(nsenterCommand(command))
+                            .redirectOutput(log.toFile())
+                            .start(),
+                    log);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -272,7 +276,7 @@ final class TestMachine implements AutoCloseable {
                 ls .davit/node/cni/davit 2>/dev/null | grep '^10'
                 ip -o link | grep ': veth'
                 ps -e -o comm= | grep -x 'sleep\\|httpd'
-                true""").ok();
+                true""").requireSuccess();
     }
 
     /** Repeats assertions until they hold. */
@@ -306,11 +310,11 @@ final class TestMachine implements AutoCloseable {
         return command;
     }
 
-    private List<String> inside(List<String> command) {
+    private List<String> nsenterCommand(List<String> command) {
         List<String> all = new ArrayList<>(List.of(
                 "nsenter",
                 "--target",
-                Long.toString(init),
+                Long.toString(initPid),
                 "--net",
                 "--mount",
                 "--uts",
@@ -334,7 +338,7 @@ final class TestMachine implements AutoCloseable {
         return builder;
     }
 
-    private Result finish(ProcessBuilder builder, String input) {
+    private Result runToCompletion(ProcessBuilder builder, String input) {
         try {
             Path output = Files.createTempFile(directory, "output", ".txt");
             Process process = builder.redirectOutput(output.toFile()).start();

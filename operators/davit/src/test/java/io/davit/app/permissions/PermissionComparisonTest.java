@@ -29,7 +29,7 @@ class PermissionComparisonTest {
     private Path chart;
 
     @BeforeEach
-    void aChart() throws IOException {
+    void writeChart() throws IOException {
         chart = folder.resolve("chart");
         write("chart/files/rbac/cluster.yaml", "");
         write("chart/files/rbac/watched.yaml", """
@@ -72,7 +72,7 @@ class PermissionComparisonTest {
     }
 
     private String compare(Path... logs) {
-        return PermissionComparison.ofFiles(ACCOUNT, chart, List.of()).with(List.of(logs), Format.TEXT);
+        return PermissionComparison.ofFiles(ACCOUNT, chart, List.of()).compareWith(List.of(logs), Format.TEXT);
     }
 
     @Test
@@ -144,7 +144,7 @@ class PermissionComparisonTest {
         Path log = write("audit.log", event("get", "", "pods", 200, "allow"));
 
         JsonNode report = Json.parse(
-                PermissionComparison.ofFiles(ACCOUNT, manifest, List.of()).with(List.of(log), Format.JSON));
+                PermissionComparison.ofFiles(ACCOUNT, manifest, List.of()).compareWith(List.of(log), Format.JSON));
         assertThat(report.path("missing")).isEmpty();
         assertThat(report.path("unused").path(0).path("resources").path(0).asString())
                 .isEqualTo("pods/log");
@@ -161,7 +161,7 @@ class PermissionComparisonTest {
         assertThatThrownBy(() -> PermissionComparison.ofFiles("web-pages", chart, List.of()))
                 .hasMessage("the service account must be NAMESPACE/NAME, such as shop/web-pages, not 'web-pages'");
         assertThatThrownBy(() -> PermissionComparison.ofFiles("shop/other", chart, List.of())
-                        .with(List.of(log), Format.TEXT))
+                        .compareWith(List.of(log), Format.TEXT))
                 .hasMessage("none of the log's 1 events is a request by shop/other");
         assertThatThrownBy(() -> compare(write("empty.log", ""))).hasMessage("there are no audit events in the log");
         assertThatThrownBy(() -> compare(write("other.log", "GET / 200\n".repeat(10_000))))

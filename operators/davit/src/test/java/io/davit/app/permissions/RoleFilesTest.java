@@ -18,7 +18,7 @@ class RoleFilesTest {
             Files.writeString(rules.resolve(file), "- {apiGroups: [''], resources: [secrets], verbs: [get]}\n");
         }
 
-        assertThat(RoleFiles.chart(chart, "operators", List.of("shop")))
+        assertThat(RoleFiles.readChart(chart, "operators", List.of("shop")))
                 .extracting("namespace")
                 .containsOnly("", "shop", "operators");
     }

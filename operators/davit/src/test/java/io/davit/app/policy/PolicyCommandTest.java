@@ -28,7 +28,7 @@ class PolicyCommandTest {
     private Path files;
 
     @Test
-    void checkNamesFileLineAndPolicy() throws IOException {
+    void checkReportsFileLineAndPolicy() throws IOException {
         write("web.yaml", "# ours\n" + POD);
         assertThat(run("check", "--policy", "image-tags", files.toString())).isEqualTo(1);
         assertThat(output.toString()).isEqualTo("""
@@ -139,7 +139,7 @@ class PolicyCommandTest {
     }
 
     @Test
-    void importPrintsPoliciesAndFailsForWhatItOmits() throws IOException {
+    void importPrintsPoliciesAndFailsIfAnyAreUnconvertible() throws IOException {
         write("kyverno.yaml", """
                 apiVersion: kyverno.io/v1
                 kind: ClusterPolicy
@@ -163,7 +163,7 @@ class PolicyCommandTest {
     }
 
     @Test
-    void replayNamesObjectAndUser() throws IOException {
+    void replayReportsObjectAndUser() throws IOException {
         String event = """
                 {"stage":"ResponseComplete","verb":"create","stageTimestamp":"2020-01-01T00:00:00.000000Z","user":{"username":"jane"},\
                 "objectRef":{"resource":"pods","namespace":"shop","apiVersion":"v1"},"responseStatus":{"code":201},\

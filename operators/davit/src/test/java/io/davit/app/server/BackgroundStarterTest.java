@@ -13,11 +13,11 @@ class BackgroundStarterTest {
     private final CountDownLatch started = new CountDownLatch(1);
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final CountDownLatch failed = new CountDownLatch(1);
-    private final BackgroundStarter late = new BackgroundStarter("parts");
+    private final BackgroundStarter starter = new BackgroundStarter("parts");
 
     @Test
     void retriesUntilTheComponentStarts() throws InterruptedException {
-        late.start(
+        starter.start(
                 () -> {
                     if (attempts.incrementAndGet() < 3) {
                         throw new IllegalStateException("too busy");
@@ -27,7 +27,7 @@ class BackgroundStarterTest {
                 },
                 failed::countDown);
         await(started);
-        late.close();
+        starter.close();
         await(stopped);
         assertThat(attempts).hasValue(3);
         assertThat(failed.getCount()).isOne();
@@ -35,20 +35,20 @@ class BackgroundStarterTest {
 
     @Test
     void reportsAComponentThatNeverStarts() throws InterruptedException {
-        late.start(
+        starter.start(
                 () -> {
                     attempts.incrementAndGet();
                     throw new IllegalStateException("too busy");
                 },
                 failed::countDown);
         await(failed);
-        late.close();
+        starter.close();
         assertThat(attempts).hasValue(10);
     }
 
     @Test
     void stopsAComponentThatStartsAfterClose() throws InterruptedException {
-        late.start(
+        starter.start(
                 () -> {
                     started.countDown();
                     try {
@@ -60,7 +60,7 @@ class BackgroundStarterTest {
                 },
                 failed::countDown);
         await(started);
-        late.close();
+        starter.close();
         await(stopped);
         assertThat(failed.getCount()).isOne();
     }

@@ -28,7 +28,7 @@ public class RunningServerTest {
 
     @Test
     void writesAKubeconfigForItsAddress() {
-        try (RunningServer runningServer = RunningServer.of(inData())) {
+        try (RunningServer runningServer = RunningServer.of(onDisk())) {
             assertThat(runningServer.kubeconfig()).isEqualTo(temp.resolve("data/kubeconfig"));
             assertThat(runningServer.kubeconfig()).content().contains("server: " + runningServer.address() + "\n");
         }
@@ -36,20 +36,20 @@ public class RunningServerTest {
 
     @Test
     void rejectsASecondServerOnTheSameData() {
-        try (RunningServer first = RunningServer.of(inData())) {
+        try (RunningServer first = RunningServer.of(onDisk())) {
             assertThat(first.address().getPort()).isPositive();
-            assertThatThrownBy(() -> RunningServer.of(inData()))
+            assertThatThrownBy(() -> RunningServer.of(onDisk()))
                     .isInstanceOf(UnusableFileException.class)
                     .hasMessageContaining("is in use by another Davit");
         }
-        RunningServer.of(inData()).close();
+        RunningServer.of(onDisk()).close();
     }
 
     @Test
     void reportsAPortInUseAndReleasesTheDataDirectory() {
         try (RunningServer first = RunningServer.of(inMemory(0, "first"))) {
             int port = first.address().getPort();
-            RunningServer.Plan second = plan(temp.resolve("data"), port, null);
+            RunningServer.StartupConfig second = plan(temp.resolve("data"), port, null);
 
             assertThatThrownBy(() -> RunningServer.of(second))
                     .isInstanceOf(CommandException.class)
@@ -57,7 +57,7 @@ public class RunningServerTest {
                             "port " + port
                                     + " is in use: stop the process that is listening on it, or choose another port with --port");
         }
-        RunningServer.of(inData()).close();
+        RunningServer.of(onDisk()).close();
     }
 
     @Test
@@ -95,7 +95,7 @@ public class RunningServerTest {
                 return key -> Result.done();
             }
         };
-        RunningServer.Plan plan = new RunningServer.Plan(
+        RunningServer.StartupConfig plan = new RunningServer.StartupConfig(
                 null,
                 true,
                 0,
@@ -104,7 +104,7 @@ public class RunningServerTest {
                 List.of(slow),
                 null,
                 false,
-                ServerAddresses.THIS_MACHINE,
+                ServerAddresses.LOOPBACK,
                 UnaryOperator.identity(),
                 null);
         try (RunningServer runningServer = RunningServer.of(plan)) {
@@ -119,16 +119,16 @@ public class RunningServerTest {
         }
     }
 
-    private RunningServer.Plan inData() {
+    private RunningServer.StartupConfig onDisk() {
         return plan(temp.resolve("data"), 0, null);
     }
 
-    private RunningServer.Plan inMemory(int port, String kubeconfig) {
+    private RunningServer.StartupConfig inMemory(int port, String kubeconfig) {
         return plan(null, port, temp.resolve(kubeconfig));
     }
 
-    public static RunningServer.Plan plan(@Nullable Path data, int port, @Nullable Path kubeconfig) {
-        return new RunningServer.Plan(
+    public static RunningServer.StartupConfig plan(@Nullable Path data, int port, @Nullable Path kubeconfig) {
+        return new RunningServer.StartupConfig(
                 data,
                 data == null,
                 port,
@@ -137,7 +137,7 @@ public class RunningServerTest {
                 List.of(),
                 null,
                 false,
-                ServerAddresses.THIS_MACHINE,
+                ServerAddresses.LOOPBACK,
                 UnaryOperator.identity(),
                 null);
     }

@@ -10,27 +10,27 @@ class ServerAddressesTest {
 
     @Test
     void theCertificateIncludesLoadBalancerNames() {
-        ServerAddresses serverAddresses =
-                ServerAddresses.of("0.0.0.0", "192.0.2.8").behind(List.of("api.example.com", "192.0.2.9"));
+        ServerAddresses serverAddresses = ServerAddresses.of("0.0.0.0", "192.0.2.8")
+                .withAlternativeNames(List.of("api.example.com", "192.0.2.9"));
         assertThat(serverAddresses.hosts().names()).contains("api.example.com");
         assertThat(serverAddresses.hosts().addresses()).contains("192.0.2.8", "192.0.2.9");
-        assertThatThrownBy(() -> ServerAddresses.THIS_MACHINE.behind(List.of("not a name")))
+        assertThatThrownBy(() -> ServerAddresses.LOOPBACK.withAlternativeNames(List.of("not a name")))
                 .hasMessage("--tls-san must be a host name or an IP address, not \"not a name\"");
     }
 
     @Test
     void doesNotAdvertiseALoopbackAddress() {
-        assertThat(ServerAddresses.of("127.0.0.1", null)).isEqualTo(ServerAddresses.THIS_MACHINE);
-        assertThat(ServerAddresses.of("::1", null).advertised()).isEmpty();
+        assertThat(ServerAddresses.of("127.0.0.1", null)).isEqualTo(ServerAddresses.LOOPBACK);
+        assertThat(ServerAddresses.of("::1", null).advertiseAddress()).isEmpty();
     }
 
     @Test
     void theAdvertisedAddressDefaultsToTheBindAddress() {
-        assertThat(ServerAddresses.of("192.0.2.7", null).advertised()).isEqualTo("192.0.2.7");
+        assertThat(ServerAddresses.of("192.0.2.7", null).advertiseAddress()).isEqualTo("192.0.2.7");
         assertThat(ServerAddresses.of("0.0.0.0", "192.0.2.8")).isEqualTo(new ServerAddresses("0.0.0.0", "192.0.2.8"));
         assertThat(ServerAddresses.of("0.0.0.0", "192.0.2.8").hosts().addresses())
                 .contains("192.0.2.8");
-        assertThat(ServerAddresses.of("0.0.0.0", null).advertised())
+        assertThat(ServerAddresses.of("0.0.0.0", null).advertiseAddress())
                 .isNotEqualTo("0.0.0.0")
                 .doesNotStartWith("127.");
     }

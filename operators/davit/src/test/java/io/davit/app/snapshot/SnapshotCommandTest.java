@@ -78,8 +78,8 @@ class SnapshotCommandTest {
         assertThat(snapshot).doesNotExist();
     }
 
-    private static RunningServer.Plan plan(Path data, boolean inMemory) {
-        return new RunningServer.Plan(
+    private static RunningServer.StartupConfig plan(Path data, boolean inMemory) {
+        return new RunningServer.StartupConfig(
                 data,
                 inMemory,
                 0,
@@ -88,7 +88,7 @@ class SnapshotCommandTest {
                 List.of(),
                 null,
                 false,
-                ServerAddresses.THIS_MACHINE,
+                ServerAddresses.LOOPBACK,
                 UnaryOperator.identity(),
                 null);
     }

@@ -30,7 +30,7 @@ class StoreCommandTest {
     Path scratch;
 
     @Test
-    void movesObjectsToEtcdAndBackWithoutSettingRevisionsBack() throws Exception {
+    void migratesToEtcdAndBackWithIncreasingRevisions() throws Exception {
         Path data = Files.createDirectory(scratch.resolve("data"));
         long known;
         try (EmbeddedStore store = EmbeddedStore.open(data.resolve("store"))) {

@@ -35,7 +35,7 @@ class RestartTest {
             metadata: {name: kubelet}
             status: {nodeInfo: {containerRuntimeVersion: "containerd://2.0.0"}}
             """;
-    private static final String OBSTACLES = """
+    private static final String BLOCKING_OBJECTS = """
             apiVersion: v1
             kind: ResourceQuota
             metadata: {name: nothing, namespace: default}
@@ -77,7 +77,8 @@ class RestartTest {
                             .withName("kubernetes")
                             .delete();
                     client.rbac().clusterRoles().withName("system:node-proxier").delete();
-                    List<HasMetadata> blockers = client.resourceList(OBSTACLES).items();
+                    List<HasMetadata> blockers =
+                            client.resourceList(BLOCKING_OBJECTS).items();
                     client.resource(blockers.getFirst()).create();
                     client.resource(blockers.getFirst())
                             .subresource("status")
@@ -212,7 +213,7 @@ class RestartTest {
         var _ = new CommandLine(up)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .parseArgs(Stream.concat(common, Stream.of(flags)).toArray(String[]::new));
-        try (RunningServer server = up.start().launch();
+        try (RunningServer server = up.start().server();
                 KubernetesClient client = new KubernetesClientBuilder()
                         .withConfig(Config.fromKubeconfig(server.kubeconfig().toFile()))
                         .build()) {

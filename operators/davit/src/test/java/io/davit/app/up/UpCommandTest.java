@@ -114,7 +114,7 @@ class UpCommandTest {
         Stream<String> common = Stream.of("--in-memory", "--port=0", "--load-balancer-range=none", "--data=" + data);
         var _ = new CommandLine(up)
                 .parseArgs(Stream.concat(common, Stream.of(flags)).toArray(String[]::new));
-        return up.start().launch();
+        return up.start().server();
     }
 
     private static KubernetesClient client(RunningServer runningServer) {

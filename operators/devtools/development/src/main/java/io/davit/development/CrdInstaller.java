@@ -34,7 +34,7 @@ final class CrdInstaller implements SmartInitializingSingleton {
 
     @Override
     public void afterSingletonsInstantiated() {
-        List<CustomResourceDefinition> definitions = definitions();
+        List<CustomResourceDefinition> definitions = generateCrds();
         if (definitions.isEmpty()) {
             return;
         }
@@ -44,7 +44,7 @@ final class CrdInstaller implements SmartInitializingSingleton {
         }
     }
 
-    private List<CustomResourceDefinition> definitions() {
+    private List<CustomResourceDefinition> generateCrds() {
         List<Class<?>> classes = Arrays.stream(beans.getBeanDefinitionNames())
                 .<Class<?>>map(name -> beans.getType(name, false))
                 .filter(Objects::nonNull)

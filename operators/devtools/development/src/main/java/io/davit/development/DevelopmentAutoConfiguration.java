@@ -37,7 +37,7 @@ public final class DevelopmentAutoConfiguration {
         Path directory = Objects.requireNonNullElseGet(
                 properties.directory(),
                 () -> BuildDirectory.of(application(beans)).resolve("davit"));
-        return DevelopmentServer.in(directory.toAbsolutePath().normalize(), properties, isReloaded(beans));
+        return DevelopmentServer.getOrStart(directory.toAbsolutePath().normalize(), properties, isReloaded(beans));
     }
 
     @Bean
@@ -52,7 +52,7 @@ public final class DevelopmentAutoConfiguration {
 
     @Bean
     ApplicationListener<ApplicationReadyEvent> developmentServerAnnouncement(DevelopmentServer server) {
-        return ready -> server.announce();
+        return ready -> server.logConnectionInfo();
     }
 
     private static boolean isReloaded(ConfigurableListableBeanFactory beans) {

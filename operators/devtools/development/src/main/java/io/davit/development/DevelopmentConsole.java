@@ -47,13 +47,13 @@ final class DevelopmentConsole implements AutoCloseable {
     }
 
     /** Returns the line that tells how to open the console, with a new sign-in code. */
-    String invitation() {
+    String signInMessage() {
         return "The console is at %s (sign in with the code %s)".formatted(console.url(), console.newCode());
     }
 
     private JsonNode explain(String topic, Query query) {
         KubernetesJson json = new KubernetesJson();
-        try (KubernetesClient client = Connections.to(config, json).build()) {
+        try (KubernetesClient client = Connections.connect(config, json).build()) {
             ClusterClient api = ClusterClient.of(client, Duration.ofMillis(config.getRequestTimeout()));
             String name = query.first("name");
             String text = explain(topic, query.first("namespace"), name, path -> api.open(path))
@@ -70,7 +70,10 @@ final class DevelopmentConsole implements AutoCloseable {
             case "claim" -> Diagnosis.ofClaim(cluster, namespace, name);
             case "schedule" ->
                 SchedulingExplanation.of(
-                        namespace, name, SchedulerConfiguration.defaults(Scheduler.DEFAULT), server::read);
+                        namespace,
+                        name,
+                        SchedulerConfiguration.defaults(Scheduler.DEFAULT_SCHEDULER_NAME),
+                        server::read);
             default ->
                 throw ApiException.badRequest(
                         "not available in development mode: run davit console --kubeconfig " + kubeconfigFile);

@@ -59,8 +59,8 @@ final class DevelopmentServer {
                 .withServiceAccounts());
         this.compaction = CompactionSchedule.start(store);
         this.kubeconfig = server.kubeconfig();
-        kubeconfig.writeTo(file());
-        this.console = properties.console() ? new DevelopmentConsole(kubeconfig, file(), config()) : null;
+        kubeconfig.writeTo(kubeconfigFile());
+        this.console = properties.console() ? new DevelopmentConsole(kubeconfig, kubeconfigFile(), config()) : null;
         this.controllers = CompletableFuture.supplyAsync(
                         () -> ControlPlane.start(config(), CsrSigningController.withSigner(keyring.signer(), selected)),
                         task -> Thread.ofPlatform().name("start-controllers").start(task))
@@ -77,7 +77,7 @@ final class DevelopmentServer {
         List<Controller> all = new ArrayList<>(ControlPlane.controllers());
         if (nodes > 0) {
             all.addAll(ControlPlane.workloads());
-            all.add(new Scheduler(Scheduler.DEFAULT));
+            all.add(new Scheduler(Scheduler.DEFAULT_SCHEDULER_NAME));
             all.add(KubeletController.impersonated(KubeletController.defaultNodes(nodes), new SimulatedRuntime()));
             all.add(new LocalVolumeProvisioner());
         }
@@ -89,7 +89,7 @@ final class DevelopmentServer {
      *
      * @param reloaded whether live reload is enabled, so that the server must survive the application context
      */
-    static DevelopmentServer in(Path directory, DevelopmentProperties properties, boolean reloaded) {
+    static DevelopmentServer getOrStart(Path directory, DevelopmentProperties properties, boolean reloaded) {
         synchronized (RUNNING) {
             DevelopmentServer running = RUNNING.computeIfAbsent(directory, path -> start(path, properties));
             running.outlivesApplication = reloaded;
@@ -106,7 +106,7 @@ final class DevelopmentServer {
     }
 
     /** Logs, once, how to open the console and connect with kubectl, as soon as the cluster is ready. */
-    synchronized void announce() {
+    synchronized void logConnectionInfo() {
         if (!announced) {
             announced = true;
             List<String> missing = controllers
@@ -120,8 +120,8 @@ final class DevelopmentServer {
                     missing.isEmpty() ? "ready" : "serving",
                     server.url(),
                     incomplete,
-                    console == null ? "" : console.invitation() + System.lineSeparator(),
-                    Kubeconfig.export(file()));
+                    console == null ? "" : console.signInMessage() + System.lineSeparator(),
+                    Kubeconfig.export(kubeconfigFile()));
         }
     }
 
@@ -142,7 +142,7 @@ final class DevelopmentServer {
         }
     }
 
-    private Path file() {
+    private Path kubeconfigFile() {
         return directory.resolve("kubeconfig");
     }
 

@@ -25,7 +25,7 @@ final class OnNoClusterConfiguredCondition extends SpringBootCondition {
      * The operator and client properties that configure a cluster. The lower-case ones also match environment
      * variables.
      */
-    private static final List<String> NAMES = List.of(
+    private static final List<String> CLUSTER_PROPERTIES = List.of(
             "davit.operator.kubeconfig",
             "davit.operator.context",
             Config.KUBERNETES_KUBECONFIG_FILE,
@@ -41,7 +41,7 @@ final class OnNoClusterConfiguredCondition extends SpringBootCondition {
             return ConditionOutcome.noMatch("Spring's AOT processing generates code for the packaged jar");
         }
         Environment environment = context.getEnvironment();
-        return NAMES.stream()
+        return CLUSTER_PROPERTIES.stream()
                 .filter(each -> StringUtils.hasText(environment.getProperty(each)))
                 .findFirst()
                 .or(() -> clusters(environment))

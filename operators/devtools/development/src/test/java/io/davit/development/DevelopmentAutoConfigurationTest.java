@@ -84,7 +84,7 @@ class DevelopmentAutoConfigurationTest {
     @Test
     void runsPodsAndExplainsThemInTheConsole(CapturedOutput output) {
         application.run(context -> {
-            context.getBean(DevelopmentServer.class).announce();
+            context.getBean(DevelopmentServer.class).logConnectionInfo();
             KubernetesClient client = context.getBean(KubernetesClient.class);
             Resource<HasMetadata> deployment = client.resource("""
                     apiVersion: apps/v1
@@ -134,7 +134,7 @@ class DevelopmentAutoConfigurationTest {
         application
                 .withPropertyValues("davit.development.nodes=0", "davit.development.console=false")
                 .run(context -> {
-                    context.getBean(DevelopmentServer.class).announce();
+                    context.getBean(DevelopmentServer.class).logConnectionInfo();
                     assertThat(output.getOut()).contains("Davit is ready").doesNotContain("The console is at");
                     assertThat(context.getBean(KubernetesClient.class)
                                     .nodes()
@@ -146,7 +146,7 @@ class DevelopmentAutoConfigurationTest {
 
     @Test
     void keepsServerAndObjectsOverLiveReloads() {
-        reloaded()
+        devToolsRunner()
                 .run(context -> context.getBean(KubernetesClient.class)
                         .resource(new ConfigMapBuilder()
                                 .withNewMetadata()
@@ -155,7 +155,7 @@ class DevelopmentAutoConfigurationTest {
                                 .build())
                         .create());
 
-        reloaded()
+        devToolsRunner()
                 .run(context -> assertThat(context.getBean(KubernetesClient.class)
                                 .resources(ConfigMap.class)
                                 .list()
@@ -175,21 +175,19 @@ class DevelopmentAutoConfigurationTest {
     }
 
     @Test
-    void installsTheDefinitionsOfTheApplicationsOperators() {
+    void installsTheCrdsOfTheApplicationsOperators() {
         application
                 .withBean(Boats.class)
-                .run(context -> assertThat(definition(context.getBean(KubernetesClient.class)))
+                .run(context -> assertThat(getCrd(context.getBean(KubernetesClient.class)))
                         .isNotNull());
     }
 
     @Test
     void aChangeThatTheServerRejectsIsReportedInOneLine(CapturedOutput output) {
-        reloaded().withBean(Boats.class).run(context -> {});
+        devToolsRunner().withBean(Boats.class).run(context -> {});
 
-        reloaded().withBean(ClusterBoats.class).run(context -> {
-            assertThat(definition(context.getBean(KubernetesClient.class))
-                            .getSpec()
-                            .getScope())
+        devToolsRunner().withBean(ClusterBoats.class).run(context -> {
+            assertThat(getCrd(context.getBean(KubernetesClient.class)).getSpec().getScope())
                     .isEqualTo("Namespaced");
             assertThat(output.getAll().lines().filter(line -> line.contains("boats.example.com is not installed")))
                     .singleElement()
@@ -210,16 +208,16 @@ class DevelopmentAutoConfigurationTest {
                 "davit.development.enabled=false",
                 "org.springframework.boot.test.context.SpringBootTestContextBootstrapper=true"
             })
-    void startsNoServerWithTheseProperties(String property) {
-        assertNoServer(only().withPropertyValues(property));
+    void startsNoServerIfDisabledOrAClusterIsConfigured(String property) {
+        assertNoServer(baseRunner().withPropertyValues(property));
     }
 
     @Test
     void startsNoServerIfTheUserHasAKubeconfigUnlessEnabled() throws IOException {
         Files.createDirectory(temp.resolve(".kube"));
         Files.createFile(temp.resolve(".kube/config"));
-        ApplicationContextRunner atHome =
-                only().withPropertyValues("user.home=" + temp, "davit.development.directory=" + temp.resolve("davit"));
+        ApplicationContextRunner atHome = baseRunner()
+                .withPropertyValues("user.home=" + temp, "davit.development.directory=" + temp.resolve("davit"));
 
         assertNoServer(atHome);
         atHome.withPropertyValues("davit.development.enabled=true")
@@ -228,21 +226,22 @@ class DevelopmentAutoConfigurationTest {
 
     @Test
     void startsNoServerInAPackagedApplication() {
-        assertNoServer(only().withClassLoader(
+        assertNoServer(baseRunner()
+                .withClassLoader(
                         new LaunchedClassLoader(false, new URL[0], getClass().getClassLoader())));
     }
 
     @Test
     void contributesNoBeansToSpringsAotProcessing() {
-        assertNoServer(only().withSystemProperties("spring.aot.processing=true"));
+        assertNoServer(baseRunner().withSystemProperties("spring.aot.processing=true"));
     }
 
     /** As DevTools runs it. */
-    private ApplicationContextRunner reloaded() {
+    private ApplicationContextRunner devToolsRunner() {
         return application.withClassLoader(new RestartClassLoader(getClass().getClassLoader(), new URL[0]));
     }
 
-    private static ApplicationContextRunner only() {
+    private static ApplicationContextRunner baseRunner() {
         return new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(DevelopmentAutoConfiguration.class))
                 .withPropertyValues(NO_CLUSTER);
@@ -269,7 +268,7 @@ class DevelopmentAutoConfigurationTest {
         assertThat(BuildDirectory.of(null)).isEqualTo(Path.of(".davit").toAbsolutePath());
     }
 
-    private static CustomResourceDefinition definition(KubernetesClient client) {
+    private static CustomResourceDefinition getCrd(KubernetesClient client) {
         return client.resources(CustomResourceDefinition.class)
                 .withName("boats.example.com")
                 .get();

@@ -29,11 +29,11 @@ final class ApiServer implements AutoCloseable {
         config.setMaxConcurrentRequestsPerHost(MAX_CONCURRENT_REQUESTS);
         client = new KubernetesClientBuilder().withConfig(config).build();
         for (Kind kind : Kind.values()) {
-            inform(kind);
+            startInformer(kind);
         }
     }
 
-    private void inform(Kind kind) {
+    private void startInformer(Kind kind) {
         ResourceDefinitionContext resource = new ResourceDefinitionContext.Builder()
                 .withGroup(kind.group())
                 .withVersion("v1")

@@ -3,7 +3,7 @@ package io.davit.e2e.controllers;
 import static io.davit.e2e.Terminal.quote;
 
 import io.davit.e2e.Checkout;
-import io.davit.e2e.Started;
+import io.davit.e2e.RunningCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -42,16 +42,16 @@ final class ControlPlanes {
         return directory.resolve("kubernetes/kubeconfig");
     }
 
-    Started startDavit() throws IOException, InterruptedException {
+    RunningCommand startDavit() throws IOException, InterruptedException {
         return startDavit(SUPPORTING_CONTROLLERS + "," + WORKLOAD_CONTROLLERS);
     }
 
-    Started startDavitWithoutWorkloadControllers() throws IOException, InterruptedException {
+    RunningCommand startDavitWithoutWorkloadControllers() throws IOException, InterruptedException {
         return startDavit(SUPPORTING_CONTROLLERS);
     }
 
-    private Started startDavit(String controllers) throws IOException, InterruptedException {
-        Started davit = Checkout.terminal()
+    private RunningCommand startDavit(String controllers) throws IOException, InterruptedException {
+        RunningCommand davit = Checkout.terminal()
                 .start(
                         "exec %s up --data %s --port 0 --nodes 0 --no-console --load-balancer-range none --backup-dir none --controllers %s"
                                 .formatted(Checkout.DAVIT, quote(directory.resolve("davit")), controllers));
@@ -65,7 +65,7 @@ final class ControlPlanes {
     }
 
     /** Runs kube-controller-manager against Davit's API server. */
-    Started startControllerManager() throws IOException {
+    RunningCommand startControllerManager() throws IOException {
         return Checkout.terminal()
                 .start("exec kube-controller-manager --secure-port 0 --leader-elect=false --kubeconfig "
                         + quote(davitKubeconfig()) + " --controllers " + WORKLOAD_CONTROLLERS + NO_THROTTLING);
@@ -74,14 +74,14 @@ final class ControlPlanes {
     void startKubernetes() throws IOException, InterruptedException {
         String flags =
                 "--controllers " + SUPPORTING_CONTROLLERS + "," + WORKLOAD_CONTROLLERS + NO_THROTTLING + FEATURE_GATES;
-        Checkout.terminal().run("CONTROLLER_FLAGS=" + quote(flags) + " " + controlPlane("up") + FEATURE_GATES);
+        Checkout.terminal().run("CONTROLLER_FLAGS=" + quote(flags) + " " + controlPlaneCommand("up") + FEATURE_GATES);
     }
 
     void stopKubernetes() throws IOException, InterruptedException {
-        Checkout.terminal().run(controlPlane("down"));
+        Checkout.terminal().run(controlPlaneCommand("down"));
     }
 
-    private String controlPlane(String verb) {
+    private String controlPlaneCommand(String verb) {
         return Checkout.script("control-plane") + " " + verb + " " + quote(directory.resolve("kubernetes"));
     }
 }

@@ -2,7 +2,7 @@ package io.davit.e2e.controllers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.e2e.Started;
+import io.davit.e2e.RunningCommand;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +29,7 @@ class DifferentialIT {
     void controllersTakeOverFromKubernetesAndSettleInTheSameStates(@TempDir Path directory) throws Exception {
         ControlPlanes planes = new ControlPlanes(directory);
         Takeover takeover = Takeover.prepare(planes);
-        try (Started _ = planes.startDavit()) {
+        try (RunningCommand _ = planes.startDavit()) {
             planes.startKubernetes();
             try (ApiServer davit = new ApiServer(planes.davitKubeconfig());
                     ApiServer kubernetes = new ApiServer(planes.kubernetesKubeconfig())) {

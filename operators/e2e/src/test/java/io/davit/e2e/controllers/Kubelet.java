@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class Kubelet {
 
     /** Pods of this image run, but never become ready. */
-    static final String BROKEN = "broken";
+    static final String BROKEN_IMAGE = "broken";
 
     static final String LONG_AGO = "2020-01-01T00:00:00Z";
 
@@ -34,7 +34,7 @@ final class Kubelet {
             if (Json.isTerminating(pod)) {
                 remove(pod);
             } else {
-                report(pod, !isBroken(pod), LONG_AGO);
+                reportStatus(pod, !isBroken(pod), LONG_AGO);
             }
         }
         return !pods.isEmpty();
@@ -54,19 +54,19 @@ final class Kubelet {
     }
 
     private static boolean isBroken(JsonNode pod) {
-        return Json.text(pod, "/spec/containers/0/image").startsWith(BROKEN);
+        return Json.text(pod, "/spec/containers/0/image").startsWith(BROKEN_IMAGE);
     }
 
     void failReadinessProbe(JsonNode pod) {
-        report(pod, false, LONG_AGO);
+        reportStatus(pod, false, LONG_AGO);
     }
 
     /** The pod is ready, but not yet available if its owner has {@code minReadySeconds}. */
     void passReadinessProbe(JsonNode pod) {
-        report(pod, true, Instant.now().truncatedTo(ChronoUnit.SECONDS).toString());
+        reportStatus(pod, true, Instant.now().truncatedTo(ChronoUnit.SECONDS).toString());
     }
 
-    private void report(JsonNode pod, boolean ready, String since) {
+    private void reportStatus(JsonNode pod, boolean ready, String since) {
         if (!pod.path("spec").has("nodeName")) {
             ObjectNode binding = Json.of(
                     "{'metadata': {'name': '%s'}, 'target': {'name': '%s'}}", Json.name(pod), Snapshot.node(pod));

@@ -25,7 +25,7 @@ final class Namespace {
 
     synchronized void observe(ObjectNode object) {
         objectsByUid.put(Json.text(object, "/metadata/uid"), object);
-        changed();
+        markChanged();
     }
 
     synchronized void forget(String uid) {
@@ -33,10 +33,10 @@ final class Namespace {
         if (object != null && Json.kind(object) == Kind.Pod) {
             deletedPods.add(object);
         }
-        changed();
+        markChanged();
     }
 
-    private synchronized void changed() {
+    private synchronized void markChanged() {
         lastChange = System.nanoTime();
         snapshot = null;
     }
@@ -66,7 +66,7 @@ final class Namespace {
     /** @param subpath follows the path of the collection, such as {@code /web/status} */
     HttpResponse<String> send(String method, Kind kind, String subpath, ObjectNode body) {
         HttpResponse<String> response = server.send(method, kind.path(name) + subpath, body);
-        changed();
+        markChanged();
         return response;
     }
 }

@@ -58,13 +58,13 @@ final class Sequence {
         create(newTemplate());
         steps.add(new Step.Sync(oneIn(4) ? 1 : UNTIL_DONE));
         for (int i = 0; i < CHANGES; i++) {
-            change();
+            addRandomChange();
         }
         steps.add(new Step.Sync(UNTIL_DONE));
         return List.copyOf(steps);
     }
 
-    private void change() {
+    private void addRandomChange() {
         switch (random.nextInt(hasService ? 15 : 13)) {
             case 0, 1 -> scale();
             case 2, 3, 4 -> {
@@ -196,7 +196,7 @@ final class Sequence {
     }
 
     private ObjectNode newTemplate() {
-        String image = (!templates.isEmpty() && oneIn(4) ? Kubelet.BROKEN : "app") + ":" + templates.size();
+        String image = (!templates.isEmpty() && oneIn(4) ? Kubelet.BROKEN_IMAGE : "app") + ":" + templates.size();
         String port = kind != Kind.DaemonSet && oneIn(3) ? "other" : "http";
         String placement = kind == Kind.DaemonSet
                 ? "'nodeSelector': {'pool': '%s'}, 'tolerations': [%s]"

@@ -3,7 +3,7 @@ package io.davit.e2e.controllers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.davit.e2e.Started;
+import io.davit.e2e.RunningCommand;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -36,8 +36,8 @@ record Takeover(Map<String, String> created) {
 
     /** Leaves the nodes and workloads in Davit's data directory. */
     static Takeover prepare(ControlPlanes planes) throws IOException, InterruptedException {
-        try (Started _ = planes.startDavitWithoutWorkloadControllers();
-                Started _ = planes.startControllerManager();
+        try (RunningCommand _ = planes.startDavitWithoutWorkloadControllers();
+                RunningCommand _ = planes.startControllerManager();
                 ApiServer davit = new ApiServer(planes.davitKubeconfig())) {
             Sequence.nodes().forEach(davit::createNode);
             Namespace namespace = davit.createNamespace(NAMESPACE);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.davit.e2e.Checkout;
-import io.davit.e2e.Started;
+import io.davit.e2e.RunningCommand;
 import io.davit.e2e.Terminal;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,8 +31,9 @@ class ApiServerComparisonIT {
         String controlPlane = Checkout.script("control-plane");
         Path reference = temp.resolve("kubernetes");
         String kubeconfig = quote(temp.resolve("kubeconfig"));
-        try (Started _ = terminal.start("%s up --in-memory --port 0 --nodes 0 --no-console %s --data %s --kubeconfig %s"
-                .formatted(Checkout.DAVIT, CONTROLLERS, quote(temp.resolve("davit")), kubeconfig))) {
+        try (RunningCommand _ =
+                terminal.start("%s up --in-memory --port 0 --nodes 0 --no-console %s --data %s --kubeconfig %s"
+                        .formatted(Checkout.DAVIT, CONTROLLERS, quote(temp.resolve("davit")), kubeconfig))) {
             terminal.run("CONTROLLER_FLAGS=%s %s up %s --feature-gates \"$(%s --feature-gates)\""
                     .formatted(CONTROLLERS, controlPlane, quote(reference), APIDIFF));
             await().atMost(Duration.ofMinutes(3))

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.davit.await.Await;
-import io.davit.e2e.Started;
+import io.davit.e2e.RunningCommand;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -43,7 +43,7 @@ class AutoscalerBenchmarkIT {
     private static final int ROUNDS = 6;
     private static final Pattern QUERY = Pattern.compile("vector%28(\\d+)%29");
 
-    private final Map<Integer, List<Long>> queried = new ConcurrentHashMap<>();
+    private final Map<Integer, List<Long>> queryTimes = new ConcurrentHashMap<>();
     private final CountDownLatch end = new CountDownLatch(1);
 
     @Test
@@ -57,15 +57,15 @@ class AutoscalerBenchmarkIT {
         try {
             cluster.start("serviceaccount-controller,horizontal-pod-autoscaler-controller");
             cluster.run("kubectl create --validate=false -f "
-                    + cluster.file(IntStream.range(0, COUNT)
+                    + cluster.writeTempFile(IntStream.range(0, COUNT)
                             .mapToObj(i -> objects(i, url))
                             .collect(Collectors.joining())));
-            try (Started operator = cluster.startOperator(
+            try (RunningCommand operator = cluster.startOperator(
                     "--management.endpoints.web.exposure.include=prometheus --davit.hpa.allowed-networks=127.0.0.1/32 --davit.hpa.allowed-endpoints="
                             + url)) {
                 awaitRounds(operator, WARM_UP_ROUNDS);
                 long writes = statusWrites(cluster);
-                Duration cpu = cpu(operator);
+                Duration cpu = cpuTime(operator);
                 long startTime = System.nanoTime();
                 for (int round = 2; round <= ROUNDS; round += 2) {
                     assertThat(cluster.countSeries("davit_autoscaler_ready")).isEqualTo(COUNT);
@@ -77,7 +77,7 @@ class AutoscalerBenchmarkIT {
                         COUNT * ROUNDS,
                         writes,
                         Files.readString(Path.of("/proc/loadavg")));
-                print(operator, cpu(operator).minus(cpu).toNanos() / (double) (System.nanoTime() - startTime));
+                print(operator, cpuTime(operator).minus(cpu).toNanos() / (double) (System.nanoTime() - startTime));
             }
             assertThat(cluster.run("kubectl get deployments -o jsonpath={..spec.replicas}")
                             .split(" "))
@@ -125,7 +125,7 @@ class AutoscalerBenchmarkIT {
                 end.await();
                 return;
             }
-            List<Long> times = queried.computeIfAbsent(autoscaler, _ -> new CopyOnWriteArrayList<>());
+            List<Long> times = queryTimes.computeIfAbsent(autoscaler, _ -> new CopyOnWriteArrayList<>());
             times.add(System.nanoTime());
             byte[] body = """
                     {"status": "success", "data": {"resultType": "scalar", "result": [1, "%d"]}}""".formatted(250 + times.size() % 4 * 10).getBytes(StandardCharsets.UTF_8);
@@ -136,23 +136,23 @@ class AutoscalerBenchmarkIT {
         }
     }
 
-    private void awaitRounds(Started operator, int rounds) {
+    private void awaitRounds(RunningCommand operator, int rounds) {
         Await.atMost(Duration.ofMinutes(5))
                 .failFast(() -> assertThat(operator.process().isAlive())
                         .as(Files.readString(operator.output()))
                         .isTrue())
                 .pollInterval(Duration.ofSeconds(1))
                 .until(() -> IntStream.range(0, COUNT)
-                        .allMatch(i ->
-                                isSlow(i) || queried.getOrDefault(i, List.of()).size() >= rounds));
+                        .allMatch(i -> isSlow(i)
+                                || queryTimes.getOrDefault(i, List.of()).size() >= rounds));
     }
 
-    private static Duration cpu(Started operator) {
+    private static Duration cpuTime(RunningCommand operator) {
         return operator.process().info().totalCpuDuration().orElseThrow();
     }
 
-    private void print(Started operator, double cores) throws IOException {
-        double[] intervals = queried.values().stream()
+    private void print(RunningCommand operator, double cores) throws IOException {
+        double[] intervals = queryTimes.values().stream()
                 .flatMapToDouble(times -> IntStream.range(WARM_UP_ROUNDS, WARM_UP_ROUNDS + ROUNDS)
                         .mapToDouble(i -> (times.get(i) - times.get(i - 1)) / 1e9))
                 .sorted()

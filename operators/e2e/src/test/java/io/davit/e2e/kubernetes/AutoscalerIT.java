@@ -7,7 +7,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.davit.await.Await;
 import io.davit.e2e.Checkout;
 import io.davit.e2e.Guide;
-import io.davit.e2e.Started;
+import io.davit.e2e.RunningCommand;
 import io.davit.port.FreePort;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -64,8 +64,8 @@ class AutoscalerIT {
                 .yaml("kind: Autoscaler\n")
                 .replace("cooldownPeriod: 5m", "cooldownPeriod: 1s")
                 .replace("after: 45s", "after: 1s");
-        try (Started operator = cluster.startOperator("--davit.hpa.prometheus.url=http://" + address)) {
-            try (var _ = prometheus(address)) {
+        try (RunningCommand operator = cluster.startOperator("--davit.hpa.prometheus.url=http://" + address)) {
+            try (var _ = startPrometheus(address)) {
                 apply(AutoscalingCluster.deployment("worker", 0) + "---\n" + manifest
                         + AutoscalingCluster.deployment("web", 3) + """
                         ---
@@ -95,7 +95,7 @@ class AutoscalerIT {
             eventually(() -> assertThat(cluster.run("kubectl describe deployment worker"))
                     .contains("ReplicasRestored"));
             cluster.run("kubectl create --dry-run=server -f "
-                    + cluster.file(Guide.page("autoscaling.md")
+                    + cluster.writeTempFile(Guide.page("autoscaling.md")
                             .yaml("consumerGroup:")
                             .replace("spec:\n", manifest.substring(0, manifest.indexOf("  triggers:")))));
 
@@ -110,7 +110,7 @@ class AutoscalerIT {
 
     private void rejectsAuthorsWhoLackPermissions(String manifest) throws Exception {
         String create = "kubectl create --dry-run=server --as dev -f "
-                + cluster.file(
+                + cluster.writeTempFile(
                         manifest.replaceFirst("name: worker", "name: other")
                                 .replace(
                                         "  - name: orders\n",
@@ -130,8 +130,9 @@ class AutoscalerIT {
                 .formatted(role, rule));
     }
 
-    private Started prometheus(String address) throws IOException {
-        String configuration = cluster.file("""
+    private RunningCommand startPrometheus(String address) throws IOException {
+        String configuration =
+                cluster.writeTempFile("""
                 global: {scrape_interval: 500ms, scrape_timeout: 500ms}
                 scrape_configs: [{job_name: queue, static_configs: [{targets: ['127.0.0.1:%d']}]}]
                 """.formatted(exporter.getAddress().getPort()));
@@ -145,7 +146,7 @@ class AutoscalerIT {
     }
 
     private void apply(String manifests) throws Exception {
-        cluster.run("kubectl apply -f " + cluster.file(manifests));
+        cluster.run("kubectl apply -f " + cluster.writeTempFile(manifests));
     }
 
     private String replicas(String deployment) throws Exception {

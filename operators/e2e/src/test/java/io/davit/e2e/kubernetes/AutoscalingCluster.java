@@ -3,7 +3,7 @@ package io.davit.e2e.kubernetes;
 import static io.davit.e2e.Terminal.quote;
 
 import io.davit.e2e.Checkout;
-import io.davit.e2e.Started;
+import io.davit.e2e.RunningCommand;
 import io.davit.e2e.Terminal;
 import io.davit.port.FreePort;
 import java.io.IOException;
@@ -27,7 +27,7 @@ final class AutoscalingCluster {
     /** @param controllers the value of kube-controller-manager's {@code --controllers} */
     void start(String controllers) throws IOException, InterruptedException {
         run("export CONTROLLER_FLAGS=--controllers=" + controllers);
-        run("export KUBECONFIG=" + run(controlPlane("up")).strip());
+        run("export KUBECONFIG=" + run(controlPlaneCommand("up")).strip());
         run("git archive %s charts/hpa | tar -x -C %s".formatted(RELEASE, quote(directory)));
         run("helm install davit-hpa %s --namespace davit --create-namespace"
                 .formatted(quote(directory.resolve("charts/hpa"))));
@@ -35,7 +35,7 @@ final class AutoscalingCluster {
         run("kubectl wait crd/autoscalers.davit.io --for condition=Established");
     }
 
-    Started startOperator(String arguments) throws IOException, InterruptedException {
+    RunningCommand startOperator(String arguments) throws IOException, InterruptedException {
         String kubeconfig = quote(directory.resolve("operator.kubeconfig"));
         run("""
                 cp "$KUBECONFIG" %1$s
@@ -60,7 +60,7 @@ final class AutoscalingCluster {
     }
 
     /** Writes a temporary file, and returns its quoted path. */
-    String file(String content) throws IOException {
+    String writeTempFile(String content) throws IOException {
         return quote(Files.writeString(Files.createTempFile(directory, "input", ".yaml"), content));
     }
 
@@ -78,10 +78,10 @@ final class AutoscalingCluster {
     }
 
     void stop() throws IOException, InterruptedException {
-        run(controlPlane("down"));
+        run(controlPlaneCommand("down"));
     }
 
-    private String controlPlane(String verb) {
+    private String controlPlaneCommand(String verb) {
         return Checkout.script("control-plane") + " " + verb + " " + quote(directory.resolve("control-plane"));
     }
 }

@@ -83,7 +83,7 @@ abstract class BundledOperatorsContract {
     }
 
     @AfterEach
-    void assertNoAlarms() throws Exception {
+    void assertNoIncidents() throws Exception {
         assertThat(incidents.collect()).isEmpty();
     }
 
@@ -123,7 +123,8 @@ abstract class BundledOperatorsContract {
         String before = shop.state();
         node.run("kubectl create rolebinding davit-edit --clusterrole=edit -n shop --serviceaccount="
                 + backupServiceAccount());
-        node.apply(atOffsite(guide.yaml("kind: Backup\n")).replaceFirst("  source: shop.*\n", SHOP_SOURCES.indent(2)));
+        node.apply(withOffsiteLocation(guide.yaml("kind: Backup\n"))
+                .replaceFirst("  source: shop.*\n", SHOP_SOURCES.indent(2)));
         runBackup("nightly");
         assertThat(node.directory().resolve("buckets/backups/clusters/west/restic"))
                 .isDirectoryRecursivelyContaining("glob:**/snapshots/*");
@@ -133,9 +134,9 @@ abstract class BundledOperatorsContract {
         node.run("kubectl create clusterrolebinding restore --clusterrole=cluster-admin --serviceaccount="
                 + backupServiceAccount());
         try {
-            node.apply(atOffsite(Guide.page("restore.md").yaml("kind: Restore")));
+            node.apply(withOffsiteLocation(Guide.page("restore.md").yaml("kind: Restore")));
             assertThat(node.awaitCondition("restore/shop-again", "Ready").toString())
-                    .doesNotContain(VolumeCluster.FALLBACK);
+                    .doesNotContain(VolumeCluster.FALLBACK_WARNING);
         } finally {
             node.run("kubectl delete clusterrolebinding restore");
         }
@@ -149,10 +150,11 @@ abstract class BundledOperatorsContract {
     @Test
     @Order(30)
     void theCommandLineRestoresIntoAnotherNamespace() throws Exception {
-        node.apply(atOffsite(Guide.page("backup.md").yaml("kind: Backup\n").replace("nightly", "objects")));
+        node.apply(withOffsiteLocation(
+                Guide.page("backup.md").yaml("kind: Backup\n").replace("nightly", "objects")));
         runBackup("objects");
 
-        store.davit("backup restore objects --map shop=shop-copy --kubeconfig \"$KUBECONFIG\"");
+        store.runDavit("backup restore objects --map shop=shop-copy --kubeconfig \"$KUBECONFIG\"");
 
         assertThat(node.get("secret/login --namespace shop-copy").path("data"))
                 .isEqualTo(node.get("secret/login --namespace shop").path("data"));
@@ -165,7 +167,7 @@ abstract class BundledOperatorsContract {
         String list = "kubectl get storedruns --selector davit.io/backup-name=objects --output name";
         eventually(() -> assertThat(node.run(list)).contains("objects-1"));
 
-        node.apply(atOffsite("""
+        node.apply(withOffsiteLocation("""
                 apiVersion: davit.io/v1
                 kind: BackupRunDeletion
                 metadata: {name: objects}
@@ -177,13 +179,13 @@ abstract class BundledOperatorsContract {
         node.awaitCondition("backuprundeletion/objects", "Ready");
 
         eventually(() -> assertThat(node.run(list)).doesNotContain("objects-1"));
-        assertThat(store.davit("backup list")).contains("nightly-1").doesNotContain("objects-1");
+        assertThat(store.runDavit("backup list")).contains("nightly-1").doesNotContain("objects-1");
     }
 
     @Test
     @Order(50)
     void verifiesABackupOfTheWholeCluster() throws Exception {
-        node.apply(atOffsite("""
+        node.apply(withOffsiteLocation("""
                 apiVersion: davit.io/v1
                 kind: Backup
                 metadata: {name: cluster}
@@ -203,7 +205,7 @@ abstract class BundledOperatorsContract {
 
         eventually(() -> {
             node.run("rm -rf " + restored);
-            store.davit("etcd restore --data-dir " + restored);
+            store.runDavit("etcd restore --data-dir " + restored);
             node.run("grep --quiet %s %s/member/snap/db".formatted(MARKER, restored));
         });
 
@@ -289,7 +291,7 @@ abstract class BundledOperatorsContract {
     }
 
     /** The chart's operator has no directory, so each Backup and Restore names a location. The spec must come last. */
-    static String atOffsite(String manifest) {
+    static String withOffsiteLocation(String manifest) {
         return manifest + "  locationRef: {name: offsite}\n";
     }
 }

@@ -3,7 +3,7 @@ package io.davit.e2e.kubernetes;
 import static io.davit.e2e.Terminal.quote;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.e2e.Started;
+import io.davit.e2e.RunningCommand;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,7 +26,7 @@ class DebianNodeIT {
                     mount -t tmpfs -o mode=700 tmpfs /var/lib/davit-node # the machine's disk may be under pressure
                     ln -s /var/lib/davit-node/kubeconfig "$KUBECONFIG"
                     """.formatted(quote(temp)));
-            try (Started service = node.spawn("""
+            try (RunningCommand service = node.spawn("""
                     cd %s/root; unit=lib/systemd/system/davit-node.service
                     unset KUBECONFIG; set -a; DAVIT_HOME=$PWD/usr/lib/davit
                     . ".$(sed -n 's/^EnvironmentFile=//p' $unit)"

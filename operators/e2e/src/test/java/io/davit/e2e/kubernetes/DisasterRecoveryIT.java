@@ -1,7 +1,7 @@
 package io.davit.e2e.kubernetes;
 
 import static io.davit.e2e.Terminal.quote;
-import static io.davit.e2e.kubernetes.BundledOperatorsContract.atOffsite;
+import static io.davit.e2e.kubernetes.BundledOperatorsContract.withOffsiteLocation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.e2e.Guide;
@@ -19,55 +19,55 @@ import tools.jackson.databind.JsonNode;
 @Tag("e2e")
 class DisasterRecoveryIT {
 
-    private final Node lost;
-    private final Node replacement;
-    private final Path offsite;
+    private final Node lostNode;
+    private final Node replacementNode;
+    private final Path offsiteDirectory;
 
-    DisasterRecoveryIT(@TempDir Path lost, @TempDir Path replacement, @TempDir Path offsite) {
-        this.lost = new Node(lost);
-        this.replacement = new Node(replacement);
-        this.offsite = offsite;
+    DisasterRecoveryIT(@TempDir Path lost, @TempDir Path replacement, @TempDir Path offsiteDirectory) {
+        this.lostNode = new Node(lost);
+        this.replacementNode = new Node(replacement);
+        this.offsiteDirectory = offsiteDirectory;
     }
 
     @AfterEach
     void stop() throws Exception {
-        lost.stop();
-        replacement.stop();
+        lostNode.stop();
+        replacementNode.stop();
     }
 
     @Test
     void restoresAHelmReleaseWithItsFilesIntoAnotherCluster() throws Exception {
         Guide guide = Guide.page("backup.md");
-        startWithOperator(lost, "10.96.0.0/16");
-        ObjectStore.start(lost, offsite.resolve("buckets"));
-        lost.run(offsite(guide.command("> backup.key")));
-        Ledger original = Ledger.on(lost, "disk-a");
+        startWithOperator(lostNode, "10.96.0.0/16");
+        ObjectStore.start(lostNode, offsiteDirectory.resolve("buckets"));
+        lostNode.run(inOffsiteDirectory(guide.command("> backup.key")));
+        Ledger original = Ledger.on(lostNode, "disk-a");
         original.install();
         String id = original.id();
         List<String> files = original.files();
         Map<String, JsonNode> objects = original.objects();
-        lost.run("kubectl create rolebinding davit-edit --clusterrole=edit -n ledger"
+        lostNode.run("kubectl create rolebinding davit-edit --clusterrole=edit -n ledger"
                 + " --serviceaccount=davit-backup:davit-backup");
-        lost.apply(atOffsite(guide.yaml("kind: Backup\n"))
+        lostNode.apply(withOffsiteLocation(guide.yaml("kind: Backup\n"))
                 .replaceFirst(
                         "source: shop.*",
                         "sources: [{namespaces: [ledger]}, {volume: {namespace: ledger, claimName: data-ledger-0}}]"));
-        lost.apply(
+        lostNode.apply(
                 "{apiVersion: davit.io/v1, kind: BackupRun, metadata: {name: last}, spec: {backupRef: {name: nightly}}}");
-        lost.awaitCondition("backuprun/last", "Verified");
-        assertThat(new Incidents(lost).collect()).isEmpty();
-        lost.stop();
+        lostNode.awaitCondition("backuprun/last", "Verified");
+        assertThat(new Incidents(lostNode).collect()).isEmpty();
+        lostNode.stop();
 
-        startWithOperator(replacement, "172.20.0.0/16");
-        replacement.run(offsite(guide.command("--from-file=key=backup.key")));
-        ObjectStore.start(replacement, offsite.resolve("buckets"));
-        Node.eventually(() -> assertThat(replacement.run("kubectl get storedruns"))
+        startWithOperator(replacementNode, "172.20.0.0/16");
+        replacementNode.run(inOffsiteDirectory(guide.command("--from-file=key=backup.key")));
+        ObjectStore.start(replacementNode, offsiteDirectory.resolve("buckets"));
+        Node.eventually(() -> assertThat(replacementNode.run("kubectl get storedruns"))
                 .containsPattern("default/nightly .* last .* true"));
-        Ledger restored = Ledger.on(replacement, "disk-b");
-        replacement.run("kubectl create clusterrolebinding restore --clusterrole=cluster-admin"
+        Ledger restored = Ledger.on(replacementNode, "disk-b");
+        replacementNode.run("kubectl create clusterrolebinding restore --clusterrole=cluster-admin"
                 + " --serviceaccount=davit-backup:davit-backup");
-        replacement.apply(atOffsite(Guide.page("restore.md").yaml("kind: Restore")));
-        replacement.awaitCondition("restore/shop-again", "Ready");
+        replacementNode.apply(withOffsiteLocation(Guide.page("restore.md").yaml("kind: Restore")));
+        replacementNode.awaitCondition("restore/shop-again", "Ready");
         restored.awaitReady();
 
         assertThat(restored.id()).isEqualTo(id);
@@ -75,7 +75,7 @@ class DisasterRecoveryIT {
         assertThat(String.join("\n", files))
                 .contains("1000700000:1000700001 links=2", "user.checksum=0x00ff10", "./sparse is sparse");
         assertThat(restored.objects()).isEqualTo(objects).containsKey("Secret/sh.helm.release.v1.ledger.v1");
-        assertThat(replacement
+        assertThat(replacementNode
                         .get("service/ledger-public -n ledger")
                         .at("/spec/clusterIP")
                         .asString())
@@ -83,12 +83,12 @@ class DisasterRecoveryIT {
 
         restored.upgrade("currency=CHF");
 
-        assertThat(replacement
+        assertThat(replacementNode
                         .get("configmap/ledger -n ledger")
                         .at("/data/currency")
                         .asString())
                 .isEqualTo("CHF");
-        assertThat(new Incidents(replacement).collect()).isEmpty();
+        assertThat(new Incidents(replacementNode).collect()).isEmpty();
     }
 
     private static void startWithOperator(Node node, String serviceCidr) throws IOException, InterruptedException {
@@ -98,7 +98,7 @@ class DisasterRecoveryIT {
     }
 
     /** The command, run in the directory that outlives both clusters. */
-    private String offsite(String command) {
-        return "cd " + quote(offsite) + "\n" + command;
+    private String inOffsiteDirectory(String command) {
+        return "cd " + quote(offsiteDirectory) + "\n" + command;
     }
 }

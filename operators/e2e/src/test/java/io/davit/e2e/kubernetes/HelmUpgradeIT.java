@@ -32,13 +32,14 @@ class HelmUpgradeIT {
 
     @BeforeEach
     void start() throws Exception {
-        terminal.run("export KUBECONFIG=" + terminal.run(controlPlane("up")).strip());
+        terminal.run(
+                "export KUBECONFIG=" + terminal.run(controlPlaneCommand("up")).strip());
         terminal.run("git archive %s charts | tar -x -C %s".formatted(RELEASE, quote(temp)));
     }
 
     @AfterEach
     void stop() throws Exception {
-        terminal.run(controlPlane("down"));
+        terminal.run(controlPlaneCommand("down"));
     }
 
     @Test
@@ -124,7 +125,7 @@ class HelmUpgradeIT {
         assertThat(terminal.run(upgrade + " --reset-values")).contains("STATUS: deployed", "REVISION: 3");
     }
 
-    private String controlPlane(String verb) {
+    private String controlPlaneCommand(String verb) {
         return Checkout.script("control-plane") + " " + verb + " " + quote(temp.resolve("control-plane"));
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.e2e.Checkout;
 import io.davit.e2e.Guide;
-import io.davit.e2e.Started;
+import io.davit.e2e.RunningCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,47 +28,47 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KubeadmJoinIT {
 
-    private static final String FIRST = "10.0.0.1";
-    private static final String SECOND = "10.0.0.2";
+    private static final String FIRST_NODE_IP = "10.0.0.1";
+    private static final String SECOND_NODE_IP = "10.0.0.2";
     private static final String CLIENT_CERTIFICATE = "/var/lib/kubelet/pki/kubelet-client-current.pem";
 
     private Guide guide;
-    private Node first;
-    private Node second;
-    private Started davit;
+    private Node firstNode;
+    private Node secondNode;
+    private RunningCommand davit;
 
     @BeforeAll
     void join(@TempDir Path temp) throws Exception {
         guide = Guide.page("kubeadm.md");
-        first = new Node(temp.resolve("first"));
-        second = new Node(temp.resolve("second"));
-        first.startForKubeadm(System.getProperty("kubernetes.newest"), "first", FIRST);
-        second.startForKubeadm(System.getProperty("kubernetes.newest"), "second", SECOND);
-        first.linkTo(second);
+        firstNode = new Node(temp.resolve("first"));
+        secondNode = new Node(temp.resolve("second"));
+        firstNode.startForKubeadm(System.getProperty("kubernetes.newest"), "first", FIRST_NODE_IP);
+        secondNode.startForKubeadm(System.getProperty("kubernetes.newest"), "second", SECOND_NODE_IP);
+        firstNode.linkTo(secondNode);
         davit = startServer();
 
         String printed =
-                first.run(command("node token --kubeadm")).lines().toList().getLast();
-        for (Node node : List.of(first, second)) {
+                firstNode.run(command("node token --kubeadm")).lines().toList().getLast();
+        for (Node node : List.of(firstNode, secondNode)) {
             // That check is about the kernel of the machine that runs the test.
             node.run(printed.replace("sudo ", "") + " --ignore-preflight-errors SystemVerification");
             provideImage(node, "docker.io/stand-in/kube-proxy:latest", "daemonset/kube-proxy");
             provideImage(node, "docker.io/stand-in/coredns:latest", "deployment/coredns");
         }
-        installPodNetwork(first, podCidr("first"), podCidr("second"), SECOND);
-        installPodNetwork(second, podCidr("second"), podCidr("first"), FIRST);
-        first.awaitCondition("node/first", "Ready");
-        first.awaitCondition("node/second", "Ready");
+        installPodNetwork(firstNode, podCidr("first"), podCidr("second"), SECOND_NODE_IP);
+        installPodNetwork(secondNode, podCidr("second"), podCidr("first"), FIRST_NODE_IP);
+        firstNode.awaitCondition("node/first", "Ready");
+        firstNode.awaitCondition("node/second", "Ready");
         awaitRollout("-n kube-system daemonset/kube-proxy");
         awaitRollout("-n kube-system deployment/coredns");
     }
 
     @AfterAll
     void stop() throws Exception {
-        try (Started _ = davit) {
-            second.stop();
+        try (RunningCommand _ = davit) {
+            secondNode.stop();
         } finally {
-            first.stop();
+            firstNode.stop();
         }
     }
 
@@ -76,40 +76,43 @@ class KubeadmJoinIT {
     @Order(1)
     void servicesAndDnsWorkAcrossNodes() throws Exception {
         for (String node : List.of("first", "second")) {
-            first.run("kubectl run on-%s --image nginx:1.19 --port 80 --overrides '{\"spec\": {\"nodeName\": \"%s\"}}'"
-                    .formatted(node, node));
-            first.run("kubectl expose pod on-" + node + " --type NodePort");
+            firstNode.run(
+                    "kubectl run on-%s --image nginx:1.19 --port 80 --overrides '{\"spec\": {\"nodeName\": \"%s\"}}'"
+                            .formatted(node, node));
+            firstNode.run("kubectl expose pod on-" + node + " --type NodePort");
         }
         awaitOutput("kubectl exec on-first -- timeout 5 wget -qO- on-second", "on-second");
         awaitOutput("kubectl exec on-second -- timeout 5 wget -qO- on-first.default.svc.cluster.local", "on-first");
-        int port = first.get("service/on-first").at("/spec/ports/0/nodePort").asInt();
-        awaitOutput("curl -sSm5 " + SECOND + ":" + port, "on-first");
-        assertThat(first.get("service/kubernetes").at("/spec/clusterIP").asString())
+        int port =
+                firstNode.get("service/on-first").at("/spec/ports/0/nodePort").asInt();
+        awaitOutput("curl -sSm5 " + SECOND_NODE_IP + ":" + port, "on-first");
+        assertThat(firstNode.get("service/kubernetes").at("/spec/clusterIP").asString())
                 .isEqualTo("10.96.0.1");
     }
 
     @Test
     @Order(2)
     void kubectlReachesPodsThroughTheKubelet() throws Exception {
-        first.run("echo hello | kubectl exec -i on-second -- sh -c 'cat >/proc/1/fd/1'");
+        firstNode.run("echo hello | kubectl exec -i on-second -- sh -c 'cat >/proc/1/fd/1'");
         awaitOutput("kubectl logs on-second", "hello");
-        assertThat(first.run("kubectl exec on-second -- sh -c 'exit 7' || echo code $?"))
+        assertThat(firstNode.run("kubectl exec on-second -- sh -c 'exit 7' || echo code $?"))
                 .contains("code 7");
-        assertThat(first.run("kubectl get --raw /api/v1/namespaces/default/services/on-second:80/proxy/"))
+        assertThat(firstNode.run("kubectl get --raw /api/v1/namespaces/default/services/on-second:80/proxy/"))
                 .contains("on-second");
-        try (Started _ = first.spawn("exec kubectl port-forward on-second 8000:80")) {
+        try (RunningCommand _ = firstNode.spawn("exec kubectl port-forward on-second 8000:80")) {
             awaitOutput("curl -sSm5 127.0.0.1:8000", "on-second");
         }
         awaitOutput("kubectl top pod on-second", "Mi");
-        assertThat(first.run("curl -sk https://" + SECOND + ":10250/pods")).isEqualTo("Unauthorized");
-        assertThat(second.run("kubectl --kubeconfig /etc/kubernetes/kubelet.conf get pods || true"))
+        assertThat(firstNode.run("curl -sk https://" + SECOND_NODE_IP + ":10250/pods"))
+                .isEqualTo("Unauthorized");
+        assertThat(secondNode.run("kubectl --kubeconfig /etc/kubernetes/kubelet.conf get pods || true"))
                 .contains("Forbidden");
     }
 
     @Test
     @Order(3)
     void runsEverydayManifests() throws Exception {
-        for (Node node : List.of(first, second)) {
+        for (Node node : List.of(firstNode, secondNode)) {
             node.run(
                     "ctr -n k8s.io images tag docker.io/library/nginx:1.19 quay.io/fluentd_elasticsearch/fluentd:v2.5.2");
         }
@@ -133,27 +136,28 @@ class KubeadmJoinIT {
                 "network-policy",
                 "custom-resource")) {
             // An image without a tag is always pulled.
-            first.apply(Files.readString(folder.resolve(name + "-example.yaml"))
+            firstNode.apply(Files.readString(folder.resolve(name + "-example.yaml"))
                     .replaceAll("(?m)image: (nginx|busybox)$", "image: nginx:1.19"));
         }
         for (String workload :
                 List.of("deployment/nginx-deployment", "daemonset/fluentd-elasticsearch", "statefulset/web")) {
             awaitRollout(workload);
         }
-        first.run("kubectl wait --for condition=Ready --timeout 3m pod nginx-pod resource-demo security-context-demo");
+        firstNode.run(
+                "kubectl wait --for condition=Ready --timeout 3m pod nginx-pod resource-demo security-context-demo");
 
-        assertThat(first.run("kubectl exec nginx-pod -- cat /etc/nginx/conf.d/nginx.conf"))
+        assertThat(firstNode.run("kubectl exec nginx-pod -- cat /etc/nginx/conf.d/nginx.conf"))
                 .contains("server_name example.com");
-        assertThat(first.run("kubectl exec security-context-demo -- id")).contains("uid=1000 gid=3000", "2000");
+        assertThat(firstNode.run("kubectl exec security-context-demo -- id")).contains("uid=1000 gid=3000", "2000");
         awaitOutput("kubectl exec on-first -- timeout 5 wget -qO- nginx-service", "nginx-deployment-");
-        first.run("kubectl exec web-0 -- sh -c 'echo kept >/usr/share/nginx/html/data'; kubectl delete pod web-0");
+        firstNode.run("kubectl exec web-0 -- sh -c 'echo kept >/usr/share/nginx/html/data'; kubectl delete pod web-0");
         awaitOutput("kubectl exec web-0 -- cat /usr/share/nginx/html/data", "kept");
-        assertThat(first.get("pv").path("items")).hasSize(4).allSatisfy(volume -> {
+        assertThat(firstNode.get("pv").path("items")).hasSize(4).allSatisfy(volume -> {
             assertThat(volume.at("/status/phase").asString()).isEqualTo("Bound");
             assertThat(volume.at("/spec/persistentVolumeReclaimPolicy").asString())
                     .isEqualTo("Retain");
         });
-        first.run(
+        firstNode.run(
                 "kubectl delete --now statefulset/web deployment/nginx-deployment pod/nginx-pod pod/resource-demo pod/security-context-demo");
     }
 
@@ -161,7 +165,7 @@ class KubeadmJoinIT {
     @Order(4)
     void aKubeletRotatesItsCertificate() throws Exception {
         // The same key and subject, in a certificate that is near the end of its lifetime.
-        second.run("""
+        secondNode.run("""
                 cd %s; pki=../first/davit/pki; current=%s; touch index
                 printf '%%s\\n' [ca] default_ca=ca database=index serial=serial default_md=sha256 policy=names [names] O=supplied CN=supplied >ca.cnf
                 openssl x509 -x509toreq -in $current -key $current -out aged.csr
@@ -170,24 +174,25 @@ class KubeadmJoinIT {
                 openssl pkey -in $current >>aged.pem
                 cat aged.pem >$current
                 systemctl restart kubelet
-                """.formatted(quote(second.directory()), CLIENT_CERTIFICATE));
+                """.formatted(quote(secondNode.directory()), CLIENT_CERTIFICATE));
 
         awaitOutput("kubectl get csr | grep system:node:second", "Approved,Issued");
-        Node.eventually(() -> second.run("openssl x509 -checkend 30000000 -in " + CLIENT_CERTIFICATE));
-        second.run("kubectl --kubeconfig /etc/kubernetes/kubelet.conf get node second");
+        Node.eventually(() -> secondNode.run("openssl x509 -checkend 30000000 -in " + CLIENT_CERTIFICATE));
+        secondNode.run("kubectl --kubeconfig /etc/kubernetes/kubelet.conf get node second");
     }
 
     @Test
     @Order(5)
-    void nodesOutlastARestartOfTheServer() throws Exception {
+    void nodesSurviveAnApiServerRestart() throws Exception {
         assertThat(davit.output()).content().doesNotContain("ERROR", "\tat ");
         davit.close();
         davit = startServer();
 
-        first.run("kubectl expose pod on-second --name after-restart");
+        firstNode.run("kubectl expose pod on-second --name after-restart");
         awaitOutput("kubectl exec on-first -- timeout 5 wget -qO- after-restart", "on-second");
         assertThat(davit.output()).content().doesNotContain("overlaps", "Not updating", "Skipping");
-        assertThat(first.get("-n kube-system daemonset/kube-proxy")
+        assertThat(firstNode
+                        .get("-n kube-system daemonset/kube-proxy")
                         .at("/metadata/generation")
                         .asInt())
                 .isOne();
@@ -196,16 +201,16 @@ class KubeadmJoinIT {
     @Test
     @Order(6)
     void drainMovesPodsWithinTheirDisruptionBudget() throws Exception {
-        first.run("kubectl delete pod on-second");
+        firstNode.run("kubectl delete pod on-second");
         deployOnSecond("drained");
-        first.run("kubectl create pdb drained --selector app=drained --min-available 1");
+        firstNode.run("kubectl create pdb drained --selector app=drained --min-available 1");
 
-        assertThat(first.run(command("kubectl drain").replace("NAME", "second") + " --timeout 3m"))
+        assertThat(firstNode.run(command("kubectl drain").replace("NAME", "second") + " --timeout 3m"))
                 .contains("would violate the pod's disruption budget", "node/second drained");
 
         awaitEndpoints("drained", "first");
-        second.run(command("kubeadm upgrade node"));
-        first.run("kubectl uncordon second");
+        secondNode.run(command("kubeadm upgrade node"));
+        firstNode.run("kubectl uncordon second");
     }
 
     @Test
@@ -213,21 +218,22 @@ class KubeadmJoinIT {
     void podsOfALostNodeAreReplaced() throws Exception {
         deployOnSecond("survivor");
 
-        second.run("ip address flush dev eth0");
+        secondNode.run("ip address flush dev eth0");
 
         awaitOutput("kubectl get node second", "NotReady");
         awaitEndpoints("survivor", "first");
         awaitOutput("kubectl exec on-first -- timeout 5 wget -qO- survivor", "survivor-");
-        first.run(command("kubectl delete node").replace("NAME", "second"));
-        Node.eventually(() -> assertThat(first.get("pods -A --field-selector spec.nodeName=second")
+        firstNode.run(command("kubectl delete node").replace("NAME", "second"));
+        Node.eventually(() -> assertThat(firstNode
+                        .get("pods -A --field-selector spec.nodeName=second")
                         .path("items"))
                 .isEmpty());
     }
 
-    private Started startServer() throws Exception {
-        Started started = first.spawn("exec %s --data %s --kubeconfig \"$KUBECONFIG\""
-                .formatted(command("davit up"), quote(first.directory().resolve("davit"))));
-        assertThat(started.awaitLine("Davit is ready")).endsWith(FIRST + ":6443");
+    private RunningCommand startServer() throws Exception {
+        RunningCommand started = firstNode.spawn("exec %s --data %s --kubeconfig \"$KUBECONFIG\""
+                .formatted(command("davit up"), quote(firstNode.directory().resolve("davit"))));
+        assertThat(started.awaitLine("Davit is ready")).endsWith(FIRST_NODE_IP + ":6443");
         return started;
     }
 
@@ -239,7 +245,8 @@ class KubeadmJoinIT {
         Node.eventually(() -> node.run("ctr -n k8s.io images tag %s %s"
                 .formatted(
                         standIn,
-                        first.get("-n kube-system " + workload)
+                        firstNode
+                                .get("-n kube-system " + workload)
                                 .at("/spec/template/spec/containers/0/image")
                                 .asString())));
     }
@@ -247,7 +254,7 @@ class KubeadmJoinIT {
     private String podCidr(String node) throws Exception {
         String command = "kubectl get node " + node + " -o jsonpath={.spec.podCIDR}";
         awaitOutput(command, "/24");
-        return first.run(command);
+        return firstNode.run(command);
     }
 
     /** Does what the DaemonSet of a routed pod network does on each node. */
@@ -261,8 +268,8 @@ class KubeadmJoinIT {
     }
 
     private void deployOnSecond(String name) throws Exception {
-        first.run("kubectl cordon first");
-        first.apply("""
+        firstNode.run("kubectl cordon first");
+        firstNode.apply("""
                 apiVersion: apps/v1
                 kind: Deployment
                 metadata: {name: %1$s}
@@ -275,13 +282,14 @@ class KubeadmJoinIT {
                       containers: [{name: web, image: "nginx:1.19"}]
                       tolerations: [{key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 1}]
                 """.formatted(name));
-        first.run("kubectl expose deployment " + name + " --port 80");
+        firstNode.run("kubectl expose deployment " + name + " --port 80");
         awaitEndpoints(name, "second");
-        first.run("kubectl uncordon first");
+        firstNode.run("kubectl uncordon first");
     }
 
     private void awaitEndpoints(String service, String node) {
-        Node.eventually(() -> assertThat(first.get("endpointslices -l kubernetes.io/service-name=" + service)
+        Node.eventually(() -> assertThat(firstNode
+                        .get("endpointslices -l kubernetes.io/service-name=" + service)
                         .at("/items/0/endpoints"))
                 .filteredOn(endpoint -> endpoint.at("/conditions/ready").asBoolean())
                 .extracting(endpoint -> endpoint.path("nodeName").asString())
@@ -289,10 +297,10 @@ class KubeadmJoinIT {
     }
 
     private void awaitRollout(String workload) throws Exception {
-        first.run("kubectl rollout status --timeout 4m " + workload);
+        firstNode.run("kubectl rollout status --timeout 4m " + workload);
     }
 
     private void awaitOutput(String command, String expected) {
-        Node.eventually(() -> assertThat(first.run(command)).contains(expected));
+        Node.eventually(() -> assertThat(firstNode.run(command)).contains(expected));
     }
 }

@@ -4,7 +4,7 @@ import static io.davit.e2e.Terminal.quote;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.e2e.Checkout;
-import io.davit.e2e.Started;
+import io.davit.e2e.RunningCommand;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,7 +48,7 @@ class KubeletComparisonIT {
         try (AutoCloseable _ = kubelet::stop;
                 AutoCloseable _ = builtIn::stop) {
             builtIn.startWithoutControlPlane(System.getProperty("kubernetes.newest"));
-            try (Started davit = builtIn.spawn("""
+            try (RunningCommand davit = builtIn.spawn("""
                     cd %s; rm containerd/cni/*
                     exec %s up --runtime containerd --container-runtime-endpoint "$PWD/containerd/containerd.sock" \\
                       --eviction-hard= --resolv-conf /dev/null --kubeconfig "$KUBECONFIG"
@@ -70,8 +70,8 @@ class KubeletComparisonIT {
             Map<String, String> expected = advance(kubelet, scenarios);
             Map<String, String> actual = advance(builtIn, scenarios);
             assertThat(scenarios)
-                    .allSatisfy(scenario -> assertThat(scenario.comparable(actual))
-                            .isEqualTo(scenario.comparable(expected))
+                    .allSatisfy(scenario -> assertThat(scenario.withoutKnownDifferences(actual))
+                            .isEqualTo(scenario.withoutKnownDifferences(expected))
                             .containsPattern(scenario.expected()));
         });
         assertThat(builtIn.run(LOGS)).isEqualTo(kubelet.run(LOGS));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.e2e.Checkout;
 import io.davit.e2e.Guide;
-import io.davit.e2e.Started;
+import io.davit.e2e.RunningCommand;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -23,7 +23,7 @@ class KubeletJoinIT {
         Node node = new Node(temp);
         try {
             node.startWithoutControlPlane(System.getProperty("kubernetes.newest"));
-            try (Started davit =
+            try (RunningCommand davit =
                     node.spawn("exec %s up --runtime none --bind-address 0.0.0.0 --data %s --kubeconfig \"$KUBECONFIG\""
                             .formatted(Checkout.DAVIT, quote(temp.resolve("davit"))))) {
                 davit.awaitLine("Davit is ready");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.davit.e2e.Checkout;
-import io.davit.e2e.Started;
+import io.davit.e2e.RunningCommand;
 import io.davit.e2e.Terminal;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,7 +36,7 @@ final class Node {
     /** @param version a minor version, such as 1.34 */
     void start(String version) throws IOException, InterruptedException {
         terminal.run("export KUBERNETES_VERSION=" + version);
-        terminal.run(cluster("up"));
+        terminal.run(clusterCommand("up"));
     }
 
     void start(String version, String serviceCidr) throws IOException, InterruptedException {
@@ -59,11 +59,11 @@ final class Node {
     }
 
     void linkTo(Node other) throws IOException, InterruptedException {
-        terminal.run(cluster("link") + " " + quote(other.directory));
+        terminal.run(clusterCommand("link") + " " + quote(other.directory));
     }
 
     void stop() throws IOException, InterruptedException {
-        terminal.run(cluster("down"));
+        terminal.run(clusterCommand("down"));
     }
 
     Path directory() {
@@ -82,7 +82,7 @@ final class Node {
     }
 
     void importArchive(String quotedFile) throws IOException, InterruptedException {
-        terminal.run(cluster("load") + " " + quotedFile);
+        terminal.run(clusterCommand("load") + " " + quotedFile);
     }
 
     /** Runs a shell command on the node, in the checkout. It must succeed; returns its output. */
@@ -91,14 +91,14 @@ final class Node {
     }
 
     /** Runs a shell command on the node until it is closed. */
-    Started spawn(String command) throws IOException {
+    RunningCommand spawn(String command) throws IOException {
         return terminal.start(onNode(command));
     }
 
     /** Applies manifests; those without a namespace go to {@code default}. */
     String apply(String manifests) throws IOException, InterruptedException {
         // Older versions of kubectl parse a file that starts with a brace as JSON.
-        return run("kubectl apply -f " + file("---\n" + manifests));
+        return run("kubectl apply -f " + writeTempFile("---\n" + manifests));
     }
 
     /** Creates an empty local PersistentVolume, and returns its directory. */
@@ -128,7 +128,7 @@ final class Node {
     }
 
     /** Writes a temporary file, and returns its quoted path. */
-    String file(String content) throws IOException {
+    String writeTempFile(String content) throws IOException {
         return quote(Files.writeString(Files.createTempFile(directory, "input", ".yaml"), content));
     }
 
@@ -167,10 +167,10 @@ final class Node {
     }
 
     private String onNode(String command) {
-        return cluster("run") + " sh -ec " + quote(command);
+        return clusterCommand("run") + " sh -ec " + quote(command);
     }
 
-    private String cluster(String verb) {
+    private String clusterCommand(String verb) {
         return Checkout.script("cluster") + " " + verb + " " + quote(directory);
     }
 }

@@ -4,7 +4,7 @@ import static io.davit.e2e.Terminal.quote;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.e2e.Checkout;
-import io.davit.e2e.Started;
+import io.davit.e2e.RunningCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -54,7 +54,7 @@ class NodeStartupIT {
                     .contains("network 10.0.0.0/24 on eth0", "--service-cluster-ip-range")
                     .hasLineCount(1);
 
-            try (Started davit = node.spawn("exec " + up)) {
+            try (RunningCommand davit = node.spawn("exec " + up)) {
                 davit.awaitLine("Node node is ready");
                 assertThat(node.run("curl -sSm9 10.0.0.1")).contains("router");
                 Node.eventually(() -> node.run("kubectl --server https://10.96.0.1 get node node"));
@@ -74,7 +74,7 @@ class NodeStartupIT {
             }
 
             Files.delete(temp.resolve("davit/node/kubeconfig")); // as if its certificate had expired
-            try (Started davit = node.spawn("exec " + up)) {
+            try (RunningCommand davit = node.spawn("exec " + up)) {
                 davit.awaitLine("Node node is ready");
                 assertThat(davit.output()).content().contains("Davit is ready", "network 10.244.200.0/24 on eth0");
             }

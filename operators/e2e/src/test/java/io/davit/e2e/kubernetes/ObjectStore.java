@@ -68,13 +68,13 @@ final class ObjectStore {
     }
 
     /** Returns a shell command that exports the credentials. */
-    static String login() {
+    static String exportCredentialsCommand() {
         return "export AWS_ACCESS_KEY_ID=%s AWS_SECRET_ACCESS_KEY=%s AWS_EC2_METADATA_DISABLED=true\n"
                 .formatted(ACCESS_KEY, SECRET_KEY);
     }
 
     /** Runs a {@code davit} command that reads the location directly, with the key saved as the guide describes. */
-    String davit(String arguments) throws IOException, InterruptedException {
+    String runDavit(String arguments) throws IOException, InterruptedException {
         return node.run("""
                 cd %s
                 %s
@@ -83,7 +83,7 @@ final class ObjectStore {
                 """.formatted(
                         quote(node.directory()),
                         Guide.page("backup.md").command("> backup.key"),
-                        login(),
+                        exportCredentialsCommand(),
                         Checkout.DAVIT,
                         arguments,
                         ENDPOINT));

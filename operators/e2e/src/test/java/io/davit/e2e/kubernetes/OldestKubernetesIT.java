@@ -29,7 +29,7 @@ class OldestKubernetesIT extends BundledOperatorsContract {
     @Override
     void configurePolicies(String values) throws IOException, InterruptedException {
         node.run("helm upgrade policies charts/admission-webhooks --namespace policies --reuse-values --wait --values "
-                + node.file(values));
+                + node.writeTempFile(values));
     }
 
     @Override

@@ -22,7 +22,7 @@ class OperatorReleasesIT {
     private static final Path PROJECTS = Path.of("src/test/projects").toAbsolutePath();
 
     private Node node;
-    private Terminal author;
+    private Terminal terminal;
     private Guide guide;
 
     @BeforeEach
@@ -30,9 +30,9 @@ class OperatorReleasesIT {
         node = new Node(cluster);
         node.start(System.getProperty("kubernetes.newest"));
         guide = Guide.page("release-a-new-version.md");
-        author = Checkout.authorsTerminal(project);
+        terminal = Checkout.authorsTerminal(project);
         copy("existing-application");
-        author.run(
+        terminal.run(
                 "rm -r src/test && mkdir src/main/image && echo -XX:TieredStopAtLevel=1 > src/main/image/jvm.options");
     }
 
@@ -84,7 +84,7 @@ class OperatorReleasesIT {
     /** Also adds a dependent that needs the default of a new field. */
     private void addVersion() throws Exception {
         copy("second-release");
-        author.run(
+        terminal.run(
                 "sed -i 's|<dependencies>|&<dependency><groupId>io.davit</groupId><artifactId>davit-webhook</artifactId><version>${davit.version}</version></dependency>|' pom.xml");
         edit(
                 "Storefront",
@@ -116,11 +116,11 @@ class OperatorReleasesIT {
 
     /** Builds and imports a release, and returns the build's output. */
     private String build(int release) throws Exception {
-        author.run("rm -rf target && sed -i 's|^  <version>.*<|  <version>%d.0.0<|' pom.xml".formatted(release));
-        String output = author.run(
+        terminal.run("rm -rf target && sed -i 's|^  <version>.*<|  <version>%d.0.0<|' pom.xml".formatted(release));
+        String output = terminal.run(
                 "MAVEN_OPTS=-XX:TieredStopAtLevel=1 %s -B -ntp package jib:buildTar -Ddavit.baseline.update -Djib.from.image=tar://%s"
                         .formatted(quote(Checkout.ROOT.resolve("mvnw")), Checkout.artifact("davit-base", "tar")));
-        node.importArchive(quote(author.directory().resolve("target/jib-image.tar")));
+        node.importArchive(quote(terminal.directory().resolve("target/jib-image.tar")));
         return output;
     }
 
@@ -140,11 +140,11 @@ class OperatorReleasesIT {
     }
 
     private String inProject(String command) throws Exception {
-        return node.run("cd " + quote(author.directory()) + "\n" + command);
+        return node.run("cd " + quote(terminal.directory()) + "\n" + command);
     }
 
     private void copy(String project) throws Exception {
-        author.run("cp -r %s/. .".formatted(quote(PROJECTS.resolve(project))));
+        terminal.run("cp -r %s/. .".formatted(quote(PROJECTS.resolve(project))));
     }
 
     private void edit(String type, String old, String replacement) throws IOException {
@@ -154,6 +154,6 @@ class OperatorReleasesIT {
     }
 
     private Path source(String type) {
-        return author.directory().resolve("src/main/java/com/example/shop/" + type + ".java");
+        return terminal.directory().resolve("src/main/java/com/example/shop/" + type + ".java");
     }
 }

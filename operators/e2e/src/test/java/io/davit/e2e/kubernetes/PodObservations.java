@@ -12,11 +12,11 @@ import tools.jackson.databind.JsonNode;
 /** Describes what users can see of a node's pods, one fact per line, without times, addresses and IDs. */
 final class PodObservations {
 
-    private static final Set<String> VARYING =
+    private static final Set<String> VOLATILE_FIELDS =
             Set.of("startTime", "startedAt", "finishedAt", "lastTransitionTime", "lastProbeTime", "podIP", "podIPs");
 
     /** Warnings that depend on timing, such as a probe that runs before its server listens. */
-    private static final Pattern INCIDENTAL =
+    private static final Pattern TIMING_DEPENDENT_WARNINGS =
             Pattern.compile("connection refused|/tmp/up|^FailedMount|^BackOff|combined from similar");
 
     private PodObservations() {}
@@ -38,7 +38,7 @@ final class PodObservations {
                             event.at("/involvedObject/name").asString("").equals(name))
                     .map(event -> event.path("reason").asString() + ": "
                             + normalize(event.path("message").asString("").strip()))
-                    .filter(INCIDENTAL.asPredicate().negate())
+                    .filter(TIMING_DEPENDENT_WARNINGS.asPredicate().negate())
                     .distinct()
                     .sorted()
                     .forEach(lines::add);
@@ -53,7 +53,7 @@ final class PodObservations {
     private static void flatten(String path, JsonNode value, List<String> lines) {
         if (value.isObject()) {
             value.propertyStream()
-                    .filter(field -> !VARYING.contains(field.getKey()))
+                    .filter(field -> !VOLATILE_FIELDS.contains(field.getKey()))
                     .forEach(field -> flatten(path + "/" + field.getKey(), field.getValue(), lines));
         } else if (value.isArray()) {
             for (int i = 0; i < value.size(); i++) {

@@ -13,7 +13,7 @@ record PodScenario(String name, JsonNode definition) {
 
     static final String JOURNALS = "/run/journal";
 
-    private static final String FUNCTIONS = """
+    private static final String SHELL_FUNCTIONS = """
             note() { echo "$*" >>$JOURNAL; }
             idle() { trap 'note TERM $0; exit 0' TERM; touch /tmp/up; sleep 3000 & wait; }
             """;
@@ -34,12 +34,12 @@ record PodScenario(String name, JsonNode definition) {
                 .putObject("hostPath")
                 .put("path", JOURNALS);
         for (String list : List.of("initContainers", "containers")) {
-            spec.path(list).forEach(container -> complete((ObjectNode) container));
+            spec.path(list).forEach(container -> applyDefaults((ObjectNode) container));
         }
         return pod.toString();
     }
 
-    private void complete(ObjectNode container) {
+    private void applyDefaults(ObjectNode container) {
         container.put("image", container.path("image").asString("busybox:1.37"));
         container.withArrayProperty("env").addObject().put("name", "JOURNAL").put("value", "/journal/" + name);
         container
@@ -53,7 +53,7 @@ record PodScenario(String name, JsonNode definition) {
                     .putArray("command")
                     .add("sh")
                     .add("-c")
-                    .add(FUNCTIONS + script.asString())
+                    .add(SHELL_FUNCTIONS + script.asString())
                     .add(container.path("name"));
         }
     }
@@ -70,7 +70,7 @@ record PodScenario(String name, JsonNode definition) {
     }
 
     /** Returns this pod's observation without the lines that are known to differ. */
-    String comparable(Map<String, String> observations) {
+    String withoutKnownDifferences(Map<String, String> observations) {
         return observations
                 .getOrDefault(name, "")
                 .lines()

@@ -63,9 +63,9 @@ class PolicyEnforcementIT {
 
     @Test
     @Order(2)
-    void isReachedInTheHostNetwork() throws Exception {
+    void isReachableWithHostNetwork() throws Exception {
         node.run("helm upgrade policies charts/admission-webhooks --namespace policies --reuse-values --wait --values "
-                + node.file(guide.yaml("failClosed") + """
+                + node.writeTempFile(guide.yaml("failClosed") + """
 
         hostNetwork: true
         replicas: 1
@@ -80,7 +80,7 @@ class PolicyEnforcementIT {
     /** The cluster has 100 MB of ConfigMaps, which the policy both looks up and has scanned. */
     @Test
     @Order(3)
-    void aPolicyOverBudgetFailsAlone() throws Exception {
+    void aPolicyOverBudgetDoesNotAffectOthers() throws Exception {
         node.apply("""
         apiVersion: davit.io/v1
         kind: ValidatingPolicy

@@ -23,9 +23,9 @@ import tools.jackson.databind.JsonNode;
 final class RestoreDrill {
 
     private static final System.Logger LOG = System.getLogger(RestoreDrill.class.getName());
-    private static final String MOVERS = "--all-namespaces --selector davit.io/backup-pod";
-    private static final String OPERATOR = "--namespace davit --selector app.kubernetes.io/name=backup";
-    private static final String CHECKSUMS = "find /data /logs -type f -exec md5sum {} + | sort";
+    private static final String DATA_MOVER_SELECTOR = "--all-namespaces --selector davit.io/backup-pod";
+    private static final String OPERATOR_SELECTOR = "--namespace davit --selector app.kubernetes.io/name=backup";
+    private static final String CHECKSUM_COMMAND = "find /data /logs -type f -exec md5sum {} + | sort";
 
     private static final String APPLICATION = """
             apiVersion: v1
@@ -92,7 +92,7 @@ final class RestoreDrill {
 
         for (String name : names) {
 
-            assertThat(exec(name + "-copy", CHECKSUMS))
+            assertThat(exec(name + "-copy", CHECKSUM_COMMAND))
                     .as(name)
                     .isEqualTo(checksums.get(name))
                     .hasLineCount(21);
@@ -116,7 +116,7 @@ final class RestoreDrill {
                     exec(
                             name,
                             "for i in $(seq 20); do dd if=/dev/urandom of=/data/$i bs=1M count=1 2>/dev/null; done; echo %s >/logs/name; %s"
-                                    .formatted(name, CHECKSUMS)));
+                                    .formatted(name, CHECKSUM_COMMAND)));
         }
         return checksums;
     }
@@ -135,7 +135,7 @@ final class RestoreDrill {
         }
         for (String name : names) {
             JsonNode status = node.awaitCondition(kind + "/" + name, "Ready");
-            assertThat(status.toString()).doesNotContain(VolumeCluster.FALLBACK);
+            assertThat(status.toString()).doesNotContain(VolumeCluster.FALLBACK_WARNING);
             assertThat(status.has("missing"))
                     .as("%s is partial: %s", name, status)
                     .isFalse();
@@ -149,19 +149,20 @@ final class RestoreDrill {
                   [ "$(kubectl get %s -o jsonpath='{..status.completionTime} {..failure.reason}' | wc -w)" -lt %d ] || exit 0
                   sleep 0.3
                 done
-                """.formatted(MOVERS, objects, names.size()));
+                """.formatted(DATA_MOVER_SELECTOR, objects, names.size()));
     }
 
     private void kill(Victim victim) throws IOException, InterruptedException {
         switch (victim) {
             // A new pod avoids the kubelet's growing restart delay.
             case OPERATOR ->
-                node.run(node.killContainers(OPERATOR) + "kubectl delete pods --force " + OPERATOR + " | grep deleted");
+                node.run(node.killContainers(OPERATOR_SELECTOR) + "kubectl delete pods --force " + OPERATOR_SELECTOR
+                        + " | grep deleted");
             case DATA_MOVER ->
                 node.run(
                         random.nextBoolean()
-                                ? node.killContainers(MOVERS)
-                                : "kubectl delete pods --ignore-not-found --wait=false " + MOVERS);
+                                ? node.killContainers(DATA_MOVER_SELECTOR)
+                                : "kubectl delete pods --ignore-not-found --wait=false " + DATA_MOVER_SELECTOR);
             case OBJECT_STORE -> store.restart(Duration.ofSeconds(random.nextInt(1, 8)));
             case API_SERVER ->
                 node.run(

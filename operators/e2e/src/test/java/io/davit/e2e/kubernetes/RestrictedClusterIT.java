@@ -43,7 +43,9 @@ class RestrictedClusterIT {
                 setsid tinyproxy -d -c %3$s >proxy.log 2>&1 &
                 kubectl create configmap private-ca --namespace davit --from-file ca-bundle.crt=s3.crt
                 """.formatted(
-                quote(directory), Node.ADDRESS, node.file("Port 3128\nBasicAuth davit example\nLogLevel Connect\n")));
+                        quote(directory),
+                        Node.ADDRESS,
+                        node.writeTempFile("Port 3128\nBasicAuth davit example\nLogLevel Connect\n")));
         helmInstall("davit charts/operators --values " + RESOURCES + "operators.yaml");
     }
 
@@ -65,7 +67,7 @@ class RestrictedClusterIT {
 
         assertThat(node.awaitCondition("backuprun/first --namespace davit", "Verified")
                         .toString())
-                .doesNotContain(VolumeCluster.FALLBACK);
+                .doesNotContain(VolumeCluster.FALLBACK_WARNING);
         assertThat(node.run("kubectl get events --namespace shop --field-selector reason=Started"))
                 .contains("pod/davit-backup-");
         assertThat(Files.readAllLines(node.directory().resolve("proxy.log")))

@@ -42,7 +42,7 @@ class UmbrellaChartIT extends BundledOperatorsContract {
     @Override
     void configurePolicies(String values) throws IOException, InterruptedException {
         node.run("helm upgrade davit %s --namespace davit --reuse-values --wait --values %s"
-                .formatted(CHART, node.file("admission-webhooks:\n" + values.indent(2))));
+                .formatted(CHART, node.writeTempFile("admission-webhooks:\n" + values.indent(2))));
     }
 
     @Override
@@ -79,9 +79,9 @@ class UmbrellaChartIT extends BundledOperatorsContract {
             String secrets = IntStream.range(batch * 100, (batch + 1) * 100)
                     .mapToObj(number -> secret(number, random))
                     .collect(Collectors.joining("\n"));
-            node.run("kubectl create --validate=false --namespace releases -f " + node.file(secrets));
+            node.run("kubectl create --validate=false --namespace releases -f " + node.writeTempFile(secrets));
         }
-        node.apply(atOffsite(Guide.page("backup.md")
+        node.apply(withOffsiteLocation(Guide.page("backup.md")
                 .yaml("kind: Backup\n")
                 .replace("nightly", "releases")
                 .replace("source: shop", "source: releases")));
@@ -110,7 +110,7 @@ class UmbrellaChartIT extends BundledOperatorsContract {
                 kubectl --namespace distroless scale deployment/app --replicas 1
                 kubectl --namespace distroless rollout status deployment/app --timeout 3m
                 """.formatted(backupServiceAccount()));
-        node.apply(atOffsite("""
+        node.apply(withOffsiteLocation("""
                 apiVersion: davit.io/v1
                 kind: Backup
                 metadata: {name: distroless}
@@ -125,7 +125,7 @@ class UmbrellaChartIT extends BundledOperatorsContract {
                 """));
 
         runBackup("distroless");
-        node.apply(atOffsite("""
+        node.apply(withOffsiteLocation("""
                 apiVersion: davit.io/v1
                 kind: Restore
                 metadata: {name: distroless}
@@ -154,7 +154,7 @@ class UmbrellaChartIT extends BundledOperatorsContract {
                         .command("helm install blue")
                         .replace("charts/control-plane", Checkout.artifact("davit-control-plane", "tgz"))
                 + " --set persistence.size=1Gi --wait");
-        String kubeconfig = node.file("");
+        String kubeconfig = node.writeTempFile("");
         node.run("kubectl --namespace clusters wait secret/blue-kubeconfig --for create");
         node.run("kubectl --namespace clusters wait secret/blue-kubeconfig --for jsonpath={.data.kubeconfig}");
         node.run("kubectl --namespace clusters get secret blue-kubeconfig -o jsonpath={.data.kubeconfig} | base64 -d >"

@@ -41,7 +41,7 @@ class VolumeBackupIT {
     }
 
     @Test
-    void anUnchangedVolumeSparesTheApiServerAndTheStore() throws Exception {
+    void anUnchangedVolumeCausesLittleApiServerAndStoreTraffic() throws Exception {
         application("unchanged", 100);
         cluster.backUp("unchanged", "1");
         long api = cluster.bytesRead("kube-apiserver");
@@ -55,7 +55,7 @@ class VolumeBackupIT {
     }
 
     @Test
-    void aDamagedPackSparesTheOtherFiles() throws Exception {
+    void aCorruptPackDoesNotAffectOtherFiles() throws Exception {
         Path files = application("damaged", 20);
         cluster.backUp("damaged", "1");
         node.run("printf flip | dd conv=notrunc bs=1 seek=1000 of=\"$(find %s -newer %s -size +1M | head -n 1)\""
@@ -77,18 +77,19 @@ class VolumeBackupIT {
         Path files = application("plain", 3);
         cluster.backUp("plain", "1");
         Path copy = cluster.reserveVolume("plain-copy", "data");
-        cluster.store().davit("backup restore plain --map plain=plain-copy --kubeconfig \"$KUBECONFIG\"");
+        cluster.store().runDavit("backup restore plain --map plain=plain-copy --kubeconfig \"$KUBECONFIG\"");
         cluster.assertSameFiles(files, copy);
 
         Guide guide = Guide.page("backup-format.md");
-        cluster.store().davit(guide.command("backup restic-password").replace("./davit ", ""));
-        String folder = cluster.store().davit("backup describe plain").replaceFirst("(?s).* in restic/(\\S+).*", "$1");
+        cluster.store().runDavit(guide.command("backup restic-password").replace("./davit ", ""));
+        String folder =
+                cluster.store().runDavit("backup describe plain").replaceFirst("(?s).* in restic/(\\S+).*", "$1");
         String recipe = guide.commands().stream()
                 .filter(line -> !line.startsWith("./davit"))
                 .collect(Collectors.joining("\n"))
                 .replace("s3:https://s3.example.com/backups/", ObjectStore.resticUrl(""))
                 .replace("FOLDER", folder);
-        assertThat(node.run(ObjectStore.login() + "cd " + Terminal.quote(node.directory())
+        assertThat(node.run(ObjectStore.exportCredentialsCommand() + "cd " + Terminal.quote(node.directory())
                         + "\nexport RESTIC_CACHE_DIR=$PWD/restic-cache\n" + recipe))
                 .contains("plain/data", "default/plain/plain-1", "no errors were found");
         cluster.assertSameFiles(files, node.directory().resolve("files"));
@@ -105,7 +106,7 @@ class VolumeBackupIT {
         try {
             assertThat(List.of(cluster.restore("isolated", "isolated-copy"), cluster.backUp("isolated", "2")))
                     .allSatisfy(status -> assertThat(status.path("warnings").toString())
-                            .contains(VolumeCluster.FALLBACK, ":8445", "NetworkPolicies"));
+                            .contains(VolumeCluster.FALLBACK_WARNING, ":8445", "NetworkPolicies"));
         } finally {
             node.run(rule.formatted("--delete"));
         }
@@ -113,14 +114,14 @@ class VolumeBackupIT {
     }
 
     @Test
-    void aDataMoverThatRunsOutOfMemorySaysSoAndUsesTheExecStream() throws Exception {
+    void reportsADataMoverOomAndFallsBackToTheExecStream() throws Exception {
         Path files = application("small", 1);
         node.run("head -c 60M /dev/urandom >" + Terminal.quote(files.resolve("large")));
         node.apply(
                 "{apiVersion: v1, kind: LimitRange, metadata: {name: small, namespace: small}, spec: {limits: [{type: Container, max: {memory: 20Mi}}]}}");
 
         assertThat(cluster.backUp("small", "1").path("warnings").toString())
-                .contains(VolumeCluster.FALLBACK, "ran out of memory", "dataMover.resources.limits.memory");
+                .contains(VolumeCluster.FALLBACK_WARNING, "ran out of memory", "dataMover.resources.limits.memory");
     }
 
     @Test
@@ -132,7 +133,7 @@ class VolumeBackupIT {
 
         assertThat(cluster.backUp("quota", "1").toString())
                 .contains("\"volumes\":3")
-                .doesNotContain(VolumeCluster.FALLBACK);
+                .doesNotContain(VolumeCluster.FALLBACK_WARNING);
     }
 
     @Test
@@ -147,7 +148,7 @@ class VolumeBackupIT {
                 .formatted(Terminal.quote(cluster.createClaim("excluded", "data"))));
         cluster.backUp("excluded", "1");
 
-        assertThat(cluster.store().davit("backup files excluded"))
+        assertThat(cluster.store().runDavit("backup files excluded"))
                 .contains("logs/today")
                 .doesNotContain(".cache", "old.gz");
     }

@@ -82,32 +82,32 @@ class VolumeBenchmarkIT {
         volume.create(files);
         node.apply(STANDALONE_POD.formatted(files, Checkout.VERSION));
         node.awaitCondition("pod/restic", "Ready");
-        restic(name, "restic init");
+        timeRestic(name, "restic init");
 
         System.out.printf(
                 "%n%-14s%9s%10s%7s%16s%11s%19s%n",
                 name, "Davit, s", "restic, s", "ratio", "API server, MB", "store, MB", "operator RSS, MiB");
-        step(
+        measureStep(
                 "first run",
                 () -> cluster.backUp(name, "1"),
-                restic(name, "restic backup /data; restic check --read-data"));
-        step("unchanged", () -> cluster.backUp(name, "2"), restic(name, "restic backup /data"));
+                timeRestic(name, "restic backup /data; restic check --read-data"));
+        measureStep("unchanged", () -> cluster.backUp(name, "2"), timeRestic(name, "restic backup /data"));
         volume.changeOnePercent(files);
-        step("1% changed", () -> cluster.backUp(name, "3"), restic(name, "restic backup /data"));
-        step(
+        measureStep("1% changed", () -> cluster.backUp(name, "3"), timeRestic(name, "restic backup /data"));
+        measureStep(
                 "restore",
                 () -> cluster.restore(name, name + "-copy"),
-                restic(name, "restic restore latest --target /tmp/copy; sync -f /tmp"));
+                timeRestic(name, "restic restore latest --target /tmp/copy; sync -f /tmp"));
         cluster.assertSameFiles(files, copy);
         node.run("kubectl delete pod restic");
     }
 
-    private void step(String title, Callable<JsonNode> davit, double resticSeconds) throws Exception {
+    private void measureStep(String title, Callable<JsonNode> davit, double resticSeconds) throws Exception {
         node.run("echo 5 >/proc/$(pgrep -xo java)/clear_refs"); // resets the peak RSS
         long api = cluster.bytesRead("kube-apiserver");
         long store = cluster.bytesRead("versitygw");
         Instant start = Instant.now();
-        assertThat(davit.call().toString()).doesNotContain(VolumeCluster.FALLBACK);
+        assertThat(davit.call().toString()).doesNotContain(VolumeCluster.FALLBACK_WARNING);
         Instant end = Instant.now();
         double seconds = Duration.between(firstCommandAfter(start), end).toMillis() / 1e3;
         System.out.printf(
@@ -136,8 +136,8 @@ class VolumeBenchmarkIT {
     }
 
     /** Returns the seconds that the commands take. Unlike a data mover, the pod keeps restic's cache. */
-    private double restic(String repository, String commands) throws Exception {
-        String script = ObjectStore.login()
+    private double timeRestic(String repository, String commands) throws Exception {
+        String script = ObjectStore.exportCredentialsCommand()
                 + "export RESTIC_PASSWORD=example RESTIC_CACHE_DIR=/tmp/cache GOMAXPROCS=1 GOMEMLIMIT=192MiB RESTIC_REPOSITORY=%s\n"
                         .formatted(ObjectStore.resticUrl(repository))
                 + commands;

@@ -11,7 +11,7 @@ import tools.jackson.databind.JsonNode;
 record VolumeCluster(Node node, ObjectStore store) {
 
     /** The warning of a transfer that could not use restic. */
-    static final String FALLBACK = "all files were sent through the API server";
+    static final String FALLBACK_WARNING = "all files were sent through the API server";
 
     static VolumeCluster start(Node node) throws IOException, InterruptedException {
         node.start(System.getProperty("kubernetes.newest"));
@@ -61,21 +61,21 @@ record VolumeCluster(Node node, ObjectStore store) {
     /** Returns the status of a run, which must be complete and verified. */
     JsonNode backUp(String application, String run) throws IOException, InterruptedException {
         JsonNode status =
-                complete("BackupRun", application + "-" + run, "backupRef: {name: %s}".formatted(application));
+                runToCompletion("BackupRun", application + "-" + run, "backupRef: {name: %s}".formatted(application));
         assertThat(status.path("progress").asString()).as("%s", status).isEqualTo("verified");
         return status;
     }
 
     /** Returns the final status of a Restore into another namespace. */
     JsonNode restore(String application, String target) throws IOException, InterruptedException {
-        return complete(
+        return runToCompletion(
                 "Restore",
                 target,
                 "backup: %1$s, locationRef: {name: offsite}, namespaceMapping: {%1$s: %2$s}"
                         .formatted(application, target));
     }
 
-    private JsonNode complete(String kind, String name, String spec) throws IOException, InterruptedException {
+    private JsonNode runToCompletion(String kind, String name, String spec) throws IOException, InterruptedException {
         node.apply("{apiVersion: davit.io/v1, kind: %s, metadata: {name: %s}, spec: {%s}}".formatted(kind, name, spec));
         node.run("""
                 for attempt in $(seq 25); do

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 /** The cluster that a terminal's KUBECONFIG names, with an operator for web pages. */
 final class Cluster implements AutoCloseable {
 
-    private static final int SECONDS = 120;
+    private static final int TIMEOUT_SECONDS = 120;
 
     private final Terminal terminal;
     private final KubernetesClient client;
@@ -30,7 +30,7 @@ final class Cluster implements AutoCloseable {
                 Config.fromKubeconfig(Path.of(terminal.variable("KUBECONFIG")).toFile());
         this.client = new KubernetesClientBuilder()
                 .withConfig(new ConfigBuilder(config)
-                        .withRequestTimeout(SECONDS * 1000)
+                        .withRequestTimeout(TIMEOUT_SECONDS * 1000)
                         .build())
                 .build();
     }
@@ -40,11 +40,11 @@ final class Cluster implements AutoCloseable {
     }
 
     /** Applies a file with the definition of web pages, and waits until there can be some. */
-    void define(Path definition) throws IOException, InterruptedException {
+    void installCrd(Path definition) throws IOException, InterruptedException {
         apply(definition);
         client.resources(CustomResourceDefinition.class)
                 .withName("webpages.example.com")
-                .waitUntilCondition(Cluster::isEstablished, SECONDS, TimeUnit.SECONDS);
+                .waitUntilCondition(Cluster::isEstablished, TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
     /** Waits until the operator has given the page this text. */
@@ -52,7 +52,9 @@ final class Cluster implements AutoCloseable {
         client.resources(ConfigMap.class)
                 .withName("hello")
                 .waitUntilCondition(
-                        it -> it != null && html.equals(it.getData().get("index.html")), SECONDS, TimeUnit.SECONDS);
+                        it -> it != null && html.equals(it.getData().get("index.html")),
+                        TIMEOUT_SECONDS,
+                        TimeUnit.SECONDS);
     }
 
     /** Deletes the page, and waits until nothing is left of what the operator made for it. */
@@ -61,7 +63,9 @@ final class Cluster implements AutoCloseable {
                 .withName("hello")
                 .delete();
         for (Class<? extends HasMetadata> kind : List.of(ConfigMap.class, Deployment.class, Service.class)) {
-            client.resources(kind).withName("hello").waitUntilCondition(Objects::isNull, SECONDS, TimeUnit.SECONDS);
+            client.resources(kind)
+                    .withName("hello")
+                    .waitUntilCondition(Objects::isNull, TIMEOUT_SECONDS, TimeUnit.SECONDS);
         }
     }
 

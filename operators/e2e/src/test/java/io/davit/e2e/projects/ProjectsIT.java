@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.davit.e2e.Checkout;
 import io.davit.e2e.Guide;
-import io.davit.e2e.Started;
+import io.davit.e2e.RunningCommand;
 import io.davit.e2e.Terminal;
 import io.davit.port.FreePort;
 import java.io.IOException;
@@ -31,14 +31,14 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("e2e")
 class ProjectsIT {
 
-    private static final String OPERATOR = "src/main/java/com/example/webpages/WebPages.java";
-    private static final String KIND = "src/main/java/com/example/webpages/WebPage.java";
+    private static final String OPERATOR_SOURCE = "src/main/java/com/example/webpages/WebPages.java";
+    private static final String KIND_SOURCE = "src/main/java/com/example/webpages/WebPage.java";
     private static final String DEPLOYMENT = "return new DeploymentBuilder().withNewSpec()";
-    private static final String PLAIN = "page.getSpec().html())";
-    private static final String RULED = "page.getSpec().html() + \"<hr>\")";
+    private static final String ORIGINAL_EXPRESSION = "page.getSpec().html())";
+    private static final String EDITED_EXPRESSION = "page.getSpec().html() + \"<hr>\")";
     private static final String RUN = "./mvnw spring-boot:run";
     private static final String JAR = "target/web-pages-0.1.0-SNAPSHOT.jar";
-    private static final Path DEFINITION = Path.of("target/classes/META-INF/fabric8/webpages.example.com-v1.yml");
+    private static final Path CRD_FILE = Path.of("target/classes/META-INF/fabric8/webpages.example.com-v1.yml");
     private static final Path PAGE = Path.of("src/test/resources/hello.yaml");
 
     @TempDir
@@ -57,24 +57,24 @@ class ProjectsIT {
         List<String> commands = Guide.page("first-operator.md").commands();
         int run = commands.indexOf(RUN);
         runAll(commands.subList(0, run));
-        try (Started application = terminal.start(RUN)) {
+        try (RunningCommand application = terminal.start(RUN)) {
             Terminal second = terminal.duplicate();
             second.run(application.awaitLine("export KUBECONFIG="));
             try (Cluster cluster = new Cluster(second)) {
                 cluster.apply(PAGE);
                 cluster.awaitPage("<h1>Ahoy</h1>");
                 for (String command : commands.subList(run + 1, commands.size())) {
-                    follow(command, second);
+                    runGuideCommand(command, second);
                 }
                 cluster.awaitPage("<h1>Moin</h1><hr>");
-                edit(OPERATOR, RULED, PLAIN);
+                edit(OPERATOR_SOURCE, EDITED_EXPRESSION, ORIGINAL_EXPRESSION);
             }
         }
     }
 
-    private static void follow(String command, Terminal terminal) throws IOException, InterruptedException {
+    private static void runGuideCommand(String command, Terminal terminal) throws IOException, InterruptedException {
         if (command.equals("./mvnw compile")) {
-            edit(OPERATOR, PLAIN, RULED);
+            edit(OPERATOR_SOURCE, ORIGINAL_EXPRESSION, EDITED_EXPRESSION);
         }
         terminal.run(command);
     }
@@ -82,14 +82,14 @@ class ProjectsIT {
     @Test
     @Order(2)
     void theGuideLeadsToANewFieldWithTests() throws Exception {
-        List<String> code = Guide.page("first-test.md").code();
+        List<String> code = Guide.page("first-test.md").javaBlocks();
         assertThat(code).as("each block is used below").hasSize(4);
 
-        edit(KIND, "import jakarta", code.get(0) + "import jakarta");
-        edit(KIND, "public record Spec(@NotBlank String html) {}", code.get(1));
+        edit(KIND_SOURCE, "import jakarta", code.get(0) + "import jakarta");
+        edit(KIND_SOURCE, "public record Spec(@NotBlank String html) {}", code.get(1));
         Files.writeString(
                 terminal.directory().resolve("src/test/java/com/example/webpages/CopiesTest.java"), code.get(2));
-        edit(OPERATOR, DEPLOYMENT, DEPLOYMENT + code.get(3));
+        edit(OPERATOR_SOURCE, DEPLOYMENT, DEPLOYMENT + code.get(3));
         terminal.run("./mvnw test");
     }
 
@@ -101,9 +101,9 @@ class ProjectsIT {
         int run = commands.indexOf(RUN);
 
         runAll(commands.subList(0, up));
-        try (Started _ = up("chart")) {
+        try (RunningCommand _ = startServer("chart")) {
             runAll(commands.subList(up + 1, run));
-            try (Started _ = terminal.start(RUN)) {
+            try (RunningCommand _ = terminal.start(RUN)) {
                 runAll(commands.subList(run + 1, commands.size()));
             }
         }
@@ -118,10 +118,10 @@ class ProjectsIT {
     @Test
     @Order(4)
     void theOperatorRunsInAnyCluster() throws Exception {
-        try (Started _ = up("one");
+        try (RunningCommand _ = startServer("one");
                 Cluster cluster = new Cluster(terminal)) {
-            cluster.define(DEFINITION);
-            try (Started _ = terminal.start(RUN)) {
+            cluster.installCrd(CRD_FILE);
+            try (RunningCommand _ = terminal.start(RUN)) {
                 cluster.apply(PAGE);
                 cluster.awaitPage("<h1>Ahoy</h1>");
                 terminal.run("sed s/Ahoy/Moin/ " + PAGE + " > ../changed.yaml");
@@ -136,11 +136,12 @@ class ProjectsIT {
                     .anyMatch(name -> name.contains("davit-operator"))
                     .noneMatch(name -> name.contains("davit-apiserver"));
         }
-        try (Started _ = up("two");
+        try (RunningCommand _ = startServer("two");
                 Cluster cluster = new Cluster(terminal)) {
-            cluster.define(DEFINITION);
+            cluster.installCrd(CRD_FILE);
             int port = FreePort.next();
-            try (Started _ = terminal.start("MANAGEMENT_SERVER_PORT=" + port + " $JAVA_HOME/bin/java -jar " + JAR)) {
+            try (RunningCommand _ =
+                    terminal.start("MANAGEMENT_SERVER_PORT=" + port + " $JAVA_HOME/bin/java -jar " + JAR)) {
                 cluster.apply(PAGE);
                 cluster.awaitPage("<h1>Ahoy</h1>");
                 for (String probe : List.of("liveness", "readiness")) {
@@ -159,8 +160,9 @@ class ProjectsIT {
     }
 
     /** An API server on a free port, which the terminal uses from then on. */
-    private static Started up(String kubeconfig) throws IOException, InterruptedException {
-        Started davit = terminal.start("../checkout/davit up --in-memory --port 0 --kubeconfig ../" + kubeconfig);
+    private static RunningCommand startServer(String kubeconfig) throws IOException, InterruptedException {
+        RunningCommand davit =
+                terminal.start("../checkout/davit up --in-memory --port 0 --kubeconfig ../" + kubeconfig);
         terminal.run(davit.awaitLine("export KUBECONFIG="));
         return davit;
     }
@@ -179,7 +181,7 @@ class ProjectsIT {
     @Test
     @Order(6)
     void springBootIsNotNeeded() throws Exception {
-        try (Started _ = up("three")) {
+        try (RunningCommand _ = startServer("three")) {
             terminal.run("cp -r " + Terminal.quote(Path.of("src/test/projects").toAbsolutePath()) + " ..");
             terminal.run("./mvnw -f ../projects test");
         }

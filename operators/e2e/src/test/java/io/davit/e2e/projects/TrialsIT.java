@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.e2e.Checkout;
 import io.davit.e2e.Guide;
-import io.davit.e2e.Started;
+import io.davit.e2e.RunningCommand;
 import io.davit.e2e.Terminal;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,14 +29,14 @@ class TrialsIT {
     /** A line, with its here-document if it has one. */
     private static final Pattern COMMAND = Pattern.compile(".*<<EOF(?s:.*?)\nEOF|.+");
 
-    private final List<Started> running = new ArrayList<>();
+    private final List<RunningCommand> running = new ArrayList<>();
 
     @TempDir
     Path temp;
 
     @AfterEach
     void stop() throws IOException {
-        for (Started process : running.reversed()) {
+        for (RunningCommand process : running.reversed()) {
             process.close();
         }
     }
@@ -76,7 +76,7 @@ class TrialsIT {
         if (!command.endsWith("# keeps running")) {
             return terminal.run(command.contains("# fails") ? "! " + command : command);
         }
-        Started process = terminal.start(command.replace("./davit up", "./davit up --port 0"));
+        RunningCommand process = terminal.start(command.replace("./davit up", "./davit up --port 0"));
         running.add(process);
         boolean isCluster = running.size() == 1;
         return isCluster ? terminal.run(process.awaitLine("export KUBECONFIG=")) : "";

@@ -36,28 +36,28 @@ import org.slf4j.LoggerFactory;
 public final class ContainerNode implements Controller {
 
     private static final Logger LOG = LoggerFactory.getLogger(ContainerNode.class);
-    private static final Key STATUS = new Key(null, "status");
+    private static final Key STATUS_KEY = new Key(null, "status");
     private static final Duration RETRY_DELAY = Duration.ofMillis(250);
-    private static final int QUICK_ATTEMPTS = 40;
+    private static final int FAST_RETRY_LIMIT = 40;
 
     private final NodeSettings settings;
     private final List<X509Certificate> caCertificates;
-    private final Runnable ready;
+    private final Runnable onReady;
     private final Consumer<InetSocketAddress> onRelayAddress;
 
     /**
      * @param caCertificates the CAs that sign the API server's client certificate
-     * @param ready called whenever the node becomes ready
+     * @param onReady called whenever the node becomes ready
      * @param onRelayAddress receives the address at which pods reach an API server that listens on loopback
      */
     public ContainerNode(
             NodeSettings settings,
             List<X509Certificate> caCertificates,
-            Runnable ready,
+            Runnable onReady,
             Consumer<InetSocketAddress> onRelayAddress) {
         this.settings = settings;
         this.caCertificates = caCertificates;
-        this.ready = ready;
+        this.onReady = onReady;
         this.onRelayAddress = onRelayAddress;
     }
 
@@ -68,14 +68,14 @@ public final class ContainerNode implements Controller {
 
     @Override
     public Reconciler start(Cluster cluster) {
-        Work work = new Work(cluster);
-        cluster.enqueue(STATUS);
+        Worker work = new Worker(cluster);
+        cluster.enqueue(STATUS_KEY);
         cluster.enqueue(NodeNetwork.KEY);
         cluster.enqueue(PodEvictor.KEY);
         return work::reconcile;
     }
 
-    private final class Work implements ClusterView {
+    private final class Worker implements ClusterView {
 
         private final Cluster cluster;
         private final NodeNetwork network;
@@ -84,13 +84,13 @@ public final class ContainerNode implements Controller {
         private final Cache<Node> nodes;
         private final NodePods pods;
         private final PodEvictor evictor;
-        private final PressureMonitor pressure = new PressureMonitor(settings);
-        private final NodeStatusReporter report;
+        private final PressureMonitor pressureMonitor = new PressureMonitor(settings);
+        private final NodeStatusReporter statusReporter;
         private final Optional<StaticPods> staticPods;
         private boolean started;
-        private int unready = 1;
+        private int notReadyCount = 1;
 
-        Work(Cluster cluster) {
+        Worker(Cluster cluster) {
             this.cluster = cluster;
             CriClient cri = new CriClient(settings.socket());
             cluster.onStop(cri);
@@ -107,21 +107,21 @@ public final class ContainerNode implements Controller {
             this.runtime = new CriRuntime(node);
             cluster.onStop(runtime);
             this.nodes = cluster.watch(
-                    Node.class, each -> each.getMetadata().getName().equals(settings.name()) ? STATUS : null);
+                    Node.class, each -> each.getMetadata().getName().equals(settings.name()) ? STATUS_KEY : null);
             this.pods = new NodePods(node, runtime, nodes);
-            this.evictor = new PodEvictor(node, runtime, pods, pressure, runtime.access(this)::usage);
+            this.evictor = new PodEvictor(node, runtime, pods, pressureMonitor, runtime.access(this)::usage);
             KubeletServer server = KubeletServer.start(
                     new KubeletApi(this, runtime.access(this), settings.name()),
                     caCertificates,
                     settings.listenAddress());
             cluster.onStop(server);
-            this.report = new NodeStatusReporter(node, pressure, server, runtime.version());
-            this.staticPods = settings.staticPods().map(directory -> new StaticPods(cluster, directory));
+            this.statusReporter = new NodeStatusReporter(node, pressureMonitor, server, runtime.version());
+            this.staticPods = settings.staticPodPath().map(directory -> new StaticPods(cluster, directory));
             cluster.cache(PersistentVolume.class).onChange(change -> reclaim(change.object()));
         }
 
         Result reconcile(Key key) throws IOException {
-            if (key.equals(STATUS)) {
+            if (key.equals(STATUS_KEY)) {
                 return heartbeat();
             }
             if (key.equals(PodEvictor.KEY)) {
@@ -136,19 +136,19 @@ public final class ContainerNode implements Controller {
                 runtime.startWatching();
             }
             Optional<Node> ownNode = nodes.get(new Key(null, settings.name()));
-            Optional<String> problem = report.report(ownNode, cluster.now());
-            if (problem.isEmpty() && unready > 0) {
-                ready.run();
+            Optional<String> problem = statusReporter.report(ownNode, cluster.now());
+            if (problem.isEmpty() && notReadyCount > 0) {
+                onReady.run();
             }
-            unready = problem.isEmpty() ? 0 : unready + 1;
-            if (unready == QUICK_ATTEMPTS) {
+            notReadyCount = problem.isEmpty() ? 0 : notReadyCount + 1;
+            if (notReadyCount == FAST_RETRY_LIMIT) {
                 LOG.warn("Node {} is not ready: {}", settings.name(), problem.orElse(""));
             }
             if (staticPods.isPresent() && ownNode.isPresent()) {
                 staticPods.get().sync(ownNode.get(), pods.all());
             }
             return Result.requeueAfter(
-                    unready > 0 && unready < QUICK_ATTEMPTS ? RETRY_DELAY : NodeStatusReporter.INTERVAL);
+                    notReadyCount > 0 && notReadyCount < FAST_RETRY_LIMIT ? RETRY_DELAY : NodeStatusReporter.INTERVAL);
         }
 
         /** Deletes the data of a released volume. A volume that is merely missing keeps its data. */

@@ -19,7 +19,7 @@ import java.util.zip.GZIPInputStream;
 public final class ImageArchive {
 
     /** The repository name that ctr gives an image whose archive has only a tag. */
-    private static final String UNNAMED = "unnamed.invalid/image";
+    private static final String PLACEHOLDER_REPOSITORY = "unnamed.invalid/image";
 
     private final Path socket;
 
@@ -45,22 +45,32 @@ public final class ImageArchive {
             throw new NodeException("loading images needs " + problem);
         });
         List<String> imported = importFrom(file);
-        List<String> unnamed =
-                imported.stream().filter(each -> each.startsWith(UNNAMED)).toList();
+        List<String> unnamed = imported.stream()
+                .filter(each -> each.startsWith(PLACEHOLDER_REPOSITORY))
+                .toList();
         try {
             return tagImages(
                     file,
-                    imported.stream().filter(each -> !each.startsWith(UNNAMED)).toList(),
+                    imported.stream()
+                            .filter(each -> !each.startsWith(PLACEHOLDER_REPOSITORY))
+                            .toList(),
                     unnamed,
                     name);
         } finally {
-            unnamed.forEach(each -> ctr(InputStream.nullInputStream(), "remove", each));
+            unnamed.forEach(each -> runCtr(InputStream.nullInputStream(), "remove", each));
         }
     }
 
     private List<String> importFrom(Path file) {
         try (InputStream in = open(file)) {
-            return ctr(in, "import", "--base-name", UNNAMED, "--digests", "--skip-digest-for-named", "-")
+            return runCtr(
+                            in,
+                            "import",
+                            "--base-name",
+                            PLACEHOLDER_REPOSITORY,
+                            "--digests",
+                            "--skip-digest-for-named",
+                            "-")
                     .lines()
                     .map(line -> line.strip().split("\\s+"))
                     .filter(words -> words.length > 1 && (words[0].equals("unpacking") || words[1].equals("saved")))
@@ -93,7 +103,7 @@ public final class ImageArchive {
         }
         sources.forEach((qualified, source) -> {
             if (!qualified.equals(source)) {
-                ctr(InputStream.nullInputStream(), "tag", "--force", source, qualified);
+                runCtr(InputStream.nullInputStream(), "tag", "--force", source, qualified);
             }
         });
         return List.copyOf(sources.keySet());
@@ -110,7 +120,7 @@ public final class ImageArchive {
         return gzipped ? new GZIPInputStream(in) : in;
     }
 
-    private String ctr(InputStream input, String... arguments) {
+    private String runCtr(InputStream input, String... arguments) {
         List<String> command =
                 new ArrayList<>(List.of("ctr", "--address", socket.toString(), "--namespace", "k8s.io", "images"));
         command.addAll(List.of(arguments));

@@ -41,7 +41,7 @@ final class NodePods {
     /** How long an evicted pod that does not stop can delay the next eviction. */
     private static final Duration EVICTION_TIMEOUT = Duration.ofMinutes(1);
 
-    private static final TerminationReason DEADLINE = new TerminationReason(
+    private static final TerminationReason DEADLINE_EXCEEDED = new TerminationReason(
             "DeadlineExceeded", "Pod was active on the node longer than the specified deadline", "");
 
     private final NodeContext node;
@@ -80,7 +80,7 @@ final class NodePods {
     Result reconcile(Key key) throws IOException {
         Pod pod = get(key).orElse(null);
         String uid = pod == null ? "" : pod.getMetadata().getUid();
-        runtime.removeOthers(key, uid);
+        runtime.removePreviousPods(key, uid);
         terminating
                 .keySet()
                 .removeIf(owner -> owner.pod().equals(key) && !owner.uid().equals(uid));
@@ -95,7 +95,7 @@ final class NodePods {
         }
         Optional<Duration> left = remainingTime(pod);
         if (left.filter(time -> !time.isPositive()).isPresent()) {
-            terminate(pod, DEADLINE);
+            terminate(pod, DEADLINE_EXCEEDED);
         }
         Termination termination = terminating.get(Owner.of(pod));
         if (termination != null) {
@@ -109,13 +109,13 @@ final class NodePods {
         if (forbidden.isPresent()) {
             return podSynchronizer.reject(pod, forbidden.get());
         }
-        Optional<Rejection> rejection = podAdmitter.check(pod);
+        Optional<Rejection> rejection = podAdmitter.admit(pod);
         if (rejection.isPresent()) {
             return preemptFor(pod)
                     ? Result.requeueAfter(PREEMPTION_POLL_INTERVAL)
                     : podSynchronizer.reject(pod, rejection.get());
         }
-        Optional<Duration> retry = PodResizer.isUnfinished(pod) ? Optional.of(RESIZE_RETRY_DELAY) : Optional.empty();
+        Optional<Duration> retry = PodResizer.needsRetry(pod) ? Optional.of(RESIZE_RETRY_DELAY) : Optional.empty();
         return new Result(Stream.of(sync(pod).after(), left, retry)
                 .flatMap(Optional::stream)
                 .min(Comparator.naturalOrder()));
@@ -124,8 +124,8 @@ final class NodePods {
     private Result sync(Pod pod) {
         if (pod.getStatus().getStartTime() == null) {
             UnsupportedFeatures.warning(pod)
-                    .ifPresent(
-                            message -> podSynchronizer.record(pod, Events.Type.WARNING, "UnsupportedFeature", message));
+                    .ifPresent(message ->
+                            podSynchronizer.recordEvent(pod, Events.Type.WARNING, "UnsupportedFeature", message));
         }
         Optional<Rejection> pending = podAdmitter.resize(pod);
         Pod granted = pending.isPresent() ? AllocatedResources.applyTo(pod) : pod;
@@ -136,7 +136,7 @@ final class NodePods {
                 return next;
             });
         } finally {
-            runtime.recordStarts(pod);
+            runtime.recordStartEvents(pod);
         }
     }
 
@@ -146,12 +146,12 @@ final class NodePods {
     }
 
     private boolean preemptFor(Pod rejected) {
-        Map<String, Long> missing = podAdmitter.missing(rejected);
-        if (!CriticalPods.is(rejected) || missing.isEmpty()) {
+        Map<String, Long> missing = podAdmitter.shortfall(rejected);
+        if (!CriticalPods.isCritical(rejected) || missing.isEmpty()) {
             return false;
         }
         if (terminating.isEmpty()) {
-            CriticalPodPreemption.victims(rejected, missing, running())
+            CriticalPodPreemption.victims(rejected, missing, runningPods())
                     .forEach(victim -> terminate(victim, CriticalPodPreemption.terminationReason()));
         }
         return !terminating.isEmpty();
@@ -174,16 +174,16 @@ final class NodePods {
         Termination before = terminating.get(Owner.of(pod));
         if (before == null || deadline.isBefore(before.deadline())) {
             terminating.put(Owner.of(pod), new Termination(reason, deadline));
-            podSynchronizer.record(
+            podSynchronizer.recordEvent(
                     pod,
-                    reason.equals(DEADLINE) ? Events.Type.NORMAL : Events.Type.WARNING,
+                    reason.equals(DEADLINE_EXCEEDED) ? Events.Type.NORMAL : Events.Type.WARNING,
                     reason.reason(),
                     reason.message());
             node.cluster().enqueue(Key.of(pod));
         }
     }
 
-    List<Pod> running() {
+    List<Pod> runningPods() {
         return all().stream()
                 .filter(pod -> pod.getStatus().getStartTime() != null && !IpAddresses.isFinished(pod))
                 .toList();

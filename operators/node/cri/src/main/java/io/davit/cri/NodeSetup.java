@@ -36,7 +36,7 @@ public final class NodeSetup {
      *
      * @throws NodeException listing every missing prerequisite in one line
      */
-    public static void check(Path socket) {
+    public static void runPreflightChecks(Path socket) {
         if (!HostInfo.isLinux()) {
             throw new NodeException("containers need Linux; this is " + System.getProperty("os.name"));
         }
@@ -78,9 +78,9 @@ public final class NodeSetup {
      */
     public static void checkOwnership(Path directory, Path socket) {
         try (CriClient cri = new CriClient(socket)) {
-            List<SandboxItem> sandboxes = cri.sandboxes("");
+            List<SandboxItem> sandboxes = cri.listSandboxes("");
             rejectOtherOwner(directory, sandboxes);
-            if (RuntimeOwnership.hasForeign(directory, sandboxes)) {
+            if (RuntimeOwnership.hasForeignSandboxes(directory, sandboxes)) {
                 throw new NodeException(
                         "this machine has the pods of another data directory: specify it with --data, or remove them with davit node reset --force");
             }
@@ -144,16 +144,16 @@ public final class NodeSetup {
      * @return the number of pods removed
      */
     public static int reset(Path directory, Path socket, boolean volumes, boolean force) {
-        check(socket);
+        runPreflightChecks(socket);
         if (!force) {
             checkOwnership(directory, socket);
         }
         NodeDirectory files = new NodeDirectory(directory);
         try (Closeable _ = Files.exists(directory) ? lock(directory, socket) : lockRuntime(socket);
                 CriClient cri = new CriClient(socket)) {
-            rejectOtherOwner(directory, cri.sandboxes(""));
+            rejectOtherOwner(directory, cri.listSandboxes(""));
             Set<Owner> owners = new HashSet<>(files.owners());
-            cri.sandboxes("").forEach(sandbox -> owners.add(sandbox.owner()));
+            cri.listSandboxes("").forEach(sandbox -> owners.add(sandbox.owner()));
             removeAll(cri, files, owners);
             NodeNetwork.remove(cri);
             for (String name : List.of("pods", "cni", "kubeconfig")) {

@@ -40,13 +40,13 @@ final class NodeStatusReporter {
 
     static final Duration INTERVAL = Duration.ofSeconds(10);
 
-    private static final String MANAGER = "?fieldManager=kubelet";
+    private static final String FIELD_MANAGER_QUERY = "?fieldManager=kubelet";
     private static final int MAX_IMAGES = 50;
 
     private final NodeContext node;
     private final NodeSettings settings;
     private final ClusterClient api;
-    private final PressureMonitor pressure;
+    private final PressureMonitor pressureMonitor;
     private final KubeletServer server;
     private final NodeSystemInfo info;
     private boolean registered;
@@ -54,20 +54,20 @@ final class NodeStatusReporter {
     private List<ContainerImage> images = List.of();
     private Instant lastRenewal = Instant.EPOCH;
 
-    NodeStatusReporter(NodeContext node, PressureMonitor pressure, KubeletServer server, String runtimeVersion) {
+    NodeStatusReporter(NodeContext node, PressureMonitor pressureMonitor, KubeletServer server, String runtimeVersion) {
         this.node = node;
         this.settings = node.settings();
         this.api = node.cluster().api();
-        this.pressure = pressure;
+        this.pressureMonitor = pressureMonitor;
         this.server = server;
         this.info = new NodeSystemInfoBuilder()
                 .withArchitecture(HostInfo.architecture())
                 .withOperatingSystem("linux")
                 .withOsImage(HostInfo.operatingSystem())
                 .withKernelVersion(System.getProperty("os.version"))
-                .withMachineID(HostInfo.text("/etc/machine-id"))
-                .withSystemUUID(HostInfo.text("/sys/class/dmi/id/product_uuid"))
-                .withBootID(HostInfo.text("/proc/sys/kernel/random/boot_id"))
+                .withMachineID(HostInfo.readFile("/etc/machine-id"))
+                .withSystemUUID(HostInfo.readFile("/sys/class/dmi/id/product_uuid"))
+                .withBootID(HostInfo.readFile("/proc/sys/kernel/random/boot_id"))
                 .withContainerRuntimeVersion(runtimeVersion)
                 .withKubeletVersion(
                         node.cluster().client().getKubernetesVersion().getGitVersion())
@@ -89,10 +89,21 @@ final class NodeStatusReporter {
         return Map.of(
                 "cpu", new Quantity(Integer.toString(Runtime.getRuntime().availableProcessors())),
                 "memory",
-                        new Quantity(Math.max(0, memory - retained.bytes(EvictionThresholds.MEMORY, memory)) / 1024
+                        new Quantity(Math.max(
+                                                0,
+                                                memory
+                                                        - retained.thresholdBytes(
+                                                                EvictionThresholds.MEMORY_AVAILABLE, memory))
+                                        / 1024
                                 + "Ki"),
                 "ephemeral-storage",
-                        new Quantity(Math.max(0, disk - retained.bytes(EvictionThresholds.DISK, disk)) / 1024 + "Ki"),
+                        new Quantity(Math.max(
+                                                0,
+                                                disk
+                                                        - retained.thresholdBytes(
+                                                                EvictionThresholds.NODEFS_AVAILABLE, disk))
+                                        / 1024
+                                + "Ki"),
                 "pods", new Quantity(Integer.toString(settings.maxPods())));
     }
 
@@ -102,7 +113,7 @@ final class NodeStatusReporter {
      * @return why the node is not ready
      */
     Optional<String> report(Optional<Node> existing, Instant now) {
-        Optional<String> problem = problem();
+        Optional<String> problem = notReadyReason();
         if (existing.isPresent()) {
             update(existing.get(), status(existing.get().getStatus().getConditions(), problem, now));
         } else if (!registered) {
@@ -124,7 +135,7 @@ final class NodeStatusReporter {
         return problem;
     }
 
-    private Optional<String> problem() {
+    private Optional<String> notReadyReason() {
         try {
             images = node.cri().images().stream()
                     .sorted(Comparator.comparingLong(CriClient.Image::size)
@@ -134,9 +145,9 @@ final class NodeStatusReporter {
                     .map(image -> new ContainerImage(image.names(), image.size()))
                     .toList();
             return node.network()
-                    .problem()
+                    .notReadyReason()
                     .map(reason -> "network is not ready: " + reason)
-                    .or(node.cri()::problem);
+                    .or(node.cri()::notReadyReason);
         } catch (CriException e) {
             return Optional.of("container runtime is down: " + e.getMessage());
         }
@@ -156,7 +167,7 @@ final class NodeStatusReporter {
                 .endMetadata()
                 .withStatus(status)
                 .build();
-        api.send("POST", Kind.of(Node.class).path(null) + MANAGER, "application/json", created);
+        api.send("POST", Kind.of(Node.class).path(null) + FIELD_MANAGER_QUERY, "application/json", created);
     }
 
     private void update(Node existing, NodeStatus status) {
@@ -170,7 +181,7 @@ final class NodeStatusReporter {
             Map<String, Object> patch = Map.of("metadata", Map.of("annotations", annotations()), "status", status);
             api.send(
                     "PATCH",
-                    Kind.of(Node.class).path(null, settings.name()) + "/status" + MANAGER,
+                    Kind.of(Node.class).path(null, settings.name()) + "/status" + FIELD_MANAGER_QUERY,
                     "application/merge-patch+json",
                     patch);
             lastStatus = status;
@@ -181,13 +192,13 @@ final class NodeStatusReporter {
         return Map.of(
                 "davit.io/kubelet-certificate",
                 server.fingerprint(),
-                LocalVolumeProvisioner.DIRECTORY,
+                LocalVolumeProvisioner.DIRECTORY_ANNOTATION,
                 node.directory().persistentVolumes().toString());
     }
 
     private NodeStatus status(List<NodeCondition> before, Optional<String> problem, Instant now) {
         List<NodeCondition> kubeletConditions = List.of(
-                pressure.has(EvictionThresholds.MEMORY, now)
+                pressureMonitor.isUnderPressure(EvictionThresholds.MEMORY_AVAILABLE, now)
                         ? condition(
                                 "MemoryPressure",
                                 true,
@@ -198,7 +209,7 @@ final class NodeStatusReporter {
                                 false,
                                 "KubeletHasSufficientMemory",
                                 "kubelet has sufficient memory available"),
-                pressure.has(EvictionThresholds.DISK, now)
+                pressureMonitor.isUnderPressure(EvictionThresholds.NODEFS_AVAILABLE, now)
                         ? condition("DiskPressure", true, "KubeletHasDiskPressure", "kubelet has disk pressure")
                         : condition("DiskPressure", false, "KubeletHasNoDiskPressure", "kubelet has no disk pressure"),
                 condition("PIDPressure", false, "KubeletHasSufficientPID", "kubelet has sufficient PID available"),

@@ -28,65 +28,66 @@ final class PodEvictor {
     private final NodeContext node;
     private final CriRuntime runtime;
     private final NodePods pods;
-    private final PressureMonitor pressure;
+    private final PressureMonitor pressureMonitor;
     private final Supplier<ResourceUsage> usage;
-    private Instant limitsChecked = Instant.EPOCH;
-    private boolean reclaimed;
+    private Instant lastLimitsCheck = Instant.EPOCH;
+    private boolean imagesReclaimed;
 
     PodEvictor(
             NodeContext node,
             CriRuntime runtime,
             NodePods pods,
-            PressureMonitor pressure,
+            PressureMonitor pressureMonitor,
             Supplier<ResourceUsage> usage) {
         this.node = node;
         this.runtime = runtime;
         this.pods = pods;
-        this.pressure = pressure;
+        this.pressureMonitor = pressureMonitor;
         this.usage = usage;
     }
 
     Result reconcile() throws IOException {
         Instant now = node.cluster().now();
         boolean evicting = pods.isEvicting(); // before measuring, so that the measurement includes what was freed
-        Optional<PressureMonitor.Crossed> memory = pressure.memoryPressure(now);
-        Optional<PressureMonitor.Crossed> disk = pressure.disk(now);
-        reclaimed &= disk.isPresent();
+        Optional<PressureMonitor.CrossedThreshold> memory = pressureMonitor.memoryPressure(now);
+        Optional<PressureMonitor.CrossedThreshold> disk = pressureMonitor.diskPressure(now);
+        imagesReclaimed &= disk.isPresent();
         if (evicting) {
             return Result.requeueAfter(INTERVAL);
         }
         if (memory.isPresent()) {
-            evict(memory.get(), memory.get().shortage().victim(pods.running(), usage.get()));
+            evict(memory.get(), memory.get().pressure().selectVictim(pods.runningPods(), usage.get()));
         } else if (disk.isPresent()) {
-            relieveDisk(disk.get(), now);
-        } else if (now.isAfter(limitsChecked.plus(LIMITS_INTERVAL))) {
+            relieveDiskPressure(disk.get(), now);
+        } else if (now.isAfter(lastLimitsCheck.plus(LIMITS_INTERVAL))) {
             enforceLimits(now);
         }
         return Result.requeueAfter(INTERVAL);
     }
 
     /** Removes images first. By the next round, the runtime has freed them and has measured the latest writes. */
-    private void relieveDisk(PressureMonitor.Crossed crossed, Instant now) throws IOException {
+    private void relieveDiskPressure(PressureMonitor.CrossedThreshold crossed, Instant now) throws IOException {
         if (enforceLimits(now)) {
-            reclaimed = false;
-        } else if (reclaimed) {
-            reclaimed = false;
+            imagesReclaimed = false;
+        } else if (imagesReclaimed) {
+            imagesReclaimed = false;
             DiskUsage disk = DiskUsage.onNodeFilesystem(node);
             evict(
                     crossed,
-                    crossed.shortage()
-                            .victimBy(pods.running(), pod -> disk.of(pod).total()));
+                    crossed.pressure()
+                            .selectVictimBy(
+                                    pods.runningPods(), pod -> disk.of(pod).total()));
         } else {
-            reclaimed = true;
+            imagesReclaimed = true;
             runtime.reclaimImages();
         }
     }
 
     /** Returns whether a pod is evicted. */
     private boolean enforceLimits(Instant now) {
-        limitsChecked = now;
+        lastLimitsCheck = now;
         List<Pod> limited =
-                pods.running().stream().filter(EphemeralStorage::isLimited).toList();
+                pods.runningPods().stream().filter(EphemeralStorage::hasLimit).toList();
         boolean evicted = false;
         if (!limited.isEmpty()) {
             DiskUsage disk = DiskUsage.onAllFilesystems(node);
@@ -99,8 +100,8 @@ final class PodEvictor {
         return evicted;
     }
 
-    private void evict(PressureMonitor.Crossed crossed, Optional<Pod> victim) {
+    private void evict(PressureMonitor.CrossedThreshold crossed, Optional<Pod> victim) {
         victim.ifPresent(pod ->
-                pods.terminate(pod, crossed.shortage().terminationReason(pod, usage.get(), crossed.available())));
+                pods.terminate(pod, crossed.pressure().terminationReason(pod, usage.get(), crossed.available())));
     }
 }

@@ -24,7 +24,7 @@ final class PressureMonitor {
     private static final Duration TRANSITION_PERIOD = Duration.ofMinutes(5);
 
     /** An eviction threshold that has been crossed. */
-    record Crossed(ResourcePressure shortage, String available) {}
+    record CrossedThreshold(ResourcePressure pressure, String available) {}
 
     private final NodeSettings settings;
     private final Map<String, Instant> lastObserved = new ConcurrentHashMap<>();
@@ -33,27 +33,33 @@ final class PressureMonitor {
         this.settings = settings;
     }
 
-    Optional<Crossed> memoryPressure(Instant now) {
-        return measure(EvictionThresholds.MEMORY, "memory", HostInfo.availableMemory(), HostInfo.totalMemory(), now);
+    Optional<CrossedThreshold> memoryPressure(Instant now) {
+        return measure(
+                EvictionThresholds.MEMORY_AVAILABLE, "memory", HostInfo.availableMemory(), HostInfo.totalMemory(), now);
     }
 
-    Optional<Crossed> disk(Instant now) {
+    Optional<CrossedThreshold> diskPressure(Instant now) {
         File disk = settings.directory().toFile();
         return measure(
-                EvictionThresholds.DISK, EphemeralStorage.RESOURCE, disk.getUsableSpace(), disk.getTotalSpace(), now);
+                EvictionThresholds.NODEFS_AVAILABLE,
+                EphemeralStorage.RESOURCE,
+                disk.getUsableSpace(),
+                disk.getTotalSpace(),
+                now);
     }
 
-    boolean has(String signal, Instant now) {
+    boolean isUnderPressure(String signal, Instant now) {
         return now.isBefore(lastObserved.getOrDefault(signal, Instant.EPOCH).plus(TRANSITION_PERIOD));
     }
 
-    private Optional<Crossed> measure(String signal, String resource, long available, long capacity, Instant now) {
-        long min = settings.eviction().bytes(signal, capacity);
+    private Optional<CrossedThreshold> measure(
+            String signal, String resource, long available, long capacity, Instant now) {
+        long min = settings.eviction().thresholdBytes(signal, capacity);
         if (available >= min) {
             return Optional.empty();
         }
         lastObserved.put(signal, now);
-        return Optional.of(new Crossed(
+        return Optional.of(new CrossedThreshold(
                 new ResourcePressure(resource, Optional.of(Quantity.ofBytes(min).toString())),
                 available / 1024 + "Ki"));
     }

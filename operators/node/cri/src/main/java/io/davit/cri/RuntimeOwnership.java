@@ -20,8 +20,8 @@ import java.util.stream.Stream;
  */
 final class RuntimeOwnership {
 
-    private static final String ID = "davit.io/node-id";
-    private static final String DIRECTORY = "davit.io/node-directory";
+    private static final String NODE_ID_LABEL = "davit.io/node-id";
+    private static final String NODE_DIRECTORY_LABEL = "davit.io/node-directory";
 
     private RuntimeOwnership() {}
 
@@ -35,7 +35,7 @@ final class RuntimeOwnership {
                         StandardOpenOption.CREATE,
                         StandardOpenOption.SYNC);
             }
-            return Map.of(ID, id(directory), DIRECTORY, directory.toString());
+            return Map.of(NODE_ID_LABEL, id(directory), NODE_DIRECTORY_LABEL, directory.toString());
         } catch (IOException e) {
             throw NodeException.of("cannot save the node's ID", e);
         }
@@ -45,15 +45,17 @@ final class RuntimeOwnership {
      * Returns whether any sandbox belongs to another directory. Those of earlier releases have no ID, and are
      * recognized by their pods' files.
      */
-    static boolean hasForeign(Path directory, List<SandboxItem> sandboxes) {
+    static boolean hasForeignSandboxes(Path directory, List<SandboxItem> sandboxes) {
         String ownId = id(directory);
         NodeDirectory files = new NodeDirectory(directory);
         return sandboxes.stream()
-                        .anyMatch(each -> !each.labels().getOrDefault(ID, ownId).equals(ownId))
+                        .anyMatch(each -> !each.labels()
+                                .getOrDefault(NODE_ID_LABEL, ownId)
+                                .equals(ownId))
                 || (!sandboxes.isEmpty()
                         && sandboxes.stream()
-                                .noneMatch(each ->
-                                        each.labels().containsKey(ID) || Files.isDirectory(files.of(each.owner()))));
+                                .noneMatch(each -> each.labels().containsKey(NODE_ID_LABEL)
+                                        || Files.isDirectory(files.of(each.owner()))));
     }
 
     /** Returns the other data directory that owns sandboxes, if it still exists. */
@@ -61,15 +63,15 @@ final class RuntimeOwnership {
         String ownId = id(directory);
         return sandboxes.stream()
                 .map(SandboxItem::labels)
-                .filter(labels -> !labels.getOrDefault(ID, ownId).equals(ownId))
-                .flatMap(labels -> Stream.ofNullable(labels.get(DIRECTORY))
+                .filter(labels -> !labels.getOrDefault(NODE_ID_LABEL, ownId).equals(ownId))
+                .flatMap(labels -> Stream.ofNullable(labels.get(NODE_DIRECTORY_LABEL))
                         .map(Path::of)
-                        .filter(other -> id(other).equals(labels.get(ID))))
+                        .filter(other -> id(other).equals(labels.get(NODE_ID_LABEL))))
                 .findFirst()
                 .map(Path::getParent);
     }
 
     private static String id(Path directory) {
-        return HostInfo.text(directory.resolve("id").toString());
+        return HostInfo.readFile(directory.resolve("id").toString());
     }
 }

@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
 final class StaticPods {
 
     private static final Logger LOG = LoggerFactory.getLogger(StaticPods.class);
-    private static final String MIRROR = "kubernetes.io/config.mirror";
-    private static final String FILE = "davit.io/static-pod-file";
+    private static final String MIRROR_ANNOTATION = "kubernetes.io/config.mirror";
+    private static final String FILE_ANNOTATION = "davit.io/static-pod-file";
 
     private final Cluster cluster;
     private final Path directory;
@@ -49,8 +49,8 @@ final class StaticPods {
     void sync(Node node, List<Pod> nodePods) throws IOException {
         Map<String, Pod> mirrors = new HashMap<>();
         nodePods.stream()
-                .filter(pod -> annotation(pod, FILE) != null && annotation(pod, MIRROR) != null)
-                .forEach(pod -> mirrors.put(annotation(pod, FILE), pod));
+                .filter(pod -> annotation(pod, FILE_ANNOTATION) != null && annotation(pod, MIRROR_ANNOTATION) != null)
+                .forEach(pod -> mirrors.put(annotation(pod, FILE_ANNOTATION), pod));
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "[!.]*.{yaml,yml,json}")) {
             for (Path file : files) {
                 String name = file.getFileName().toString();
@@ -76,7 +76,7 @@ final class StaticPods {
                             Kind.of(Pod.class).path(desired.getMetadata().getNamespace()) + "?fieldManager=kubelet",
                             "application/json",
                             desired);
-        } else if (!Objects.equals(annotation(existing, MIRROR), annotation(desired, MIRROR))) {
+        } else if (!Objects.equals(annotation(existing, MIRROR_ANNOTATION), annotation(desired, MIRROR_ANNOTATION))) {
             delete(existing);
         }
     }
@@ -103,13 +103,13 @@ final class StaticPods {
                 .withName(pod.getMetadata().getName() + "-" + name)
                 .withNamespace(Objects.requireNonNullElse(pod.getMetadata().getNamespace(), "default"))
                 .addToAnnotations(Map.of(
-                        MIRROR,
+                        MIRROR_ANNOTATION,
                         hash,
                         "kubernetes.io/config.hash",
                         hash,
                         "kubernetes.io/config.source",
                         "file",
-                        FILE,
+                        FILE_ANNOTATION,
                         file.getFileName().toString()))
                 .withOwnerReferences(new OwnerReference(
                         "v1", null, true, "Node", name, node.getMetadata().getUid()))

@@ -24,7 +24,8 @@ final class UnsupportedFeatures {
         if (spec.getHostnameOverride() != null) {
             fields.add("hostnameOverride");
         }
-        if (spec.getResources() != null && PodContainers.declared(pod).count() > 1) {
+        if (spec.getResources() != null
+                && PodContainers.initAndAppContainers(pod).count() > 1) {
             fields.add("pod-level resources (the limits apply to each container)");
         }
         Stream.of("kubernetes.io/ingress-bandwidth", "kubernetes.io/egress-bandwidth")

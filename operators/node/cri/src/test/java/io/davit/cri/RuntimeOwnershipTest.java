@@ -25,12 +25,12 @@ class RuntimeOwnershipTest {
     @Test
     void aSandboxBelongsToTheDirectoryWithItsId() throws IOException {
         List<SandboxItem> sandboxes = List.of(new SandboxItem("s", POD, 0, true, RuntimeOwnership.labels(first)));
-        assertThat(RuntimeOwnership.hasForeign(first, sandboxes)).isFalse();
-        assertThat(RuntimeOwnership.hasForeign(second, sandboxes)).isTrue();
+        assertThat(RuntimeOwnership.hasForeignSandboxes(first, sandboxes)).isFalse();
+        assertThat(RuntimeOwnership.hasForeignSandboxes(second, sandboxes)).isTrue();
         assertThat(RuntimeOwnership.otherOwner(second, sandboxes)).contains(first.getParent());
 
         Files.delete(first.resolve("id"));
-        assertThat(RuntimeOwnership.hasForeign(first, sandboxes)).isTrue();
+        assertThat(RuntimeOwnership.hasForeignSandboxes(first, sandboxes)).isTrue();
         assertThat(RuntimeOwnership.otherOwner(second, sandboxes)).isEmpty();
     }
 
@@ -38,8 +38,8 @@ class RuntimeOwnershipTest {
     void aSandboxOfAnEarlierReleaseBelongsToTheDirectoryWithItsFiles() throws IOException {
         List<SandboxItem> sandboxes = List.of(new SandboxItem("s", POD, 0, true, POD.labels()));
         Files.createDirectories(first.resolve("pods/shop_db_uid"));
-        assertThat(RuntimeOwnership.hasForeign(first, sandboxes)).isFalse();
-        assertThat(RuntimeOwnership.hasForeign(second, sandboxes)).isTrue();
-        assertThat(RuntimeOwnership.hasForeign(second, List.of())).isFalse();
+        assertThat(RuntimeOwnership.hasForeignSandboxes(first, sandboxes)).isFalse();
+        assertThat(RuntimeOwnership.hasForeignSandboxes(second, sandboxes)).isTrue();
+        assertThat(RuntimeOwnership.hasForeignSandboxes(second, List.of())).isFalse();
     }
 }

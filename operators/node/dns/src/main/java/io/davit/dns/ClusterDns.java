@@ -19,7 +19,7 @@ import java.util.List;
  */
 public final class ClusterDns implements Controller, AutoCloseable {
 
-    private static final List<Class<? extends HasMetadata>> KINDS =
+    private static final List<Class<? extends HasMetadata>> WATCHED_KINDS =
             List.of(Namespace.class, Service.class, EndpointSlice.class);
 
     private final DnsServer server;
@@ -51,9 +51,9 @@ public final class ClusterDns implements Controller, AutoCloseable {
 
     @Override
     public Reconciler start(Cluster cluster) {
-        NetworkInformers live = NetworkInformers.of(cluster, KINDS, network);
+        NetworkInformers live = NetworkInformers.of(cluster, WATCHED_KINDS, network);
         live.state(); // this call starts the indexing
-        server.setReadinessCheck(live::isComplete);
+        server.setReadinessCheck(live::hasSynced);
         return key -> Result.done();
     }
 

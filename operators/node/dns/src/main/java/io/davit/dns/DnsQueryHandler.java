@@ -41,7 +41,7 @@ final class DnsQueryHandler {
     private static final int UDP_PAYLOAD_SIZE = 1232;
     private static final String ZONE = ClusterDnsZone.DOMAIN + ".";
 
-    private final ClusterDnsZone names;
+    private final ClusterDnsZone dnsZone;
 
     private final UpstreamServers upstream;
 
@@ -49,13 +49,13 @@ final class DnsQueryHandler {
         this(names, UpstreamServers.NONE);
     }
 
-    DnsQueryHandler(ClusterDnsZone names, UpstreamServers upstream) {
+    DnsQueryHandler(ClusterDnsZone dnsZone, UpstreamServers upstream) {
         this.upstream = upstream;
-        this.names = names;
+        this.dnsZone = dnsZone;
     }
 
     /** Returns the response, or empty if the message is not a query. */
-    Optional<Message> to(Message query, boolean ready) {
+    Optional<Message> handle(Message query, boolean ready) {
         Header header = query.getHeader();
         if (header.getFlag(Flags.QR)) {
             return Optional.empty();
@@ -66,7 +66,7 @@ final class DnsQueryHandler {
         if (header.getFlag(Flags.RD)) {
             response.getHeader().setFlag(Flags.RD);
         }
-        if (forwards()) {
+        if (hasUpstream()) {
             response.getHeader().setFlag(Flags.RA);
         }
         Record request = query.getQuestion();
@@ -93,30 +93,30 @@ final class DnsQueryHandler {
         if (request.getDClass() != DClass.IN) {
             return Rcode.REFUSED;
         }
-        DnsResponse result = names.resolve(request.getName().toString(), type(request.getType()));
+        DnsResponse result = dnsZone.resolve(request.getName().toString(), type(request.getType()));
         if (result.outcome() == DnsResponse.Outcome.ELSEWHERE) {
-            return forwards() ? forward(request, response) : Rcode.REFUSED;
+            return hasUpstream() ? forward(request, response) : Rcode.REFUSED;
         }
         response.getHeader().setFlag(Flags.AA);
-        result.records().forEach(each -> response.addRecord(record(each), Section.ANSWER));
-        result.additional().forEach(each -> response.addRecord(record(each), Section.ADDITIONAL));
-        if (forwards()
+        result.records().forEach(each -> response.addRecord(toRecord(each), Section.ANSWER));
+        result.additional().forEach(each -> response.addRecord(toRecord(each), Section.ADDITIONAL));
+        if (hasUpstream()
                 && request.getType() != Type.CNAME
                 && !result.records().isEmpty()
-                && result.records().getLast() instanceof DnsRecord.Alias alias
+                && result.records().getLast() instanceof DnsRecord.Cname alias
                 && !alias.target().endsWith(ZONE)) {
             // C library resolvers do not follow a CNAME themselves.
             return forward(Record.newRecord(name(alias.target()), request.getType(), DClass.IN), response);
         }
         if (result.records().isEmpty()) {
             // The SOA record gives the negative caching TTL.
-            zone().forEach(each -> response.addRecord(record(each), Section.AUTHORITY));
+            soaRecords().forEach(each -> response.addRecord(toRecord(each), Section.AUTHORITY));
         }
         return result.outcome() == DnsResponse.Outcome.KNOWN ? Rcode.NOERROR : Rcode.NXDOMAIN;
     }
 
     /** Returns whether a response may block on an upstream server. */
-    boolean forwards() {
+    boolean hasUpstream() {
         return !upstream.servers().isEmpty();
     }
 
@@ -131,8 +131,8 @@ final class DnsQueryHandler {
         return message.getRcode();
     }
 
-    private List<DnsRecord> zone() {
-        return names.resolve(ZONE, RecordType.SOA).records();
+    private List<DnsRecord> soaRecords() {
+        return dnsZone.resolve(ZONE, RecordType.SOA).records();
     }
 
     private static RecordType type(int type) {
@@ -149,7 +149,7 @@ final class DnsQueryHandler {
         };
     }
 
-    private static Record record(DnsRecord record) {
+    private static Record toRecord(DnsRecord record) {
         Name name = name(record.name());
         return switch (record) {
             case DnsRecord.Address found -> {
@@ -158,13 +158,13 @@ final class DnsQueryHandler {
                         ? new ARecord(name, DClass.IN, TTL_SECONDS, address)
                         : new AAAARecord(name, DClass.IN, TTL_SECONDS, address);
             }
-            case DnsRecord.Alias alias -> new CNAMERecord(name, DClass.IN, TTL_SECONDS, name(alias.target()));
-            case DnsRecord.Location at ->
+            case DnsRecord.Cname alias -> new CNAMERecord(name, DClass.IN, TTL_SECONDS, name(alias.target()));
+            case DnsRecord.Srv at ->
                 new SRVRecord(name, DClass.IN, TTL_SECONDS, 0, at.weight(), at.port(), name(at.target()));
-            case DnsRecord.Pointer pointer -> new PTRRecord(name, DClass.IN, TTL_SECONDS, name(pointer.target()));
-            case DnsRecord.Text text -> new TXTRecord(name, DClass.IN, TTL_SECONDS, text.text());
-            case DnsRecord.Server server -> new NSRecord(name, DClass.IN, TTL_SECONDS, name(server.target()));
-            case DnsRecord.Zone zone ->
+            case DnsRecord.Ptr pointer -> new PTRRecord(name, DClass.IN, TTL_SECONDS, name(pointer.target()));
+            case DnsRecord.Txt text -> new TXTRecord(name, DClass.IN, TTL_SECONDS, text.text());
+            case DnsRecord.Ns server -> new NSRecord(name, DClass.IN, TTL_SECONDS, name(server.target()));
+            case DnsRecord.Soa zone ->
                 new SOARecord(
                         name,
                         DClass.IN,

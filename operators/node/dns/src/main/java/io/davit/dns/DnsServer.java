@@ -28,22 +28,22 @@ final class DnsServer implements AutoCloseable {
 
     private static final int MAX_MESSAGE_SIZE = 65_535;
     private static final int DEFAULT_UDP_SIZE = 512;
-    private static final int TIMEOUT = 10_000;
+    private static final int TIMEOUT_MILLIS = 10_000;
     private static final int MAX_CONNECTIONS = 100;
     private static final int MAX_FORWARDED = 1_000;
     private static final int MAX_ATTEMPTS = 20;
 
-    private final DatagramSocket datagrams;
-    private final ServerSocket connections;
+    private final DatagramSocket udpSocket;
+    private final ServerSocket tcpSocket;
     private final DnsQueryHandler dnsQueryHandler;
     private final Semaphore forwardPermits = new Semaphore(MAX_FORWARDED);
-    private final Semaphore free = new Semaphore(MAX_CONNECTIONS);
+    private final Semaphore connectionPermits = new Semaphore(MAX_CONNECTIONS);
     private volatile BooleanSupplier readinessCheck = () -> false;
     private volatile boolean ready;
 
-    private DnsServer(DatagramSocket datagrams, ServerSocket connections, DnsQueryHandler dnsQueryHandler) {
-        this.datagrams = datagrams;
-        this.connections = connections;
+    private DnsServer(DatagramSocket udpSocket, ServerSocket tcpSocket, DnsQueryHandler dnsQueryHandler) {
+        this.udpSocket = udpSocket;
+        this.tcpSocket = tcpSocket;
         this.dnsQueryHandler = dnsQueryHandler;
     }
 
@@ -61,8 +61,8 @@ final class DnsServer implements AutoCloseable {
             try {
                 DatagramSocket datagrams = new DatagramSocket(connections.getLocalSocketAddress());
                 DnsServer server = new DnsServer(datagrams, connections, dnsQueryHandler);
-                Thread.ofVirtual().name("dns-udp").start(server::serveDatagrams);
-                Thread.ofVirtual().name("dns-tcp").start(server::serveConnections);
+                Thread.ofVirtual().name("dns-udp").start(server::serveUdp);
+                Thread.ofVirtual().name("dns-tcp").start(server::serveTcp);
                 return server;
             } catch (BindException e) {
                 connections.close();
@@ -74,7 +74,7 @@ final class DnsServer implements AutoCloseable {
     }
 
     InetSocketAddress address() {
-        return (InetSocketAddress) connections.getLocalSocketAddress();
+        return (InetSocketAddress) tcpSocket.getLocalSocketAddress();
     }
 
     /** Sets the readiness check. Until it first passes, clients get a temporary failure. */
@@ -89,20 +89,20 @@ final class DnsServer implements AutoCloseable {
         return ready;
     }
 
-    private void serveDatagrams() {
+    private void serveUdp() {
         byte[] buffer = new byte[MAX_MESSAGE_SIZE];
-        while (!datagrams.isClosed()) {
+        while (!udpSocket.isClosed()) {
             try {
                 DatagramPacket packet = new DatagramPacket(buffer, buffer.length);
-                datagrams.receive(packet);
+                udpSocket.receive(packet);
                 byte[] request = Arrays.copyOf(buffer, packet.getLength());
-                if (!dnsQueryHandler.forwards()) {
+                if (!dnsQueryHandler.hasUpstream()) {
                     reply(request, packet.getSocketAddress());
                 } else if (forwardPermits.tryAcquire()) {
                     Thread.ofVirtual().name("dns-query").start(() -> replyAsync(request, packet.getSocketAddress()));
                 }
             } catch (IOException e) {
-                if (!datagrams.isClosed()) {
+                if (!udpSocket.isClosed()) {
                     LOG.log(Level.DEBUG, "Failed to respond to a UDP query", e);
                 }
             }
@@ -122,21 +122,21 @@ final class DnsServer implements AutoCloseable {
     private void reply(byte[] request, SocketAddress client) throws IOException {
         byte[] response = respond(request, false);
         if (response != null) {
-            datagrams.send(new DatagramPacket(response, response.length, client));
+            udpSocket.send(new DatagramPacket(response, response.length, client));
         }
     }
 
-    private void serveConnections() {
-        while (!connections.isClosed()) {
+    private void serveTcp() {
+        while (!tcpSocket.isClosed()) {
             try {
-                Socket client = connections.accept();
-                if (free.tryAcquire()) {
+                Socket client = tcpSocket.accept();
+                if (connectionPermits.tryAcquire()) {
                     Thread.ofVirtual().name("dns-client").start(() -> serve(client));
                 } else {
                     client.close();
                 }
             } catch (IOException e) {
-                if (!connections.isClosed()) {
+                if (!tcpSocket.isClosed()) {
                     LOG.log(Level.DEBUG, "Failed to accept a connection", e);
                     LockSupport.parkNanos(100_000_000); // file descriptors may be exhausted
                 }
@@ -146,10 +146,10 @@ final class DnsServer implements AutoCloseable {
 
     private void serve(Socket client) {
         try (client) {
-            client.setSoTimeout(TIMEOUT);
+            client.setSoTimeout(TIMEOUT_MILLIS);
             DataInputStream in = new DataInputStream(client.getInputStream());
             DataOutputStream out = new DataOutputStream(client.getOutputStream());
-            while (!connections.isClosed()) {
+            while (!tcpSocket.isClosed()) {
                 byte[] request = new byte[in.readUnsignedShort()];
                 in.readFully(request);
                 byte[] response = respond(request, true);
@@ -165,7 +165,7 @@ final class DnsServer implements AutoCloseable {
         } catch (IOException e) {
             LOG.log(Level.TRACE, "A client disconnected", e);
         } finally {
-            free.release();
+            connectionPermits.release();
         }
     }
 
@@ -181,7 +181,7 @@ final class DnsServer implements AutoCloseable {
                     ? MAX_MESSAGE_SIZE
                     : options == null ? DEFAULT_UDP_SIZE : Math.max(DEFAULT_UDP_SIZE, options.getPayloadSize());
             return dnsQueryHandler
-                    .to(query, isReady())
+                    .handle(query, isReady())
                     .map(each -> each.toWire(maxSize))
                     .orElse(null);
         } catch (IOException | RuntimeException e) {
@@ -192,7 +192,7 @@ final class DnsServer implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        datagrams.close();
-        connections.close();
+        udpSocket.close();
+        tcpSocket.close();
     }
 }

@@ -46,7 +46,7 @@ class DnsServerTest {
         server.close();
     }
 
-    private void service(String name, String ip) {
+    private void addService(String name, String ip) {
         network.put(new ServiceBuilder()
                 .withNewMetadata()
                 .withNamespace("shop")
@@ -71,7 +71,7 @@ class DnsServerTest {
 
     @Test
     void resolvesClusterNamesAndRefusesOthers() throws IOException {
-        service("web", "10.0.0.7");
+        addService("web", "10.0.0.7");
 
         assertThat(query("web.shop.svc.cluster.local.", Type.A, false).getSection(Section.ANSWER))
                 .extracting(Record::rdataToString)
@@ -92,8 +92,8 @@ class DnsServerTest {
     }
 
     @Test
-    void longAnswersUseTcp() throws IOException {
-        service("peers", "None");
+    void largeResponsesRequireTcp() throws IOException {
+        addService("peers", "None");
         EndpointSliceBuilder slice = new EndpointSliceBuilder()
                 .withNewMetadata()
                 .withNamespace("shop")
@@ -125,7 +125,7 @@ class DnsServerTest {
 
     @Test
     void survivesMalformedQueries() throws IOException {
-        service("web", "10.0.0.7");
+        addService("web", "10.0.0.7");
         try (DatagramSocket client = new DatagramSocket()) {
             client.send(new DatagramPacket(new byte[] {1, 2, 3}, 3, server.address()));
             client.send(new DatagramPacket(new byte[0], 0, server.address()));

@@ -24,7 +24,7 @@ import org.xbill.DNS.Type;
 class PodDnsTest {
 
     @Test
-    void forwardsOtherNamesAndTheTargetsOfAliases() throws IOException {
+    void forwardsExternalNamesAndCnameTargets() throws IOException {
         NetworkState network = new NetworkState();
         network.put(new ServiceBuilder()
                 .withNewMetadata()

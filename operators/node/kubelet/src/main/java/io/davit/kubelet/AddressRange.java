@@ -28,7 +28,7 @@ final class AddressRange {
 
     static final int MAX_RANGES = TOTAL_ADDRESSES / MIN_SIZE;
 
-    private final int first;
+    private final int firstAddress;
     private final int size;
     private final Map<String, String> byPod = new HashMap<>();
 
@@ -36,10 +36,10 @@ final class AddressRange {
     private final Map<String, String> byAddress;
 
     /** The offset, from the first pod address, at which the search for a free address starts. */
-    private int next;
+    private int nextOffset;
 
-    private AddressRange(int first, int size, Map<String, String> byAddress) {
-        this.first = first;
+    private AddressRange(int firstAddress, int size, Map<String, String> byAddress) {
+        this.firstAddress = firstAddress;
         this.size = size;
         this.byAddress = byAddress;
     }
@@ -71,12 +71,12 @@ final class AddressRange {
     }
 
     /** Returns the CIDR, such as {@code 198.18.0.0/25}. */
-    String block() {
-        return text(first) + "/" + (Integer.numberOfLeadingZeros(size) + 1);
+    String cidr() {
+        return format(firstAddress) + "/" + (Integer.numberOfLeadingZeros(size) + 1);
     }
 
-    String node() {
-        return text(first + 1);
+    String nodeAddress() {
+        return format(firstAddress + 1);
     }
 
     /** Returns the pod's address, which is stable for its lifetime. */
@@ -84,14 +84,14 @@ final class AddressRange {
         return byPod.computeIfAbsent(uid, any -> {
             int usable = size - RESERVED_ADDRESSES;
             for (int i = 0; i < usable; i++) {
-                int offset = (next + i) % usable;
-                String address = text(first + 2 + offset);
+                int offset = (nextOffset + i) % usable;
+                String address = format(firstAddress + 2 + offset);
                 if (byAddress.putIfAbsent(address, uid) == null) {
-                    next = offset + 1;
+                    nextOffset = offset + 1;
                     return address;
                 }
             }
-            throw new IllegalStateException("no free address in " + block());
+            throw new IllegalStateException("no free address in " + cidr());
         });
     }
 
@@ -101,15 +101,15 @@ final class AddressRange {
         byAddress.put(address, uid);
     }
 
-    synchronized void free(String uid) {
+    synchronized void release(String uid) {
         String address = byPod.remove(uid);
         if (address != null) {
             byAddress.remove(address);
-            next = 0;
+            nextOffset = 0;
         }
     }
 
-    private static String text(int address) {
+    private static String format(int address) {
         return (address >>> 24) + "." + (address >>> 16 & 0xff) + "." + (address >>> 8 & 0xff) + "." + (address & 0xff);
     }
 }

@@ -34,10 +34,10 @@ final class ContainerLifecycle {
     private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(10);
     private static final Duration MAX_BACKOFF = Duration.ofMinutes(5);
     private static final Duration BACKOFF_RESET_AFTER = Duration.ofMinutes(10);
-    private static final String PULL_FAILED = "ErrImagePull";
-    private static final String BAD_NAME = "InvalidImageName";
+    private static final String ERR_IMAGE_PULL = "ErrImagePull";
+    private static final String INVALID_IMAGE_NAME = "InvalidImageName";
     private static final String FAILED = "Failed";
-    private static final String NEVER_PULL = "ErrImageNeverPull";
+    private static final String ERR_IMAGE_NEVER_PULL = "ErrImageNeverPull";
     private static final int SIGKILL_EXIT_CODE = 137;
 
     private final Pod pod;
@@ -81,7 +81,7 @@ final class ContainerLifecycle {
             if (status.getState().getRunning() != null) {
                 switch (runtime.inspect(pod, container, status, now)) {
                     case Running running -> {
-                        running.change().ifPresent(podSyncResult::requeueAt);
+                        running.nextChange().ifPresent(podSyncResult::requeueAt);
                         if (wasReady) { // or has just been started
                             running.error()
                                     .ifPresent(error -> podSyncResult.addEvent(ProbeFailure.event("Readiness", error)));
@@ -95,19 +95,19 @@ final class ContainerLifecycle {
                     case Unhealthy unhealthy -> {
                         ProbeFailure failure = new ProbeFailure(pod, container, unhealthy);
                         Exited killed = failure.stopContainer(runtime);
-                        if (killed.at().isAfter(now)) {
-                            podSyncResult.requeueAt(killed.at());
+                        if (killed.time().isAfter(now)) {
+                            podSyncResult.requeueAt(killed.time());
                             return status;
                         }
                         failure.recordEvents(podSyncResult, restarts);
                         status = terminatedStatus(status, killed);
                     }
                 }
-            } else if (end.isPresent() && !isRestarted(end.get(), restarts)) {
+            } else if (end.isPresent() && !shouldRestart(end.get(), restarts)) {
                 return status;
             } else if (end.isPresent()
                     && !backoff(status, end.get()).isZero()
-                    && now.isBefore(restart(status, end.get()))) {
+                    && now.isBefore(restartTime(status, end.get()))) {
                 return backOffStatus(container, status, end.get());
             } else {
                 ContainerStatus started = start(container, status, end);
@@ -127,8 +127,8 @@ final class ContainerLifecycle {
         }
         recordRuntimeEvent(PodEvent.normal("Killing", "Stopping container " + container.getName()));
         Exited end = runtime.stop(pod, container, requestedAt, deadline);
-        if (end.at().isAfter(now)) {
-            podSyncResult.requeueAt(end.at());
+        if (end.time().isAfter(now)) {
+            podSyncResult.requeueAt(end.time());
             return runtime.inspect(pod, container, status, now) instanceof Running running
                     ? new ContainerStatusBuilder(status)
                             .withReady(running.ready())
@@ -139,7 +139,7 @@ final class ContainerLifecycle {
     }
 
     /** Returns the final status of a container that was waiting when its pod terminated. */
-    static ContainerStatus abandoned(ContainerStatus status) {
+    static ContainerStatus abandonedStatus(ContainerStatus status) {
         if (status.getState().getWaiting() == null) {
             return status;
         }
@@ -156,17 +156,17 @@ final class ContainerLifecycle {
 
     private ContainerStatus start(
             Container container, ContainerStatus status, Optional<ContainerStateTerminated> before) {
-        Optional<String> missing = references.variables(container);
+        Optional<String> missing = references.checkEnvironment(container);
         if (missing.isPresent()) {
-            return rejected(container, status, new StartFailed("CreateContainerConfigError", missing.get()));
+            return startFailedStatus(container, status, new StartFailed("CreateContainerConfigError", missing.get()));
         }
         int attempt = before.isPresent() ? status.getRestartCount() + 1 : status.getRestartCount();
         return switch (runtime.start(pod, container, attempt, now)) {
             case Preparing preparing -> {
-                podSyncResult.requeueAt(preparing.done());
+                podSyncResult.requeueAt(preparing.readyAt());
                 yield status;
             }
-            case StartFailed startFailed -> rejected(container, status, startFailed);
+            case StartFailed startFailed -> startFailedStatus(container, status, startFailed);
             case Started started -> {
                 recordRuntimeEvent(PodEvent.normal(
                         "Pulled",
@@ -184,7 +184,7 @@ final class ContainerLifecycle {
                                         .build())
                                 .orElse(status.getLastState()))
                         .withState(new ContainerStateBuilder()
-                                .withNewRunning(text(started.at()))
+                                .withNewRunning(formatTime(started.time()))
                                 .build())
                         .build();
             }
@@ -209,12 +209,12 @@ final class ContainerLifecycle {
         return now.plusMillis(Math.clamp(waited, MIN_RETRY_DELAY.toMillis(), maxBackoff.toMillis()));
     }
 
-    private ContainerStatus rejected(Container container, ContainerStatus status, StartFailed startFailed) {
-        boolean pull = startFailed.reason().equals(PULL_FAILED);
+    private ContainerStatus startFailedStatus(Container container, ContainerStatus status, StartFailed startFailed) {
+        boolean pull = startFailed.reason().equals(ERR_IMAGE_PULL);
         podSyncResult.requeueAt(pull ? now.plus(INITIAL_BACKOFF) : nextAttempt(pod, now, INITIAL_BACKOFF));
         boolean again = pull
                 && status.getState().getWaiting() != null
-                && (PULL_FAILED.equals(status.getState().getWaiting().getReason())
+                && (ERR_IMAGE_PULL.equals(status.getState().getWaiting().getReason())
                         || "ImagePullBackOff"
                                 .equals(status.getState().getWaiting().getReason()));
         if (again) {
@@ -229,14 +229,14 @@ final class ContainerLifecycle {
             recordRuntimeEvent(PodEvent.normal("Pulling", "Pulling image \"%s\"".formatted(container.getImage())));
             recordRuntimeEvent(PodEvent.warning(
                     FAILED, "Failed to pull image \"%s\": %s".formatted(container.getImage(), startFailed.message())));
-        } else if (startFailed.reason().equals(BAD_NAME)) {
+        } else if (startFailed.reason().equals(INVALID_IMAGE_NAME)) {
             podSyncResult.addEvent(PodEvent.warning("InspectFailed", startFailed.message()));
-        } else if (startFailed.reason().equals(NEVER_PULL)) {
-            podSyncResult.addEvent(PodEvent.warning(NEVER_PULL, startFailed.message()));
+        } else if (startFailed.reason().equals(ERR_IMAGE_NEVER_PULL)) {
+            podSyncResult.addEvent(PodEvent.warning(ERR_IMAGE_NEVER_PULL, startFailed.message()));
         }
         boolean named = pull
-                || startFailed.reason().equals(NEVER_PULL)
-                || startFailed.reason().equals(BAD_NAME);
+                || startFailed.reason().equals(ERR_IMAGE_NEVER_PULL)
+                || startFailed.reason().equals(INVALID_IMAGE_NAME);
         podSyncResult.addEvent(
                 PodEvent.warning(FAILED, "Error: " + (named ? startFailed.reason() : startFailed.message())));
         return new ContainerStatusBuilder(status)
@@ -252,7 +252,7 @@ final class ContainerLifecycle {
         terminated.setReason(end.reason());
         end.message().ifPresent(terminated::setMessage);
         terminated.setStartedAt(status.getState().getRunning().getStartedAt());
-        terminated.setFinishedAt(text(end.at()));
+        terminated.setFinishedAt(formatTime(end.time()));
         return new ContainerStatusBuilder(status)
                 .withReady(false)
                 .withStarted(false)
@@ -262,7 +262,7 @@ final class ContainerLifecycle {
     }
 
     private ContainerStatus backOffStatus(Container container, ContainerStatus status, ContainerStateTerminated end) {
-        Instant restart = restart(status, end);
+        Instant restart = restartTime(status, end);
         podSyncResult.requeueAt(restart);
         String name = container.getName();
         String of = "%s_%s(%s)"
@@ -294,11 +294,11 @@ final class ContainerLifecycle {
                 : Optional.ofNullable(status.getLastState().getTerminated());
     }
 
-    private static boolean isRestarted(ContainerStateTerminated end, String restarts) {
+    private static boolean shouldRestart(ContainerStateTerminated end, String restarts) {
         return restarts.equals("Always") || (restarts.equals("OnFailure") && end.getExitCode() != 0);
     }
 
-    private static Instant restart(ContainerStatus status, ContainerStateTerminated end) {
+    private static Instant restartTime(ContainerStatus status, ContainerStateTerminated end) {
         return Instant.parse(end.getFinishedAt()).plus(backoff(status, end));
     }
 
@@ -328,7 +328,7 @@ final class ContainerLifecycle {
                 .build();
     }
 
-    static String text(Instant time) {
+    static String formatTime(Instant time) {
         return time.truncatedTo(ChronoUnit.SECONDS).toString();
     }
 }

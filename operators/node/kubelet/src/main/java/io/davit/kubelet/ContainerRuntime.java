@@ -28,7 +28,7 @@ public interface ContainerRuntime {
      *
      * @param proposed the pod IP to use if the runtime assigns none
      */
-    default Sandbox sandbox(Pod pod, String proposed) {
+    default SandboxState ensureSandbox(Pod pod, String proposed) {
         return new Prepared(proposed);
     }
 
@@ -42,7 +42,7 @@ public interface ContainerRuntime {
      *
      * @param attempt the restart count that the container will have
      */
-    Start start(Pod pod, Container container, int attempt, Instant now);
+    StartResult start(Pod pod, Container container, int attempt, Instant now);
 
     /** Returns the state of a started container. */
     State inspect(Pod pod, Container container, ContainerStatus reported, Instant now);
@@ -57,28 +57,28 @@ public interface ContainerRuntime {
     Exited stop(Pod pod, Container container, Instant requestedAt, Instant deadline);
 
     /** Starts the {@code preStop} hook of a sidecar that must wait for other containers before it is stopped. */
-    default void preStop(Pod pod, Container container, Instant deadline) {}
+    default void startPreStop(Pod pod, Container container, Instant deadline) {}
 
     /** The state of a pod's volumes and sandbox. */
-    sealed interface Sandbox {}
+    sealed interface SandboxState {}
 
-    record Prepared(String address) implements Sandbox {}
+    record Prepared(String address) implements SandboxState {}
 
     /**
      * @param reason the Event reason, such as {@code FailedMount}
      */
-    record Unprepared(String reason, String message) implements Sandbox {}
+    record Unprepared(String reason, String message) implements SandboxState {}
 
     /** The result of an attempt to start a container. */
-    sealed interface Start {}
+    sealed interface StartResult {}
 
-    record Started(String id, String imageId, Instant at) implements Start {}
+    record Started(String id, String imageId, Instant time) implements StartResult {}
 
     /** The container cannot start yet, for example because its image is being pulled. */
-    record Preparing(Instant done) implements Start {}
+    record Preparing(Instant readyAt) implements StartResult {}
 
     /** @param reason such as {@code ErrImagePull} */
-    record StartFailed(String reason, String message) implements Start {}
+    record StartFailed(String reason, String message) implements StartResult {}
 
     /** The state of a container. */
     sealed interface State {}
@@ -87,9 +87,10 @@ public interface ContainerRuntime {
      * @param started whether its startup probe has passed
      * @param ready whether its readiness probe passes
      * @param error the failure message of its readiness probe
-     * @param change when the state may change next; empty if unknown
+     * @param nextChange when the state may change next; empty if unknown
      */
-    record Running(boolean started, boolean ready, Optional<String> error, Optional<Instant> change) implements State {}
+    record Running(boolean started, boolean ready, Optional<String> error, Optional<Instant> nextChange)
+            implements State {}
 
     /**
      * The container is running, but must be killed because a probe failed.
@@ -97,17 +98,17 @@ public interface ContainerRuntime {
      * @param name {@code Startup} or {@code Liveness}
      * @param failures the number of probe failures
      * @param error the failure message
-     * @param at the time of the last failure
+     * @param time the time of the last failure
      */
-    record Unhealthy(String name, Probe probe, int failures, String error, Instant at) implements State {}
+    record Unhealthy(String name, Probe probe, int failures, String error, Instant time) implements State {}
 
     /** @param reason {@code Completed}, {@code Error} or {@code OOMKilled} */
-    record Exited(int exitCode, String reason, Instant at, Optional<String> message) implements State {
+    record Exited(int exitCode, String reason, Instant time, Optional<String> message) implements State {
         public Exited(int exitCode, String reason, Instant at) {
             this(exitCode, reason, at, Optional.empty());
         }
 
-        public static Exited with(int exitCode, Instant at) {
+        public static Exited of(int exitCode, Instant at) {
             return new Exited(exitCode, exitCode == 0 ? "Completed" : "Error", at);
         }
     }

@@ -27,28 +27,31 @@ final class Evictions {
 
     private final Cache<Pod> pods;
     private final PodSynchronizer podSynchronizer;
-    private final PodIpAllocator addresses;
+    private final PodIpAllocator ipAllocator;
     private final Supplier<ResourceUsage> usage;
 
     Evictions(
-            Cache<Pod> pods, PodSynchronizer podSynchronizer, PodIpAllocator addresses, Supplier<ResourceUsage> usage) {
+            Cache<Pod> pods,
+            PodSynchronizer podSynchronizer,
+            PodIpAllocator ipAllocator,
+            Supplier<ResourceUsage> usage) {
         this.pods = pods;
         this.podSynchronizer = podSynchronizer;
-        this.addresses = addresses;
+        this.ipAllocator = ipAllocator;
         this.usage = usage;
     }
 
     /** Evicts the next pod of a node under pressure. */
-    void relieve(Node node, Instant now) {
+    void relievePressure(Node node, Instant now) {
         String name = node.getMetadata().getName();
-        Optional<ResourcePressure> shortage = NodeFault.of(node).shortage(node);
+        Optional<ResourcePressure> shortage = NodeFault.of(node).resourcePressure(node);
         if (shortage.isEmpty()) {
             lastEvictions.remove(name);
         } else if (!now.isBefore(lastEvictions.computeIfAbsent(name, any -> now).plus(EVICTION_DELAY))) {
             lastEvictions.put(name, now);
             ResourceUsage used = usage.get();
             shortage.get()
-                    .victim(running(name), used)
+                    .selectVictim(evictablePods(name), used)
                     .ifPresent(victim -> terminate(victim, shortage.get().terminationReason(victim, used)));
         }
     }
@@ -60,27 +63,27 @@ final class Evictions {
      * @return whether enough resources will be freed
      */
     boolean preemptFor(Pod rejected, Map<String, Long> missing) {
-        if (!CriticalPods.is(rejected) || missing.isEmpty()) {
+        if (!CriticalPods.isCritical(rejected) || missing.isEmpty()) {
             return false;
         }
         List<Pod> victims = CriticalPodPreemption.victims(
-                rejected, missing, running(rejected.getSpec().getNodeName()));
+                rejected, missing, evictablePods(rejected.getSpec().getNodeName()));
         victims.forEach(victim -> terminate(victim, CriticalPodPreemption.terminationReason()));
         return !victims.isEmpty();
     }
 
     private void terminate(Pod pod, TerminationReason reason) {
-        podSynchronizer.terminate(pod, addresses.of(pod), reason);
+        podSynchronizer.terminate(pod, ipAllocator.of(pod), reason);
     }
 
     /** Returns the node's active pods that can be evicted. */
-    private List<Pod> running(String node) {
+    private List<Pod> evictablePods(String node) {
         return pods.all().stream()
                 .filter(pod -> node.equals(pod.getSpec().getNodeName())
                         && pod.getMetadata().getDeletionTimestamp() == null
                         && pod.getStatus() != null
                         && pod.getStatus().getStartTime() != null
-                        && !PodLifecycle.isFinal(pod.getStatus().getPhase()))
+                        && !PodLifecycle.isTerminal(pod.getStatus().getPhase()))
                 .toList();
     }
 }

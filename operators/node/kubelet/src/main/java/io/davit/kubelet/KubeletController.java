@@ -32,7 +32,7 @@ public final class KubeletController implements Controller {
     /** The maximum delay until a node notices that preempted pods have terminated. */
     private static final Duration PREEMPTION_POLL_INTERVAL = Duration.ofMillis(500);
 
-    private final List<NodeDefinition> all;
+    private final List<NodeDefinition> nodeDefinitions;
     private final ContainerRuntime runtime;
     private final NodeAccounts accounts;
 
@@ -42,11 +42,11 @@ public final class KubeletController implements Controller {
     /** The nodes that were requested to join since their last heartbeat. */
     private final Set<String> joining = ConcurrentHashMap.newKeySet();
 
-    private KubeletController(List<NodeDefinition> all, ContainerRuntime runtime, NodeAccounts accounts) {
-        this.all = all;
+    private KubeletController(List<NodeDefinition> nodeDefinitions, ContainerRuntime runtime, NodeAccounts accounts) {
+        this.nodeDefinitions = nodeDefinitions;
         this.runtime = runtime;
         this.accounts = accounts;
-        all.stream()
+        nodeDefinitions.stream()
                 .filter(nodeDefinition -> NodePool.isSpare(nodeDefinition.manifest()))
                 .forEach(nodeDefinition -> unjoined.add(nodeDefinition.name()));
     }
@@ -72,7 +72,7 @@ public final class KubeletController implements Controller {
      * @param text YAML or JSON, as {@code kubectl get nodes -o yaml} prints it
      * @throws IllegalArgumentException listing all errors
      */
-    public static List<Node> read(String text) {
+    public static List<Node> parseNodes(String text) {
         List<Node> manifests = NodeFile.read(text);
         NodeDefinition.of(manifests); // checks that there are enough addresses
         return manifests;
@@ -94,8 +94,8 @@ public final class KubeletController implements Controller {
 
     /** Returns the pools that have spare nodes. */
     public List<NodePool> pools() {
-        return NodePool.of(all.stream()
-                .map(nodeDefinition -> nodeDefinition.register("", runtime, Instant.EPOCH))
+        return NodePool.of(nodeDefinitions.stream()
+                .map(nodeDefinition -> nodeDefinition.initialNode("", runtime, Instant.EPOCH))
                 .toList());
     }
 
@@ -110,7 +110,7 @@ public final class KubeletController implements Controller {
         unjoined.add(node);
     }
 
-    boolean isWaiting(String node) {
+    boolean isUnjoined(String node) {
         return unjoined.contains(node);
     }
 
@@ -119,7 +119,7 @@ public final class KubeletController implements Controller {
     }
 
     /** Returns whether the node has a simulated fault, or had one until now. */
-    private static boolean isTroubled(Node node) {
+    private static boolean hasOrHadFault(Node node) {
         return NodeFault.of(node) != NodeFault.NONE
                 || node.getStatus() != null
                         && node.getStatus().getConditions().stream()
@@ -134,9 +134,9 @@ public final class KubeletController implements Controller {
         if (!leading && nodes.size() > 0) {
             return Optional.empty();
         }
-        List<String> names = all.stream()
+        List<String> names = nodeDefinitions.stream()
                 .map(NodeDefinition::name)
-                .filter(name -> !isWaiting(name))
+                .filter(name -> !isUnjoined(name))
                 .filter(name -> {
                     Optional<Node> node = nodes.get(new Key(null, name));
                     return !isUnresponsive(node)
@@ -161,12 +161,14 @@ public final class KubeletController implements Controller {
     @Override
     public Reconciler start(Cluster cluster) {
         Map<String, NodeDefinition> machines = new HashMap<>();
-        all.forEach(nodeDefinition -> machines.put(nodeDefinition.name(), nodeDefinition));
+        nodeDefinitions.forEach(nodeDefinition -> machines.put(nodeDefinition.name(), nodeDefinition));
         Predicate<Pod> isLocal = pod -> machines.containsKey(pod.getSpec().getNodeName());
         Cache<Pod> pods = cluster.watch(Pod.class, pod -> isLocal.test(pod) ? Key.of(pod) : null);
         Cache<Node> nodes = cluster.watch(
                 Node.class,
-                node -> machines.containsKey(node.getMetadata().getName()) && isTroubled(node) ? Key.of(node) : null);
+                node -> machines.containsKey(node.getMetadata().getName()) && hasOrHadFault(node)
+                        ? Key.of(node)
+                        : null);
         NodeClients clients = new NodeClients(cluster, accounts);
         KubeletEndpoint kubeletEndpoint = KubeletEndpoint.open(cluster, clients, runtime, pods, isLocal);
         NodeHeartbeats heartbeat =
@@ -188,8 +190,8 @@ public final class KubeletController implements Controller {
                                         nodes.get(new Key(null, pod.getSpec().getNodeName())))
                                 ? Result.requeueAfter(JOIN_POLL_INTERVAL)
                                 : podAdmitter
-                                        .check(pod)
-                                        .map(rejection -> evictions.preemptFor(pod, podAdmitter.missing(pod))
+                                        .admit(pod)
+                                        .map(rejection -> evictions.preemptFor(pod, podAdmitter.shortfall(pod))
                                                 ? Result.requeueAfter(PREEMPTION_POLL_INTERVAL)
                                                 : podSynchronizer.reject(pod, rejection))
                                         .orElseGet(() -> podSynchronizer.sync(pod, addresses.of(pod))))
@@ -198,12 +200,12 @@ public final class KubeletController implements Controller {
             if (joining.remove(nodeDefinition.name())) {
                 heartbeat.forget(nodeDefinition); // it may have been deleted
             }
-            if (isWaiting(nodeDefinition.name()) && nodes.get(key).isEmpty()) {
+            if (isUnjoined(nodeDefinition.name()) && nodes.get(key).isEmpty()) {
                 heartbeat.forget(nodeDefinition);
                 return Result.requeueAfter(JOIN_POLL_INTERVAL);
             }
-            Result next = heartbeat.beat(nodeDefinition);
-            nodes.get(key).ifPresent(node -> evictions.relieve(node, cluster.now()));
+            Result next = heartbeat.sendHeartbeat(nodeDefinition);
+            nodes.get(key).ifPresent(node -> evictions.relievePressure(node, cluster.now()));
             return next;
         };
     }

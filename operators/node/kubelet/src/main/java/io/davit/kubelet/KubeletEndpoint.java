@@ -37,7 +37,7 @@ import java.util.function.Predicate;
  */
 record KubeletEndpoint(int port, String fingerprint, PodAccess access) {
 
-    private static final String CERTIFICATE = "davit.io/kubelet-certificate";
+    private static final String CERTIFICATE_ANNOTATION = "davit.io/kubelet-certificate";
     private static final String INTERNAL_DNS = "InternalDNS";
 
     /**
@@ -55,7 +55,11 @@ record KubeletEndpoint(int port, String fingerprint, PodAccess access) {
     }
 
     private record NodeClusterView(
-            Cluster cluster, NodeClients clients, NetworkInformers live, Cache<Pod> watched, Predicate<Pod> isLocal)
+            Cluster cluster,
+            NodeClients clients,
+            NetworkInformers informers,
+            Cache<Pod> podCache,
+            Predicate<Pod> isLocal)
             implements ClusterView {
 
         @Override
@@ -65,17 +69,17 @@ record KubeletEndpoint(int port, String fingerprint, PodAccess access) {
 
         @Override
         public Collection<Pod> pods() {
-            return watched.all();
+            return podCache.all();
         }
 
         @Override
         public Optional<Pod> pod(String namespace, String name) {
-            return watched.get(new Key(namespace, name)).filter(isLocal);
+            return podCache.get(new Key(namespace, name)).filter(isLocal);
         }
 
         @Override
         public NetworkState network() {
-            return live.state();
+            return informers.state();
         }
 
         @Override
@@ -106,20 +110,20 @@ record KubeletEndpoint(int port, String fingerprint, PodAccess access) {
         Map<String, String> annotations = node.getMetadata().getAnnotations();
         NodeDaemonEndpoints endpoints = node.getStatus().getDaemonEndpoints();
         return annotations != null
-                && fingerprint.equals(annotations.get(CERTIFICATE))
+                && fingerprint.equals(annotations.get(CERTIFICATE_ANNOTATION))
                 && endpoints != null
                 && endpoints.getKubeletEndpoint() != null
                 && endpoints.getKubeletEndpoint().getPort() == port;
     }
 
     /** Returns the Node with this endpoint advertised. */
-    Node in(Node node) {
+    Node advertiseOn(Node node) {
         List<NodeAddress> others = node.getStatus().getAddresses().stream()
                 .filter(address -> !address.getType().equals(INTERNAL_DNS))
                 .toList();
         return new NodeBuilder(node)
                 .editMetadata()
-                .addToAnnotations(Map.of(CERTIFICATE, fingerprint))
+                .addToAnnotations(Map.of(CERTIFICATE_ANNOTATION, fingerprint))
                 .endMetadata()
                 .editStatus()
                 .withAddresses(others)

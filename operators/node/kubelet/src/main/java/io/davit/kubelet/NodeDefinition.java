@@ -20,11 +20,11 @@ import java.util.stream.IntStream;
 record NodeDefinition(Node manifest, AddressRange addresses) {
 
     private static final String PODS = "pods";
-    private static final String HOST_NAME = "kubernetes.io/hostname";
-    private static final String SYSTEM = "kubernetes.io/os";
-    private static final String ARCHITECTURE = "kubernetes.io/arch";
+    private static final String HOSTNAME_LABEL = "kubernetes.io/hostname";
+    private static final String OS_LABEL = "kubernetes.io/os";
+    private static final String ARCH_LABEL = "kubernetes.io/arch";
     private static final Quantity DEFAULT_MAX_PODS = new Quantity("110");
-    private static final Map<String, Quantity> CAPACITY = Map.of(
+    private static final Map<String, Quantity> DEFAULT_CAPACITY = Map.of(
             "cpu",
             new Quantity("32"),
             "memory",
@@ -55,7 +55,7 @@ record NodeDefinition(Node manifest, AddressRange addresses) {
     }
 
     /** Returns whether an administrator supplied the manifest. A node may not set every label on itself. */
-    boolean isDescribed() {
+    boolean hasCustomManifest() {
         return !manifest.getMetadata().getLabels().isEmpty()
                 || !manifest.getSpec().getTaints().isEmpty();
     }
@@ -63,13 +63,13 @@ record NodeDefinition(Node manifest, AddressRange addresses) {
     /** Returns the labels to register with. The host name label is always the node's name. */
     Map<String, String> labels() {
         Map<String, String> desired = manifest.getMetadata().getLabels();
-        String system = desired.getOrDefault(SYSTEM, "linux");
-        String architecture = desired.getOrDefault(ARCHITECTURE, "amd64");
-        Map<String, String> labels = new TreeMap<>(Map.of(SYSTEM, system, ARCHITECTURE, architecture));
-        labels.put("beta." + SYSTEM, system);
-        labels.put("beta." + ARCHITECTURE, architecture);
+        String system = desired.getOrDefault(OS_LABEL, "linux");
+        String architecture = desired.getOrDefault(ARCH_LABEL, "amd64");
+        Map<String, String> labels = new TreeMap<>(Map.of(OS_LABEL, system, ARCH_LABEL, architecture));
+        labels.put("beta." + OS_LABEL, system);
+        labels.put("beta." + ARCH_LABEL, architecture);
         labels.putAll(desired);
-        labels.put(HOST_NAME, name());
+        labels.put(HOSTNAME_LABEL, name());
         return labels;
     }
 
@@ -91,25 +91,25 @@ record NodeDefinition(Node manifest, AddressRange addresses) {
      *
      * @param version the kubelet version, which equals the API server's
      */
-    Node register(String version, ContainerRuntime runtime, Instant now) {
+    Node initialNode(String version, ContainerRuntime runtime, Instant now) {
         Map<String, String> labels = labels();
         return withCapacity(new NodeBuilder(manifest)
                 .editMetadata()
                 .withLabels(labels)
                 .endMetadata()
                 .editSpec()
-                .withPodCIDR(addresses.block())
-                .withPodCIDRs(addresses.block())
+                .withPodCIDR(addresses.cidr())
+                .withPodCIDRs(addresses.cidr())
                 .endSpec()
                 .withNewStatus()
-                .addNewAddress(addresses.node(), "InternalIP")
+                .addNewAddress(addresses.nodeAddress(), "InternalIP")
                 .addNewAddress(name(), "Hostname")
-                .withCapacity(CAPACITY)
-                .withAllocatable(CAPACITY)
-                .withConditions(conditions(now))
+                .withCapacity(DEFAULT_CAPACITY)
+                .withAllocatable(DEFAULT_CAPACITY)
+                .withConditions(healthyConditions(now))
                 .withNewNodeInfo()
-                .withArchitecture(labels.get(ARCHITECTURE))
-                .withOperatingSystem(labels.get(SYSTEM))
+                .withArchitecture(labels.get(ARCH_LABEL))
+                .withOperatingSystem(labels.get(OS_LABEL))
                 .withOsImage("Simulated")
                 .withKernelVersion("")
                 .withMachineID(name())
@@ -124,7 +124,7 @@ record NodeDefinition(Node manifest, AddressRange addresses) {
     }
 
     /** Returns the conditions of a healthy node, with {@code Ready} last. */
-    static List<NodeCondition> conditions(Instant now) {
+    static List<NodeCondition> healthyConditions(Instant now) {
         return List.of(
                 condition(
                         "MemoryPressure", "KubeletHasSufficientMemory", "kubelet has sufficient memory available", now),
@@ -139,8 +139,8 @@ record NodeDefinition(Node manifest, AddressRange addresses) {
                 .withStatus(type.equals("Ready") ? "True" : "False")
                 .withReason(reason)
                 .withMessage(message)
-                .withLastHeartbeatTime(ContainerLifecycle.text(now))
-                .withLastTransitionTime(ContainerLifecycle.text(now))
+                .withLastHeartbeatTime(ContainerLifecycle.formatTime(now))
+                .withLastTransitionTime(ContainerLifecycle.formatTime(now))
                 .build();
     }
 }

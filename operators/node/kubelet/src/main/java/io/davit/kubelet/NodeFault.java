@@ -41,11 +41,11 @@ enum NodeFault {
     }
 
     /** Returns the resource pressure that makes the node evict pods, if any. */
-    Optional<ResourcePressure> shortage(Node node) {
+    Optional<ResourcePressure> resourcePressure(Node node) {
         return switch (this) {
             case MEMORY -> Optional.of(ResourcePressure.ofMemory());
             case DISK -> Optional.of(ResourcePressure.ofDisk(node));
-            case PID -> Optional.of(ResourcePressure.ofProcesses());
+            case PID -> Optional.of(ResourcePressure.ofPids());
             case NONE, KUBELET, NETWORK -> Optional.empty();
         };
     }
@@ -62,7 +62,7 @@ enum NodeFault {
     }
 
     /** Applies the fault to the conditions of a healthy node. */
-    List<NodeCondition> in(List<NodeCondition> healthy) {
+    List<NodeCondition> applyTo(List<NodeCondition> healthy) {
         return healthy.stream()
                 .map(each -> each.getType().equals(condition)
                         ? new NodeConditionBuilder(each)

@@ -36,11 +36,11 @@ final class NodeFile {
     /**
      * Expands a manifest into this many nodes, numbered from 1. A range such as {@code 1-5} defines an autoscaled pool.
      */
-    private static final String COUNT = "simulated.davit.io/count";
+    private static final String COUNT_ANNOTATION = "simulated.davit.io/count";
 
-    private static final Pattern NUMBERS = Pattern.compile("([0-9]{1,5})(?:-([0-9]{1,5}))?");
-    private static final Set<String> LISTS = Set.of("List", "NodeList");
-    private static final List<String> EFFECTS =
+    private static final Pattern COUNT_PATTERN = Pattern.compile("([0-9]{1,5})(?:-([0-9]{1,5}))?");
+    private static final Set<String> LIST_KINDS = Set.of("List", "NodeList");
+    private static final List<String> TAINT_EFFECTS =
             List.of(Taints.NO_SCHEDULE, Taints.PREFER_NO_SCHEDULE, Taints.NO_EXECUTE);
 
     private final FieldErrors errors = new FieldErrors();
@@ -89,25 +89,25 @@ final class NodeFile {
             FieldPath path = documents.size() == 1 ? FieldPath.root() : FieldPath.of("document " + (i + 1));
             Section document = new Section(documents.get(i), path, errors);
             String kind = document.text("kind");
-            if (LISTS.contains(kind)) {
+            if (LIST_KINDS.contains(kind)) {
                 document.requireKind(kind, "v1");
                 ignore(document, "metadata");
-                document.sections("items").forEach(this::node);
+                document.sections("items").forEach(this::readNode);
                 document.end();
             } else {
-                node(document);
+                readNode(document);
             }
         }
     }
 
-    private void node(Section manifest) {
+    private void readNode(Section manifest) {
         manifest.requireKind("Node", "v1");
         Section metadata = manifest.section("metadata");
         Section spec = manifest.section("spec");
         Section status = manifest.section("status");
         manifest.end();
         Map<String, String> annotations = metadata.textsByName("annotations");
-        Count count = count(metadata, annotations.remove(COUNT));
+        Count count = parseCount(metadata, annotations.remove(COUNT_ANNOTATION));
         Node node = new NodeBuilder()
                 .withNewMetadata()
                 .withLabels(labels(metadata))
@@ -118,8 +118,8 @@ final class NodeFile {
                 .withUnschedulable(spec.flag("unschedulable") ? true : null)
                 .endSpec()
                 .withNewStatus()
-                .withCapacity(sizes(status.section("capacity")))
-                .withAllocatable(sizes(status.section("allocatable")))
+                .withCapacity(parseQuantities(status.section("capacity")))
+                .withAllocatable(parseQuantities(status.section("allocatable")))
                 .withDeclaredFeatures(status.texts("declaredFeatures"))
                 .endStatus()
                 .build();
@@ -128,7 +128,7 @@ final class NodeFile {
             add(node, name, metadata);
         }
         for (int i = 1; i <= count.max(); i++) {
-            add(count.isPool() ? NodePool.member(node, name, i > count.min()) : node, name + i, metadata);
+            add(count.isPool() ? NodePool.asMember(node, name, i > count.min()) : node, name + i, metadata);
         }
         ignorePopulatedFields(metadata, spec, status);
     }
@@ -155,11 +155,11 @@ final class NodeFile {
         }
     }
 
-    private Count count(Section metadata, @Nullable String text) {
+    private Count parseCount(Section metadata, @Nullable String text) {
         if (text == null) {
             return Count.SINGLE;
         }
-        Matcher numbers = NUMBERS.matcher(text);
+        Matcher numbers = COUNT_PATTERN.matcher(text);
         if (numbers.matches()) {
             int min = Integer.parseInt(numbers.group(1));
             int max = numbers.group(2) == null ? min : Integer.parseInt(numbers.group(2));
@@ -168,7 +168,9 @@ final class NodeFile {
             }
         }
         errors.invalid(
-                metadata.at("annotations").key(COUNT), text, "must be a positive integer or a range such as 1-5");
+                metadata.at("annotations").key(COUNT_ANNOTATION),
+                text,
+                "must be a positive integer or a range such as 1-5");
         return Count.SINGLE;
     }
 
@@ -184,8 +186,8 @@ final class NodeFile {
 
     private Taint taint(Section taint) {
         String effect = taint.text("effect");
-        if (!EFFECTS.contains(effect)) {
-            errors.notSupported(taint.at("effect"), effect, EFFECTS);
+        if (!TAINT_EFFECTS.contains(effect)) {
+            errors.notSupported(taint.at("effect"), effect, TAINT_EFFECTS);
         }
         Taint read = new TaintBuilder()
                 .withKey(taint.requiredText("key"))
@@ -197,7 +199,7 @@ final class NodeFile {
         return read;
     }
 
-    private Map<String, Quantity> sizes(Section sizes) {
+    private Map<String, Quantity> parseQuantities(Section sizes) {
         Map<String, Quantity> read = new TreeMap<>();
         for (String name : sizes.names()) {
             String text = sizes.textOrNumber(name);

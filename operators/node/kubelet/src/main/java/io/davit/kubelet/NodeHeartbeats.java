@@ -29,11 +29,11 @@ import org.jspecify.annotations.Nullable;
 final class NodeHeartbeats {
 
     private static final String JSON = "application/json";
-    private static final String MANAGER = "?fieldManager=kubelet";
+    private static final String FIELD_MANAGER_QUERY = "?fieldManager=kubelet";
     private static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(10);
 
     /** Scales the interval with the number of nodes; a thousand would otherwise occupy a CPU core. */
-    private static final Duration PER_NODE = Duration.ofMillis(100);
+    private static final Duration INTERVAL_PER_NODE = Duration.ofMillis(100);
 
     private final Cluster cluster;
     private final NodeClients clients;
@@ -58,20 +58,20 @@ final class NodeHeartbeats {
         this.nodes = nodes;
         this.runtime = runtime;
         this.kubeletEndpoint = kubeletEndpoint;
-        Duration slow = PER_NODE.multipliedBy(count);
+        Duration slow = INTERVAL_PER_NODE.multipliedBy(count);
         this.interval = slow.compareTo(DEFAULT_INTERVAL) > 0 ? slow : DEFAULT_INTERVAL;
     }
 
     /** Sends a heartbeat. A deleted Node is not registered again until the process restarts. */
-    Result beat(NodeDefinition nodeDefinition) {
+    Result sendHeartbeat(NodeDefinition nodeDefinition) {
         Node existing = nodes.get(new Key(null, nodeDefinition.name())).orElse(null);
         if (existing != null && NodeFault.of(existing) == NodeFault.KUBELET) {
             return Result.requeueAfter(interval);
         }
         if (registered.add(nodeDefinition.name())) {
             initializeNode(nodeDefinition, existing);
-        } else if (existing != null && !isRight(existing)) {
-            report(nodeDefinition, existing);
+        } else if (existing != null && !isStatusCurrent(existing)) {
+            updateStatus(nodeDefinition, existing);
         } else if (existing == null) {
             return Result.requeueAfter(interval);
         }
@@ -88,11 +88,11 @@ final class NodeHeartbeats {
         try {
             if (existing == null) {
                 String version = cluster.client().getKubernetesVersion().getGitVersion();
-                Node node = kubeletEndpoint.in(nodeDefinition.register(version, runtime, cluster.now()));
-                ClusterClient api = nodeDefinition.isDescribed() ? cluster.api() : api(nodeDefinition);
-                api.send("POST", "/api/v1/nodes" + MANAGER, JSON, node);
+                Node node = kubeletEndpoint.advertiseOn(nodeDefinition.initialNode(version, runtime, cluster.now()));
+                ClusterClient api = nodeDefinition.hasCustomManifest() ? cluster.api() : api(nodeDefinition);
+                api.send("POST", "/api/v1/nodes" + FIELD_MANAGER_QUERY, JSON, node);
             } else {
-                report(nodeDefinition, nodeDefinition.withCapacity(describe(nodeDefinition, existing)));
+                updateStatus(nodeDefinition, nodeDefinition.withCapacity(applyManifest(nodeDefinition, existing)));
             }
         } catch (RuntimeException e) {
             registered.remove(nodeDefinition.name());
@@ -103,8 +103,8 @@ final class NodeHeartbeats {
     /**
      * Applies the node's manifest, which may have changed since the last start. Additions by other clients are kept.
      */
-    private Node describe(NodeDefinition nodeDefinition, Node existing) {
-        if (!nodeDefinition.isDescribed()) {
+    private Node applyManifest(NodeDefinition nodeDefinition, Node existing) {
+        if (!nodeDefinition.hasCustomManifest()) {
             return existing;
         }
         List<Taint> taints = new ArrayList<>(nodeDefinition.manifest().getSpec().getTaints());
@@ -121,13 +121,13 @@ final class NodeHeartbeats {
         return one.getKey().equals(other.getKey()) && one.getEffect().equals(other.getEffect());
     }
 
-    private void report(NodeDefinition nodeDefinition, Node existing) {
-        Node healthy = kubeletEndpoint.in(new NodeBuilder(existing)
+    private void updateStatus(NodeDefinition nodeDefinition, Node existing) {
+        Node healthy = kubeletEndpoint.advertiseOn(new NodeBuilder(existing)
                 .editOrNewStatus()
                 .withConditions(healthyConditions(existing))
                 .endStatus()
                 .build());
-        String path = Kind.of(Node.class).path(null, nodeDefinition.name()) + "/status" + MANAGER;
+        String path = Kind.of(Node.class).path(null, nodeDefinition.name()) + "/status" + FIELD_MANAGER_QUERY;
         api(nodeDefinition).send("PUT", path, JSON, healthy);
     }
 
@@ -135,12 +135,12 @@ final class NodeHeartbeats {
         return clients.of(nodeDefinition.name()).api();
     }
 
-    private boolean isRight(Node node) {
-        return isUpToDate(node) && kubeletEndpoint.isAdvertisedBy(node);
+    private boolean isStatusCurrent(Node node) {
+        return hasCurrentConditions(node) && kubeletEndpoint.isAdvertisedBy(node);
     }
 
     /** Returns whether the node's own conditions are up to date, ignoring those that other clients added. */
-    private boolean isUpToDate(Node node) {
+    private boolean hasCurrentConditions(Node node) {
         return statuses(node.getStatus().getConditions()).containsAll(statuses(conditions(node)));
     }
 
@@ -151,7 +151,7 @@ final class NodeHeartbeats {
     }
 
     private List<NodeCondition> conditions(Node node) {
-        return NodeFault.of(node).in(NodeDefinition.conditions(cluster.now()));
+        return NodeFault.of(node).applyTo(NodeDefinition.healthyConditions(cluster.now()));
     }
 
     private List<NodeCondition> healthyConditions(Node node) {

@@ -18,7 +18,7 @@ import java.time.temporal.ChronoUnit;
  * @see <a href="https://kubernetes.io/docs/concepts/architecture/nodes/#node-heartbeats">Node heartbeats</a>
  */
 public final class NodeLease {
-    private static final String MANAGER = "?fieldManager=kubelet";
+    private static final String FIELD_MANAGER_QUERY = "?fieldManager=kubelet";
     private static final String NAMESPACE = "kube-node-lease";
 
     private NodeLease() {}
@@ -40,12 +40,13 @@ public final class NodeLease {
         try {
             ObjectNode renewal = JsonNodeFactory.instance.objectNode();
             renewal.set("spec", api.toTree(lease.getSpec()));
-            api.send("PATCH", kind.path(NAMESPACE, node) + MANAGER, "application/merge-patch+json", renewal);
+            api.send(
+                    "PATCH", kind.path(NAMESPACE, node) + FIELD_MANAGER_QUERY, "application/merge-patch+json", renewal);
         } catch (KubernetesClientException e) {
             if (e.getCode() != 404) {
                 throw e;
             }
-            api.send("POST", kind.path(NAMESPACE) + MANAGER, "application/json", lease);
+            api.send("POST", kind.path(NAMESPACE) + FIELD_MANAGER_QUERY, "application/json", lease);
         }
     }
 }

@@ -11,39 +11,40 @@ import java.util.stream.Collectors;
  * A pool of nodes that differ only in name. A minimum number always exist; the others {@linkplain KubeletController#join join} on
  * demand.
  *
- * @param min the minimum size
+ * @param minSize the minimum size
  * @param nodes every node that the pool can have, as it registers
  */
-public record NodePool(String name, int min, List<Node> nodes) {
+public record NodePool(String name, int minSize, List<Node> nodes) {
 
     /** Manifest annotations: the node's pool, and whether it joins only on demand. */
-    private static final String POOL = "simulated.davit.io/pool";
+    private static final String POOL_ANNOTATION = "simulated.davit.io/pool";
 
-    private static final String SPARE = "simulated.davit.io/spare";
+    private static final String SPARE_ANNOTATION = "simulated.davit.io/spare";
 
     public NodePool {
         nodes = List.copyOf(nodes);
     }
 
     /** Returns the manifest marked as a pool member. */
-    static Node member(Node manifest, String pool, boolean spare) {
+    static Node asMember(Node manifest, String pool, boolean spare) {
         return new NodeBuilder(manifest)
                 .editMetadata()
-                .addToAnnotations(POOL, pool)
-                .addToAnnotations(SPARE, Boolean.toString(spare))
+                .addToAnnotations(POOL_ANNOTATION, pool)
+                .addToAnnotations(SPARE_ANNOTATION, Boolean.toString(spare))
                 .endMetadata()
                 .build();
     }
 
     static boolean isSpare(Node node) {
-        return "true".equals(annotation(node, SPARE));
+        return "true".equals(annotation(node, SPARE_ANNOTATION));
     }
 
     /** Returns the pools of these nodes, in order. */
     static List<NodePool> of(List<Node> nodes) {
         return nodes.stream()
-                .filter(node -> !annotation(node, POOL).isEmpty())
-                .collect(Collectors.groupingBy(node -> annotation(node, POOL), LinkedHashMap::new, Collectors.toList()))
+                .filter(node -> !annotation(node, POOL_ANNOTATION).isEmpty())
+                .collect(Collectors.groupingBy(
+                        node -> annotation(node, POOL_ANNOTATION), LinkedHashMap::new, Collectors.toList()))
                 .entrySet()
                 .stream()
                 .map(pool -> new NodePool(

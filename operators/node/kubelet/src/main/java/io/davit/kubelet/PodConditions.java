@@ -24,19 +24,19 @@ final class PodConditions {
     private static final String READY = "Ready";
     private static final String CONTAINERS_READY = "ContainersReady";
     private static final String INITIALIZED = "Initialized";
-    private static final String SANDBOX = "PodReadyToStartContainers";
+    private static final String READY_TO_START_CONTAINERS = "PodReadyToStartContainers";
     private static final String SCHEDULED = "PodScheduled";
-    private static final String DISRUPTED = "DisruptionTarget";
+    private static final String DISRUPTION_TARGET = "DisruptionTarget";
     private static final Set<String> KUBELET_CONDITIONS =
-            Set.of(SANDBOX, INITIALIZED, READY, CONTAINERS_READY, SCHEDULED);
+            Set.of(READY_TO_START_CONTAINERS, INITIALIZED, READY, CONTAINERS_READY, SCHEDULED);
 
     private final Pod pod;
-    private final List<PodCondition> before;
+    private final List<PodCondition> previous;
     private final Instant now;
 
-    private PodConditions(Pod pod, List<PodCondition> before, Instant now) {
+    private PodConditions(Pod pod, List<PodCondition> previous, Instant now) {
         this.pod = pod;
-        this.before = before;
+        this.previous = previous;
         this.now = now;
     }
 
@@ -55,9 +55,11 @@ final class PodConditions {
                 .filter(each -> !KUBELET_CONDITIONS.contains(each.getType()))
                 .forEach(all::add);
         Optional<FalseReason> containers = containersNotReady(pod, status);
-        boolean hasSandbox = !PodLifecycle.isFinal(status.getPhase()) && status.getPodIP() != null;
-        all.add(conditions.of(SANDBOX, hasSandbox ? Optional.empty() : Optional.of(new FalseReason("", null))));
-        all.add(conditions.of(INITIALIZED, initialized ? Optional.empty() : Optional.of(uninitialized(pod, status))));
+        boolean hasSandbox = !PodLifecycle.isTerminal(status.getPhase()) && status.getPodIP() != null;
+        all.add(conditions.of(
+                READY_TO_START_CONTAINERS, hasSandbox ? Optional.empty() : Optional.of(new FalseReason("", null))));
+        all.add(conditions.of(
+                INITIALIZED, initialized ? Optional.empty() : Optional.of(notInitializedReason(pod, status))));
         if (status.getPhase().equals("Succeeded")) {
             all.getLast().setReason("PodCompleted");
         }
@@ -68,15 +70,15 @@ final class PodConditions {
     }
 
     /** Returns the conditions of a pod that its node terminated. */
-    static List<PodCondition> disrupted(Pod pod, PodStatus status, String message, Instant now) {
+    static List<PodCondition> withDisruptionTarget(Pod pod, PodStatus status, String message, Instant now) {
         List<PodCondition> all = of(pod, status, true, now);
-        all.removeIf(each -> each.getType().equals(DISRUPTED));
+        all.removeIf(each -> each.getType().equals(DISRUPTION_TARGET));
         all.addFirst(new PodConditionBuilder()
-                .withType(DISRUPTED)
+                .withType(DISRUPTION_TARGET)
                 .withStatus("True")
                 .withReason("TerminationByKubelet")
                 .withMessage(message)
-                .withLastTransitionTime(ContainerLifecycle.text(now))
+                .withLastTransitionTime(ContainerLifecycle.formatTime(now))
                 .withObservedGeneration(pod.getMetadata().getGeneration())
                 .build());
         return all;
@@ -84,12 +86,12 @@ final class PodConditions {
 
     private PodCondition of(String type, Optional<FalseReason> falseReason) {
         String status = falseReason.isEmpty() ? "True" : "False";
-        String since = before.stream()
+        String since = previous.stream()
                 .filter(each -> each.getType().equals(type) && status.equals(each.getStatus()))
                 .map(PodCondition::getLastTransitionTime)
                 .filter(Objects::nonNull)
                 .findFirst()
-                .orElseGet(() -> ContainerLifecycle.text(now));
+                .orElseGet(() -> ContainerLifecycle.formatTime(now));
         return new PodConditionBuilder()
                 .withType(type)
                 .withStatus(status)
@@ -144,7 +146,7 @@ final class PodConditions {
                 : Optional.of(new FalseReason("ReadinessGatesNotReady", String.join(", ", problems)));
     }
 
-    private static FalseReason uninitialized(Pod pod, PodStatus status) {
+    private static FalseReason notInitializedReason(Pod pod, PodStatus status) {
         List<String> incomplete = new ArrayList<>();
         List<Container> containers = pod.getSpec().getInitContainers();
         for (int i = 0; i < containers.size(); i++) {

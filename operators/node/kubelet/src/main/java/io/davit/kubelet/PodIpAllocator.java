@@ -10,36 +10,36 @@ import org.jspecify.annotations.Nullable;
 /** Allocates pod IPs. Pods keep the addresses that they had before this process started. */
 final class PodIpAllocator {
 
-    private final Map<String, NodeDefinition> machines;
+    private final Map<String, NodeDefinition> nodes;
     private final Cache<Pod> pods;
-    private boolean complete;
+    private boolean initialized;
 
-    PodIpAllocator(Map<String, NodeDefinition> machines, Cache<Pod> pods) {
-        this.machines = machines;
+    PodIpAllocator(Map<String, NodeDefinition> nodes, Cache<Pod> pods) {
+        this.nodes = nodes;
         this.pods = pods;
         pods.onChange(this::onChange);
     }
 
     synchronized PodLifecycle.Addresses of(Pod pod) {
-        if (!complete) {
+        if (!initialized) {
             pods.all().forEach(this::reserve);
-            complete = true;
+            initialized = true;
         }
         AddressRange range = range(pod);
         if (range == null) {
             throw new IllegalArgumentException(pod.getMetadata().getName() + " is not on a node of this process");
         }
         return new PodLifecycle.Addresses(
-                range.node(),
-                IpAddresses.sharesNodesNetwork(pod)
-                        ? range.node()
+                range.nodeAddress(),
+                IpAddresses.isHostNetwork(pod)
+                        ? range.nodeAddress()
                         : range.of(pod.getMetadata().getUid()));
     }
 
     private void reserve(Pod pod) {
         AddressRange range = range(pod);
         if (range != null
-                && !IpAddresses.sharesNodesNetwork(pod)
+                && !IpAddresses.isHostNetwork(pod)
                 && pod.getStatus() != null
                 && pod.getStatus().getPodIP() != null) {
             range.reserve(pod.getMetadata().getUid(), pod.getStatus().getPodIP());
@@ -49,12 +49,12 @@ final class PodIpAllocator {
     private synchronized void onChange(ObjectChange<Pod> change) {
         AddressRange range = range(change.object());
         if (change.after() == null && range != null) {
-            range.free(change.object().getMetadata().getUid());
+            range.release(change.object().getMetadata().getUid());
         }
     }
 
     private @Nullable AddressRange range(Pod pod) {
-        NodeDefinition nodeDefinition = machines.get(pod.getSpec().getNodeName());
+        NodeDefinition nodeDefinition = nodes.get(pod.getSpec().getNodeName());
         return nodeDefinition == null ? null : nodeDefinition.addresses();
     }
 }

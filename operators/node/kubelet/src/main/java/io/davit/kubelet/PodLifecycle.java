@@ -32,15 +32,15 @@ final class PodLifecycle {
 
     private static final String ALWAYS = "Always";
     private static final String NEVER = "Never";
-    private static final String CREATING = "ContainerCreating";
-    private static final String INITIALIZING = "PodInitializing";
+    private static final String CONTAINER_CREATING = "ContainerCreating";
+    private static final String POD_INITIALIZING = "PodInitializing";
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(122);
 
     private final Pod pod;
     private final PodSpec spec;
     private final Instant now;
     private final PodSyncResult podSyncResult = new PodSyncResult();
-    private final ContainerLifecycle containers;
+    private final ContainerLifecycle containerLifecycle;
 
     private final ContainerRuntime runtime;
 
@@ -50,7 +50,8 @@ final class PodLifecycle {
         this.spec = pod.getSpec();
         this.now = now;
         this.runtime = runtime;
-        this.containers = new ContainerLifecycle(withAddress(pod, addresses), runtime, references, now, podSyncResult);
+        this.containerLifecycle =
+                new ContainerLifecycle(withAddress(pod, addresses), runtime, references, now, podSyncResult);
     }
 
     /** Returns the pod with the address that it is about to get. */
@@ -69,10 +70,10 @@ final class PodLifecycle {
     /**
      * The result of a pod sync.
      *
-     * @param next when to sync again even if nothing changes
+     * @param nextSyncTime when to sync again even if nothing changes
      * @param finished whether the pod is deleted and all its containers have stopped
      */
-    record Outcome(PodStatus status, List<PodEvent> events, Optional<Instant> next, boolean finished) {}
+    record Outcome(PodStatus status, List<PodEvent> events, Optional<Instant> nextSyncTime, boolean finished) {}
 
     /** The addresses of the node and of the pod. */
     record Addresses(String node, String pod) {}
@@ -81,7 +82,7 @@ final class PodLifecycle {
             Pod pod, Addresses addresses, ContainerRuntime runtime, RequiredReferences references, Instant now) {
         PodStatus reported = Objects.requireNonNullElseGet(pod.getStatus(), PodStatus::new);
         boolean deleted = pod.getMetadata().getDeletionTimestamp() != null;
-        if (isFinal(reported.getPhase())) {
+        if (isTerminal(reported.getPhase())) {
             return new Outcome(reported, List.of(), Optional.empty(), deleted);
         }
         if (deleted) {
@@ -95,10 +96,12 @@ final class PodLifecycle {
         }
         List<PodEvent> missingEvents = new ArrayList<>();
         if (reported.getPodIP() == null) {
-            references.volumes(pod).forEach(missing -> missingEvents.add(PodEvent.warning("FailedMount", missing)));
+            references
+                    .checkVolumes(pod)
+                    .forEach(missing -> missingEvents.add(PodEvent.warning("FailedMount", missing)));
         }
         if (missingEvents.isEmpty()) {
-            switch (runtime.sandbox(pod, addresses.pod())) {
+            switch (runtime.ensureSandbox(pod, addresses.pod())) {
                 case ContainerRuntime.Prepared(String address) -> {
                     Addresses assigned = new Addresses(addresses.node(), address);
                     PodLifecycle lifecycle = new PodLifecycle(pod, assigned, runtime, references, now);
@@ -113,7 +116,7 @@ final class PodLifecycle {
     }
 
     private Outcome outcome(PodStatus status, boolean finished) {
-        return new Outcome(status, podSyncResult.events(), podSyncResult.next(), finished);
+        return new Outcome(status, podSyncResult.events(), podSyncResult.nextSyncTime(), finished);
     }
 
     /**
@@ -131,14 +134,14 @@ final class PodLifecycle {
         PodLifecycle lifecycle = new PodLifecycle(pod, addresses, runtime, references, now);
         PodStatus reported = Objects.requireNonNullElseGet(pod.getStatus(), PodStatus::new);
         PodStatus status = lifecycle.terminate(reported, now, deadline);
-        if (isFinal(status.getPhase())) {
+        if (isTerminal(status.getPhase())) {
             status.setPhase("Failed");
             status.setReason(reason.reason());
             status.setMessage(reason.message());
             status.setConditions(
-                    reason.disruption().isEmpty()
+                    reason.disruptionMessage().isEmpty()
                             ? PodConditions.of(pod, status, wasInitialized(reported), now)
-                            : PodConditions.disrupted(pod, status, reason.disruption(), now));
+                            : PodConditions.withDisruptionTarget(pod, status, reason.disruptionMessage(), now));
         }
         return lifecycle.outcome(status, false);
     }
@@ -153,24 +156,24 @@ final class PodLifecycle {
         if (reported.getPodIP() != null) {
             PodStatus status = new PodStatusBuilder(reported)
                     .withInitContainerStatuses(observe(spec.getInitContainers(), reported.getInitContainerStatuses()))
-                    .withContainerStatuses(byName(observe(spec.getContainers(), reported.getContainerStatuses())))
+                    .withContainerStatuses(sortedByName(observe(spec.getContainers(), reported.getContainerStatuses())))
                     .build();
             status.setConditions(PodConditions.of(pod, status, !"Pending".equals(status.getPhase()), now));
             return status;
         }
         List<ContainerStatus> first = spec.getInitContainers().stream()
-                .map(container -> ContainerLifecycle.waitingStatus(container, INITIALIZING))
+                .map(container -> ContainerLifecycle.waitingStatus(container, POD_INITIALIZING))
                 .toList();
         PodStatus status = new PodStatusBuilder(reported)
                 .withPhase("Pending")
                 .withObservedGeneration(pod.getMetadata().getGeneration())
-                .withStartTime(Objects.requireNonNullElse(reported.getStartTime(), ContainerLifecycle.text(now)))
+                .withStartTime(Objects.requireNonNullElse(reported.getStartTime(), ContainerLifecycle.formatTime(now)))
                 .withHostIP(addresses.node())
                 .withHostIPs(new HostIP(addresses.node()))
                 .withInitContainerStatuses(first)
-                .withContainerStatuses(byName(spec.getContainers().stream()
-                        .map(container ->
-                                ContainerLifecycle.waitingStatus(container, first.isEmpty() ? CREATING : INITIALIZING))
+                .withContainerStatuses(sortedByName(spec.getContainers().stream()
+                        .map(container -> ContainerLifecycle.waitingStatus(
+                                container, first.isEmpty() ? CONTAINER_CREATING : POD_INITIALIZING))
                         .toList()))
                 .build();
         status.setConditions(PodConditions.of(pod, status, first.isEmpty(), now));
@@ -184,21 +187,21 @@ final class PodLifecycle {
         boolean complete = isComplete(reported.getContainerStatuses());
         List<ContainerStatus> first = complete || hasFailedInit(reported.getInitContainerStatuses())
                 ? reported.getInitContainerStatuses()
-                : initialize(reported.getInitContainerStatuses(), started);
+                : runInitContainers(reported.getInitContainerStatuses(), started);
         boolean initialized = started || complete || isInitialized(first);
         List<ContainerStatus> main = new ArrayList<>();
         for (Container container : spec.getContainers()) {
             ContainerStatus status = find(reported.getContainerStatuses(), container)
                     .orElseGet(() -> ContainerLifecycle.waitingStatus(
-                            container, spec.getInitContainers().isEmpty() ? CREATING : INITIALIZING));
+                            container, spec.getInitContainers().isEmpty() ? CONTAINER_CREATING : POD_INITIALIZING));
             main.add(
                     initialized
-                            ? containers.advance(container, status, spec.getRestartPolicy())
+                            ? containerLifecycle.advance(container, status, spec.getRestartPolicy())
                             : observe(container, status));
         }
         if (isComplete(main) || hasFailedInit(first)) {
-            Instant requestedAt =
-                    lastEnd(isComplete(main) ? main : failedInit(first).toList());
+            Instant requestedAt = lastFinishTime(
+                    isComplete(main) ? main : failedInitContainers(first).toList());
             first = stopInReverse(
                     first,
                     false,
@@ -208,23 +211,23 @@ final class PodLifecycle {
         List<ContainerStatus> debugging = new ArrayList<>();
         for (EphemeralContainer each : spec.getEphemeralContainers()) {
             Container container = PodContainers.toContainer(each);
-            debugging.add(containers.advance(
+            debugging.add(containerLifecycle.advance(
                     container,
                     find(reported.getEphemeralContainerStatuses(), container)
-                            .orElseGet(() -> ContainerLifecycle.waitingStatus(container, CREATING)),
+                            .orElseGet(() -> ContainerLifecycle.waitingStatus(container, CONTAINER_CREATING)),
                     NEVER));
         }
         String phase = phase(first, initialized, main);
         PodStatus status = new PodStatusBuilder(reported)
                 .withPhase(phase)
                 .withObservedGeneration(pod.getMetadata().getGeneration())
-                .withStartTime(Objects.requireNonNullElse(reported.getStartTime(), ContainerLifecycle.text(now)))
+                .withStartTime(Objects.requireNonNullElse(reported.getStartTime(), ContainerLifecycle.formatTime(now)))
                 .withHostIP(addresses.node())
                 .withHostIPs(new HostIP(addresses.node()))
                 .withPodIP(addresses.pod())
                 .withPodIPs(new PodIP(addresses.pod()))
                 .withInitContainerStatuses(first)
-                .withContainerStatuses(byName(main))
+                .withContainerStatuses(sortedByName(main))
                 .withEphemeralContainerStatuses(debugging)
                 .build();
         status.setConditions(PodConditions.of(pod, status, initialized, now));
@@ -233,7 +236,7 @@ final class PodLifecycle {
 
     /** Updates the status of a running container without starting any. */
     private ContainerStatus observe(Container container, ContainerStatus status) {
-        return isRunning(status) ? containers.advance(container, status, NEVER) : status;
+        return isRunning(status) ? containerLifecycle.advance(container, status, NEVER) : status;
     }
 
     private List<ContainerStatus> observe(List<Container> all, List<ContainerStatus> reported) {
@@ -248,12 +251,12 @@ final class PodLifecycle {
         return !main.isEmpty()
                 && !policy.equals(ALWAYS)
                 && main.stream()
-                        .allMatch(status -> exit(status)
+                        .allMatch(status -> exitCode(status)
                                 .filter(code -> code == 0 || policy.equals(NEVER))
                                 .isPresent());
     }
 
-    private static Instant lastEnd(List<ContainerStatus> terminated) {
+    private static Instant lastFinishTime(List<ContainerStatus> terminated) {
         return terminated.stream()
                 .map(status -> Instant.parse(status.getState().getTerminated().getFinishedAt()))
                 .max(Comparator.naturalOrder())
@@ -266,19 +269,19 @@ final class PodLifecycle {
      *
      * @param started whether app containers have run in this sandbox, in which case a restarting sidecar blocks nothing
      */
-    private List<ContainerStatus> initialize(List<ContainerStatus> reported, boolean started) {
+    private List<ContainerStatus> runInitContainers(List<ContainerStatus> reported, boolean started) {
         List<ContainerStatus> statuses = new ArrayList<>();
         boolean canStart = true;
         for (Container container : spec.getInitContainers()) {
             ContainerStatus status = find(reported, container)
-                    .orElseGet(() -> ContainerLifecycle.waitingStatus(container, INITIALIZING));
+                    .orElseGet(() -> ContainerLifecycle.waitingStatus(container, POD_INITIALIZING));
             if (!started && mustRerun(container, status)) {
                 int restarts = status.getRestartCount();
-                status = ContainerLifecycle.waitingStatus(container, INITIALIZING);
+                status = ContainerLifecycle.waitingStatus(container, POD_INITIALIZING);
                 status.setRestartCount(restarts + 1);
             }
             status = canStart || started
-                    ? containers.advance(container, status, restarts(container))
+                    ? containerLifecycle.advance(container, status, restarts(container))
                     : observe(container, status);
             statuses.add(
                     !isSidecar(container) && isDone(container, status)
@@ -333,13 +336,13 @@ final class PodLifecycle {
     }
 
     private static String terminalPhase(List<ContainerStatus> main) {
-        return main.stream().allMatch(status -> exit(status).orElse(1) == 0) ? "Succeeded" : "Failed";
+        return main.stream().allMatch(status -> exitCode(status).orElse(1) == 0) ? "Succeeded" : "Failed";
     }
 
     /** Stops the app containers together, then the sidecars. The phase is final once none is running. */
     private PodStatus terminate(PodStatus reported, Instant requestedAt, Instant deadline) {
         List<ContainerStatus> main =
-                byName(stop(spec.getContainers(), reported.getContainerStatuses(), requestedAt, deadline));
+                sortedByName(stop(spec.getContainers(), reported.getContainerStatuses(), requestedAt, deadline));
         boolean blocked = main.stream().anyMatch(PodLifecycle::isRunning);
         List<Container> debugging = spec.getEphemeralContainers().stream()
                 .map(PodContainers::toContainer)
@@ -356,7 +359,7 @@ final class PodLifecycle {
             status.setPhase(terminalPhase(main));
             if (wasInitialized(reported)) {
                 status.setContainerStatuses(
-                        main.stream().map(ContainerLifecycle::abandoned).toList());
+                        main.stream().map(ContainerLifecycle::abandonedStatus).toList());
             }
         }
         status.setConditions(PodConditions.of(pod, status, wasInitialized(reported), now));
@@ -364,14 +367,14 @@ final class PodLifecycle {
     }
 
     private boolean hasFailedInit(List<ContainerStatus> first) {
-        return failedInit(first).findAny().isPresent();
+        return failedInitContainers(first).findAny().isPresent();
     }
 
-    private Stream<ContainerStatus> failedInit(List<ContainerStatus> first) {
+    private Stream<ContainerStatus> failedInitContainers(List<ContainerStatus> first) {
         return spec.getInitContainers().stream()
                 .filter(container -> restarts(container).equals(NEVER))
                 .flatMap(container -> find(first, container).stream())
-                .filter(status -> exit(status).orElse(0) != 0);
+                .filter(status -> exitCode(status).orElse(0) != 0);
     }
 
     private static boolean wasInitialized(PodStatus reported) {
@@ -379,7 +382,7 @@ final class PodLifecycle {
                 .noneMatch(each -> each.getType().equals("Initialized") && "False".equals(each.getStatus()));
     }
 
-    private static List<ContainerStatus> byName(List<ContainerStatus> statuses) {
+    private static List<ContainerStatus> sortedByName(List<ContainerStatus> statuses) {
         return statuses.stream()
                 .sorted(Comparator.comparing(ContainerStatus::getName))
                 .toList();
@@ -397,9 +400,9 @@ final class PodLifecycle {
             boolean waits = blocked || statuses.stream().anyMatch(PodLifecycle::isRunning);
             find(reported, container).ifPresent(status -> {
                 if (waits && isRunning(status)) {
-                    runtime.preStop(pod, container, deadline);
+                    runtime.startPreStop(pod, container, deadline);
                 }
-                statuses.addFirst(waits ? status : containers.stop(container, status, requestedAt, deadline));
+                statuses.addFirst(waits ? status : containerLifecycle.stop(container, status, requestedAt, deadline));
             });
         }
         return statuses;
@@ -410,7 +413,8 @@ final class PodLifecycle {
         List<ContainerStatus> statuses = new ArrayList<>();
         for (Container container : all) {
             find(reported, container)
-                    .ifPresent(status -> statuses.add(containers.stop(container, status, requestedAt, deadline)));
+                    .ifPresent(
+                            status -> statuses.add(containerLifecycle.stop(container, status, requestedAt, deadline)));
         }
         return statuses;
     }
@@ -419,7 +423,7 @@ final class PodLifecycle {
         return ALWAYS.equals(init.getRestartPolicy());
     }
 
-    static boolean isFinal(String phase) {
+    static boolean isTerminal(String phase) {
         return "Succeeded".equals(phase) || "Failed".equals(phase);
     }
 
@@ -432,7 +436,7 @@ final class PodLifecycle {
         return status.getState().getRunning() != null;
     }
 
-    private static Optional<Integer> exit(ContainerStatus status) {
+    private static Optional<Integer> exitCode(ContainerStatus status) {
         return Optional.ofNullable(status.getState().getTerminated()).map(ContainerStateTerminated::getExitCode);
     }
 

@@ -10,15 +10,15 @@ import org.jspecify.annotations.Nullable;
 final class PodSyncResult {
 
     private final List<PodEvent> events = new ArrayList<>();
-    private @Nullable Instant next;
+    private @Nullable Instant nextSyncTime;
 
     void addEvent(PodEvent more) {
         events.add(more);
     }
 
     void requeueAt(Instant time) {
-        if (next == null || time.isBefore(next)) {
-            next = time;
+        if (nextSyncTime == null || time.isBefore(nextSyncTime)) {
+            nextSyncTime = time;
         }
     }
 
@@ -26,7 +26,7 @@ final class PodSyncResult {
         return events;
     }
 
-    Optional<Instant> next() {
-        return Optional.ofNullable(next);
+    Optional<Instant> nextSyncTime() {
+        return Optional.ofNullable(nextSyncTime);
     }
 }

@@ -29,7 +29,7 @@ import java.util.function.UnaryOperator;
 public final class PodSynchronizer {
 
     private static final String JSON = "application/json";
-    private static final String MERGE = "application/merge-patch+json";
+    private static final String MERGE_PATCH = "application/merge-patch+json";
     private static final String NAME = "kubelet";
 
     private final Cluster cluster;
@@ -57,30 +57,30 @@ public final class PodSynchronizer {
      * @param details adds to the status before it is reported
      */
     public Result sync(Pod pod, String nodeAddress, UnaryOperator<PodStatus> details) {
-        PodLifecycle.Outcome outcome =
-                PodLifecycle.of(pod, reportedAddresses(pod, nodeAddress), runtime, needs(pod), cluster.now());
-        return report(
+        PodLifecycle.Outcome outcome = PodLifecycle.of(
+                pod, reportedAddresses(pod, nodeAddress), runtime, requiredReferences(pod), cluster.now());
+        return reportStatus(
                 pod,
                 new PodLifecycle.Outcome(
-                        details.apply(outcome.status()), outcome.events(), outcome.next(), outcome.finished()));
+                        details.apply(outcome.status()), outcome.events(), outcome.nextSyncTime(), outcome.finished()));
     }
 
     /** Continues to terminate a pod, and marks it as failed once its containers have stopped. */
     public Result terminate(Pod pod, String nodeAddress, TerminationReason reason, Instant deadline) {
-        return report(
+        return reportStatus(
                 pod,
                 PodLifecycle.terminatePod(
                         pod,
                         reportedAddresses(pod, nodeAddress),
                         runtime,
-                        needs(pod),
+                        requiredReferences(pod),
                         cluster.now(),
                         reason,
                         deadline));
     }
 
     /** Records an Event for a pod. */
-    public void record(Pod pod, Events.Type type, String reason, String message) {
+    public void recordEvent(Pod pod, Events.Type type, String reason, String message) {
         client(pod).events().from(NAME).record(pod, type, reason, message);
     }
 
@@ -90,17 +90,18 @@ public final class PodSynchronizer {
     }
 
     Result sync(Pod pod, PodLifecycle.Addresses addresses) {
-        return report(pod, PodLifecycle.of(pod, addresses, runtime, needs(pod), cluster.now()));
+        return reportStatus(pod, PodLifecycle.of(pod, addresses, runtime, requiredReferences(pod), cluster.now()));
     }
 
     /** Kills a simulated pod and marks it as failed. */
     void terminate(Pod pod, PodLifecycle.Addresses addresses, TerminationReason reason) {
         Instant now = cluster.now();
-        record(pod, Events.Type.WARNING, reason.reason(), reason.message());
-        report(pod, PodLifecycle.terminatePod(pod, addresses, runtime, needs(pod), now, reason, now));
+        recordEvent(pod, Events.Type.WARNING, reason.reason(), reason.message());
+        reportStatus(
+                pod, PodLifecycle.terminatePod(pod, addresses, runtime, requiredReferences(pod), now, reason, now));
     }
 
-    private RequiredReferences needs(Pod pod) {
+    private RequiredReferences requiredReferences(Pod pod) {
         String namespace = pod.getMetadata().getNamespace();
         return new RequiredReferences(
                 namespace, ConfigSources.of(api(pod), namespace), Simulation.isSimulated(runtime.version()));
@@ -112,21 +113,25 @@ public final class PodSynchronizer {
                 .withPhase("Failed")
                 .withReason(rejection.reason())
                 .withMessage("Pod was rejected: " + rejection.message())
-                .withStartTime(ContainerLifecycle.text(cluster.now()))
+                .withStartTime(ContainerLifecycle.formatTime(cluster.now()))
                 .withObservedGeneration(pod.getMetadata().getGeneration())
                 .build();
         PodEvent podEvent = PodEvent.warning(rejection.reason(), rejection.message());
-        report(pod, new PodLifecycle.Outcome(status, List.of(podEvent), Optional.empty(), false));
+        reportStatus(pod, new PodLifecycle.Outcome(status, List.of(podEvent), Optional.empty(), false));
         return Result.done();
     }
 
-    private Result report(Pod pod, PodLifecycle.Outcome outcome) {
+    private Result reportStatus(Pod pod, PodLifecycle.Outcome outcome) {
         try {
             boolean changed = !outcome.status().equals(pod.getStatus());
             if (changed) {
-                api(pod).send("PATCH", path(pod) + "/status?fieldManager=" + NAME, MERGE, patch(pod, outcome.status()));
+                api(pod).send(
+                                "PATCH",
+                                path(pod) + "/status?fieldManager=" + NAME,
+                                MERGE_PATCH,
+                                statusPatch(pod, outcome.status()));
             }
-            outcome.events().forEach(each -> record(pod, each.type(), each.reason(), each.message()));
+            outcome.events().forEach(each -> recordEvent(pod, each.type(), each.reason(), each.message()));
             if (outcome.finished() && !changed) { // otherwise the status update requeues the pod
                 delete(pod);
             }
@@ -135,7 +140,7 @@ public final class PodSynchronizer {
                 throw e; // otherwise the pod was modified or deleted, which requeues it
             }
         }
-        return outcome.next()
+        return outcome.nextSyncTime()
                 .map(time -> Result.requeueAfter(Duration.between(cluster.now(), time)))
                 .orElse(Result.done());
     }
@@ -144,7 +149,7 @@ public final class PodSynchronizer {
      * Returns a patch with the full status, for the observed version of the pod. It never needs to remove a field,
      * because a status never loses one.
      */
-    private static Map<String, Object> patch(Pod pod, PodStatus status) {
+    private static Map<String, Object> statusPatch(Pod pod, PodStatus status) {
         ObjectMeta meta = pod.getMetadata();
         return Map.of(
                 "metadata",

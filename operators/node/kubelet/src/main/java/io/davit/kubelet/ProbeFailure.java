@@ -9,7 +9,7 @@ import java.util.Locale;
 /** Kills a container whose startup or liveness probe has reached its failure threshold. */
 record ProbeFailure(Pod pod, Container container, Unhealthy unhealthy) {
 
-    private static final long DEFAULT_GRACE = 30;
+    private static final long DEFAULT_GRACE_SECONDS = 30;
 
     /** Exit code after SIGTERM. */
     private static final int SIGTERM_EXIT_CODE = 143;
@@ -18,9 +18,10 @@ record ProbeFailure(Pod pod, Container container, Unhealthy unhealthy) {
     Exited stopContainer(ContainerRuntime runtime) {
         Long probeGrace = unhealthy.probe().getTerminationGracePeriodSeconds();
         Long podGrace = pod.getSpec().getTerminationGracePeriodSeconds();
-        long grace = probeGrace != null ? probeGrace : podGrace != null ? podGrace : DEFAULT_GRACE;
-        Exited end = runtime.stop(pod, container, unhealthy.at(), unhealthy.at().plusSeconds(grace));
-        return end.exitCode() == 0 ? Exited.with(SIGTERM_EXIT_CODE, end.at()) : end;
+        long grace = probeGrace != null ? probeGrace : podGrace != null ? podGrace : DEFAULT_GRACE_SECONDS;
+        Exited end =
+                runtime.stop(pod, container, unhealthy.time(), unhealthy.time().plusSeconds(grace));
+        return end.exitCode() == 0 ? Exited.of(SIGTERM_EXIT_CODE, end.time()) : end;
     }
 
     /** @param restarts {@code Always}, {@code OnFailure} or {@code Never} */

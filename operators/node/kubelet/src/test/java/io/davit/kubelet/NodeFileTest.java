@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class NodeFileTest {
 
-    private static final String ZONES = """
+    private static final String MULTI_ZONE_NODES = """
             apiVersion: v1
             kind: Node
             metadata:
@@ -33,15 +33,15 @@ class NodeFileTest {
             metadata: {name: b, labels: {topology.kubernetes.io/zone: b}}
             """;
 
-    private static List<Node> registered(String text) {
-        return NodeDefinition.of(KubeletController.read(text)).stream()
-                .map(nodeDefinition -> nodeDefinition.register("v1.36.3", new SimulatedRuntime(), Instant.EPOCH))
+    private static List<Node> registeredNodes(String text) {
+        return NodeDefinition.of(KubeletController.parseNodes(text)).stream()
+                .map(nodeDefinition -> nodeDefinition.initialNode("v1.36.3", new SimulatedRuntime(), Instant.EPOCH))
                 .toList();
     }
 
     @Test
-    void describesNodesByNumberLabelsTaintsAndSizes() {
-        List<Node> nodes = registered(ZONES);
+    void parsesCountLabelsTaintsAndCapacity() {
+        List<Node> nodes = registeredNodes(MULTI_ZONE_NODES);
 
         assertThat(nodes.stream().map(node -> node.getMetadata().getName())).containsExactly("a1", "a2", "a3", "b");
         Node second = nodes.get(1);
@@ -65,25 +65,25 @@ class NodeFileTest {
     }
 
     @Test
-    void createsAPoolOfARange() {
+    void aCountRangeCreatesANodePool() {
         KubeletController controller = KubeletController.impersonated(
-                KubeletController.read(ZONES.replace("\"3\"", "1-3")), new SimulatedRuntime());
+                KubeletController.parseNodes(MULTI_ZONE_NODES.replace("\"3\"", "1-3")), new SimulatedRuntime());
 
         assertThat(controller.pools()).singleElement().satisfies(pool -> {
             assertThat(pool.name()).isEqualTo("a");
-            assertThat(pool.min()).isEqualTo(1);
+            assertThat(pool.minSize()).isEqualTo(1);
             assertThat(pool.nodes().stream().map(node -> node.getMetadata().getName()))
                     .containsExactly("a1", "a2", "a3");
         });
-        assertThat(controller.isWaiting("a1")).isFalse();
-        assertThat(controller.isWaiting("a2")).isTrue();
+        assertThat(controller.isUnjoined("a1")).isFalse();
+        assertThat(controller.isUnjoined("a2")).isTrue();
         controller.join("a2");
-        assertThat(controller.isWaiting("a2")).isFalse();
+        assertThat(controller.isUnjoined("a2")).isFalse();
     }
 
     @Test
     void acceptsKubectlOutput() {
-        List<Node> nodes = registered("""
+        List<Node> nodes = registeredNodes("""
                 apiVersion: v1
                 items:
                 - apiVersion: v1
@@ -129,15 +129,15 @@ class NodeFileTest {
     void reportsInvalidFiles(String text, String message) {
         String whole = text.startsWith("{metadata") ? text.replaceFirst("\\{", "{apiVersion: v1, kind: Node, ") : text;
 
-        assertThatThrownBy(() -> KubeletController.read(whole))
+        assertThatThrownBy(() -> KubeletController.parseNodes(whole))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(message);
     }
 
     @Test
     void rejectsDuplicateNodeNames() {
-        assertThatThrownBy(
-                        () -> KubeletController.read(ZONES + "---\napiVersion: v1\nkind: Node\nmetadata: {name: a2}\n"))
+        assertThatThrownBy(() -> KubeletController.parseNodes(
+                        MULTI_ZONE_NODES + "---\napiVersion: v1\nkind: Node\nmetadata: {name: a2}\n"))
                 .hasMessage("document 3.metadata.name: Duplicate value: \"a2\"");
     }
 }

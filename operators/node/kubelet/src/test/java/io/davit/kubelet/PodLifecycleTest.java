@@ -30,12 +30,12 @@ class PodLifecycleTest {
     private final Set<String> configMaps = new HashSet<>();
     private final ConfigSources sources = new ConfigSources() {
         @Override
-        public Optional<Set<String>> configMap(String name) {
+        public Optional<Set<String>> configMapKeys(String name) {
             return configMaps.contains(name) ? Optional.of(Set.of("key")) : Optional.empty();
         }
 
         @Override
-        public Optional<Set<String>> secret(String name) {
+        public Optional<Set<String>> secretKeys(String name) {
             return Optional.empty();
         }
     };
@@ -49,16 +49,16 @@ class PodLifecycleTest {
                 metadata: {name: p, namespace: default, uid: u, generation: 1, annotations: {%s}}
                 spec:
                 %s
-                """.formatted(annotations, complete(spec).indent(2)), Pod.class);
+                """.formatted(annotations, completeSpec(spec).indent(2)), Pod.class);
     }
 
-    private static String complete(String spec) {
+    private static String completeSpec(String spec) {
         return (spec.contains("restartPolicy: Never") ? "" : "restartPolicy: Always\n")
                 + (spec.matches("(?s)(.*\n)?containers.*") ? "" : "containers: [{name: c, image: i}]\n")
                 + spec;
     }
 
-    private Pod at(Duration time, Pod pod) {
+    private Pod syncAt(Duration time, Pod pod) {
         outcome = PodLifecycle.of(
                 pod,
                 new PodLifecycle.Addresses("198.18.0.1", "198.18.0.2"),
@@ -89,14 +89,14 @@ class PodLifecycleTest {
 
     @Test
     void rejectsAnInvalidImageName() {
-        Pod pod = at(seconds(0), pod("", "containers: [{name: c, image: 'Web:1'}]"));
+        Pod pod = syncAt(seconds(0), pod("", "containers: [{name: c, image: 'Web:1'}]"));
 
         assertThat(container(pod).getState().getWaiting().getReason()).isEqualTo("InvalidImageName");
     }
 
     @Test
-    void aServerStartsAndKeepsRunning() {
-        Pod pod = at(seconds(0), pod("", ""));
+    void aContainerStartsAndKeepsRunning() {
+        Pod pod = syncAt(seconds(0), pod("", ""));
 
         assertThat(pod.getStatus().getPhase()).isEqualTo("Running");
         assertThat(pod.getStatus().getPodIP()).isEqualTo("198.18.0.2");
@@ -110,42 +110,42 @@ class PodLifecycleTest {
                         "Pulled: Container image \"i\" already present on machine and can be accessed by the pod",
                         "Created: Container created",
                         "Started: Container started");
-        assertThat(outcome.next()).isEmpty();
-        assertThat(at(Duration.ofDays(100), pod)).as("nothing more happens").isEqualTo(pod);
+        assertThat(outcome.nextSyncTime()).isEmpty();
+        assertThat(syncAt(Duration.ofDays(100), pod)).as("nothing more happens").isEqualTo(pod);
     }
 
     @Test
     void restartsACrashingContainerWithBackoff() {
-        Pod pod = at(seconds(0), pod("simulated.davit.io/exit-code: '3'", ""));
-        assertThat(outcome.next()).contains(START.plusSeconds(1));
+        Pod pod = syncAt(seconds(0), pod("simulated.davit.io/exit-code: '3'", ""));
+        assertThat(outcome.nextSyncTime()).contains(START.plusSeconds(1));
 
-        pod = at(seconds(1), pod);
+        pod = syncAt(seconds(1), pod);
         assertThat(container(pod).getRestartCount())
                 .as("at once the first time")
                 .isEqualTo(1);
         assertThat(container(pod).getLastState().getTerminated().getExitCode()).isEqualTo(3);
 
-        pod = at(seconds(2), pod);
+        pod = syncAt(seconds(2), pod);
         assertThat(container(pod).getState().getWaiting().getReason()).isEqualTo("CrashLoopBackOff");
         assertThat(container(pod).getState().getWaiting().getMessage())
                 .isEqualTo("back-off 10s restarting failed container=c pod=p_default(u)");
         assertThat(condition(pod, "Ready")).isEqualTo("False ContainersNotReady containers with unready status: [c]");
-        assertThat(outcome.next()).contains(START.plusSeconds(12));
+        assertThat(outcome.nextSyncTime()).contains(START.plusSeconds(12));
 
-        pod = at(seconds(12), pod);
+        pod = syncAt(seconds(12), pod);
         assertThat(container(pod).getRestartCount()).isEqualTo(2);
-        pod = at(seconds(13), pod);
-        assertThat(outcome.next()).contains(START.plusSeconds(33));
+        pod = syncAt(seconds(13), pod);
+        assertThat(outcome.nextSyncTime()).contains(START.plusSeconds(33));
         assertThat(pod.getStatus().getPhase()).isEqualTo("Running");
     }
 
     @Test
-    void aPodWhoseContainersAreDoneHasSucceededOrFailed() {
+    void aPodSucceedsOrFailsWhenItsContainersExit() {
         String once = "restartPolicy: Never\ncontainers: [{name: c, image: i, command: [sh, -c, 'sleep 5; exit %d']}]";
-        Pod good = at(seconds(0), pod("", once.formatted(0)));
+        Pod good = syncAt(seconds(0), pod("", once.formatted(0)));
         assertThat(good.getStatus().getPhase()).isEqualTo("Running");
-        good = at(seconds(5), good);
-        Pod bad = at(seconds(5), at(seconds(0), pod("", once.formatted(2))));
+        good = syncAt(seconds(5), good);
+        Pod bad = syncAt(seconds(5), syncAt(seconds(0), pod("", once.formatted(2))));
 
         assertThat(good.getStatus().getPhase()).isEqualTo("Succeeded");
         assertThat(condition(good, "Ready")).isEqualTo("False PodCompleted");
@@ -155,7 +155,7 @@ class PodLifecycleTest {
 
     @Test
     void initContainersRunFirstAndInOrder() {
-        Pod pod = at(seconds(0), pod("", """
+        Pod pod = syncAt(seconds(0), pod("", """
                 initContainers:
                 - {name: one, image: i}
                 - {name: sidecar, image: i, restartPolicy: Always}
@@ -166,27 +166,27 @@ class PodLifecycleTest {
         assertThat(condition(pod, "Initialized"))
                 .isEqualTo("False ContainersNotInitialized containers with incomplete status: [one sidecar two]");
 
-        pod = at(seconds(1), pod);
+        pod = syncAt(seconds(1), pod);
         assertThat(condition(pod, "Initialized")).endsWith("[two]");
-        pod = at(seconds(2), pod);
+        pod = syncAt(seconds(2), pod);
         assertThat(condition(pod, "Ready")).isEqualTo("True");
     }
 
     @Test
     void isReadyWhenItsProbePasses() {
-        Pod pod = at(seconds(0), pod("simulated.davit.io/ready-after: 12s", """
+        Pod pod = syncAt(seconds(0), pod("simulated.davit.io/ready-after: 12s", """
                 containers:
                 - {name: c, image: i, readinessProbe: {initialDelaySeconds: 5, periodSeconds: 10, tcpSocket: {port: 80}}}
                 """));
         assertThat(condition(pod, "Ready")).startsWith("False");
-        assertThat(outcome.next()).contains(START.plusSeconds(15));
+        assertThat(outcome.nextSyncTime()).contains(START.plusSeconds(15));
 
-        assertThat(condition(at(seconds(15), pod), "Ready")).isEqualTo("True");
+        assertThat(condition(syncAt(seconds(15), pod), "Ready")).isEqualTo("True");
     }
 
     @Test
     void restartsAContainerThatFailsItsLivenessProbe() {
-        Pod pod = at(seconds(0), pod("simulated.davit.io/unhealthy-after: 12s", """
+        Pod pod = syncAt(seconds(0), pod("simulated.davit.io/unhealthy-after: 12s", """
                 containers:
                 - name: c
                   image: i
@@ -194,16 +194,16 @@ class PodLifecycleTest {
                   readinessProbe: {periodSeconds: 5, failureThreshold: 1, httpGet: {port: 80}}
                 """));
         assertThat(condition(pod, "Ready")).isEqualTo("True");
-        assertThat(outcome.next()).contains(START.plusSeconds(15));
+        assertThat(outcome.nextSyncTime()).contains(START.plusSeconds(15));
 
-        pod = at(seconds(15), pod);
+        pod = syncAt(seconds(15), pod);
         assertThat(condition(pod, "Ready")).isEqualTo("False ContainersNotReady containers with unready status: [c]");
         assertThat(events)
                 .last()
                 .isEqualTo("Unhealthy: Readiness probe failed: HTTP probe failed with statuscode: 503");
         events.clear();
 
-        pod = at(seconds(25), pod);
+        pod = syncAt(seconds(25), pod);
         assertThat(events)
                 .startsWith(
                         "Unhealthy: Liveness probe failed: HTTP probe failed with statuscode: 503",
@@ -214,7 +214,7 @@ class PodLifecycleTest {
         assertThat(container(pod).getLastState().getTerminated().getExitCode()).isEqualTo(143);
         assertThat(condition(pod, "Ready")).isEqualTo("True");
 
-        pod = at(seconds(50), pod);
+        pod = syncAt(seconds(50), pod);
         assertThat(container(pod).getState().getWaiting().getReason()).isEqualTo("CrashLoopBackOff");
     }
 
@@ -222,17 +222,17 @@ class PodLifecycleTest {
     void theStartupProbeKillsASlowContainer() {
         String probe =
                 "{name: c, image: i, startupProbe: {periodSeconds: 2, failureThreshold: %d, tcpSocket: {port: 80}}}";
-        Pod patient =
-                at(seconds(0), pod("simulated.davit.io/ready-after: 5s", "containers: [" + probe.formatted(4) + "]"));
+        Pod patient = syncAt(
+                seconds(0), pod("simulated.davit.io/ready-after: 5s", "containers: [" + probe.formatted(4) + "]"));
         assertThat(container(patient).getStarted()).isFalse();
-        assertThat(container(at(seconds(6), patient)).getStarted()).isTrue();
+        assertThat(container(syncAt(seconds(6), patient)).getStarted()).isTrue();
         events.clear();
 
-        Pod pod = at(seconds(0), pod("simulated.davit.io/ready-after: 5s", """
+        Pod pod = syncAt(seconds(0), pod("simulated.davit.io/ready-after: 5s", """
                 restartPolicy: Never
                 containers: [%s]
                 """.formatted(probe.formatted(2))));
-        pod = at(seconds(2), pod);
+        pod = syncAt(seconds(2), pod);
         assertThat(events)
                 .endsWith(
                         "Unhealthy: Startup probe failed: dial tcp 198.18.0.2:80: connect: connection refused",
@@ -241,18 +241,18 @@ class PodLifecycleTest {
     }
 
     @Test
-    void cannotPullFromARegistryThatNeverExists() {
-        Pod pod = at(seconds(0), pod("", "containers: [{name: c, image: nowhere.invalid/app:1}]"));
+    void imagePullFailsForTheInvalidTld() {
+        Pod pod = syncAt(seconds(0), pod("", "containers: [{name: c, image: nowhere.invalid/app:1}]"));
         assertThat(container(pod).getState().getWaiting().getReason()).isEqualTo("ErrImagePull");
 
-        pod = at(seconds(10), pod);
+        pod = syncAt(seconds(10), pod);
         assertThat(container(pod).getState().getWaiting().getReason()).isEqualTo("ImagePullBackOff");
         assertThat(pod.getStatus().getPhase()).isEqualTo("Pending");
     }
 
     @Test
     void waitsForItsConfigMaps() {
-        Pod waiting = at(seconds(0), pod("", """
+        Pod waiting = syncAt(seconds(0), pod("", """
                 volumes: [{name: v, configMap: {name: files}}]
                 containers: [{name: c, image: i, envFrom: [{configMapRef: {name: variables}}]}]
                 """));
@@ -262,39 +262,39 @@ class PodLifecycleTest {
         assertThat(events)
                 .containsExactly(
                         "FailedMount: MountVolume.SetUp failed for volume \"v\" : configmap \"files\" not found");
-        assertThat(outcome.next()).as("soon at first").contains(START.plusMillis(500));
+        assertThat(outcome.nextSyncTime()).as("soon at first").contains(START.plusMillis(500));
 
         configMaps.add("files");
-        waiting = at(seconds(4), waiting);
+        waiting = syncAt(seconds(4), waiting);
         assertThat(container(waiting).getState().getWaiting().getReason()).isEqualTo("CreateContainerConfigError");
         assertThat(container(waiting).getState().getWaiting().getMessage())
                 .isEqualTo("configmap \"variables\" not found");
-        assertThat(outcome.next()).as("later each time").contains(START.plusSeconds(8));
+        assertThat(outcome.nextSyncTime()).as("later each time").contains(START.plusSeconds(8));
 
         configMaps.add("variables");
-        assertThat(condition(at(seconds(8), waiting), "Ready")).isEqualTo("True");
+        assertThat(condition(syncAt(seconds(8), waiting), "Ready")).isEqualTo("True");
     }
 
     @Test
     void keepsTheLastTerminationWhileAConfigMapIsMissing() {
         configMaps.add("variables");
-        Pod pod = at(seconds(0), pod("simulated.davit.io/exit-code: '3'", """
+        Pod pod = syncAt(seconds(0), pod("simulated.davit.io/exit-code: '3'", """
                 containers: [{name: c, image: i, envFrom: [{configMapRef: {name: variables}}]}]
                 """));
         configMaps.clear();
 
-        pod = at(seconds(1), pod);
+        pod = syncAt(seconds(1), pod);
         assertThat(container(pod).getState().getWaiting().getReason()).isEqualTo("CreateContainerConfigError");
         assertThat(container(pod).getLastState().getTerminated().getExitCode()).isEqualTo(3);
         assertThat(pod.getStatus().getPhase()).isEqualTo("Running");
 
         configMaps.add("variables");
-        assertThat(container(at(seconds(2), pod)).getRestartCount()).isEqualTo(1);
+        assertThat(container(syncAt(seconds(2), pod)).getRestartCount()).isEqualTo(1);
     }
 
     @Test
     void reportsWhichAnnotationIsWrong() {
-        Pod pod = at(seconds(0), pod("simulated.davit.io/run-for: long", ""));
+        Pod pod = syncAt(seconds(0), pod("simulated.davit.io/run-for: long", ""));
 
         assertThat(container(pod).getState().getWaiting().getMessage())
                 .isEqualTo(
@@ -303,7 +303,7 @@ class PodLifecycleTest {
 
     @Test
     void aDeletedPodFinishesWhenItsContainersExit() {
-        Pod running = at(seconds(0), pod("simulated.davit.io/stop-after: 4s", ""));
+        Pod running = syncAt(seconds(0), pod("simulated.davit.io/stop-after: 4s", ""));
         Pod deleted = new PodBuilder(running)
                 .editMetadata()
                 .withDeletionTimestamp(START.plusSeconds(40).toString())
@@ -311,11 +311,11 @@ class PodLifecycleTest {
                 .endMetadata()
                 .build();
 
-        at(seconds(10), deleted);
+        syncAt(seconds(10), deleted);
         assertThat(outcome.finished()).isFalse();
-        assertThat(outcome.next()).contains(START.plusSeconds(14));
+        assertThat(outcome.nextSyncTime()).contains(START.plusSeconds(14));
 
-        Pod over = at(seconds(14), deleted);
+        Pod over = syncAt(seconds(14), deleted);
         assertThat(outcome.finished()).isTrue();
         assertThat(over.getStatus().getPhase()).isEqualTo("Succeeded");
         assertThat(events).contains("Killing: Stopping container c");
@@ -323,9 +323,9 @@ class PodLifecycleTest {
 
     @Test
     void aMissingSecretIsAttributedToSimulatedHooks() {
-        var unusedVolume = at(Duration.ZERO, pod("", "volumes: [{name: tls, secret: {secretName: admission}}]"));
-        var unusedVariable =
-                at(Duration.ZERO, pod("", "containers: [{name: c, image: i, envFrom: [{secretRef: {name: redis}}]}]"));
+        var unusedVolume = syncAt(Duration.ZERO, pod("", "volumes: [{name: tls, secret: {secretName: admission}}]"));
+        var unusedVariable = syncAt(
+                Duration.ZERO, pod("", "containers: [{name: c, image: i, envFrom: [{secretRef: {name: redis}}]}]"));
 
         assertThat(events)
                 .filteredOn(event -> event.contains("not found. This pod is simulated"))

@@ -23,28 +23,28 @@ final class ExternalTrafficRouter {
     private static final String TCP = "TCP";
 
     private final Cluster cluster;
-    private final NetworkInformers live;
-    private final PodConnector pods;
+    private final NetworkInformers informers;
+    private final PodConnector podConnector;
     private final EndpointSelector endpointSelector = new EndpointSelector();
 
-    ExternalTrafficRouter(Cluster cluster, NetworkInformers live, PodConnector pods) {
+    ExternalTrafficRouter(Cluster cluster, NetworkInformers informers, PodConnector podConnector) {
         this.cluster = cluster;
-        this.live = live;
-        this.pods = pods;
+        this.informers = informers;
+        this.podConnector = podConnector;
     }
 
     /** Handles a connection to a load balancer address. */
-    void toBalancer(SocketChannel client, InetSocketAddress address) {
+    void routeToLoadBalancer(SocketChannel client, InetSocketAddress address) {
         accept(
                 client,
-                from -> new Connections(live.state())
+                from -> new Connections(informers.state())
                         .trace(from, address.getHostString() + ":" + address.getPort(), "", TCP));
     }
 
     /** Handles a connection to a node port. All nodes share one address here, so a node with an endpoint is chosen. */
-    void toNodePort(SocketChannel client, int port) {
+    void routeToNodePort(SocketChannel client, int port) {
         accept(client, from -> {
-            NetworkState network = live.state();
+            NetworkState network = informers.state();
             List<String> nodes = network.nodes().stream()
                     .flatMap(node -> IpAddresses.of(node).stream().limit(1))
                     .toList();
@@ -62,19 +62,19 @@ final class ExternalTrafficRouter {
         });
     }
 
-    private interface Search {
-        ConnectionTrace from(String client) throws IOException;
+    private interface RouteFinder {
+        ConnectionTrace find(String client) throws IOException;
     }
 
-    private void accept(SocketChannel client, Search search) {
+    private void accept(SocketChannel client, RouteFinder search) {
         try {
             String from =
                     ((InetSocketAddress) client.getRemoteAddress()).getAddress().getHostAddress();
-            ConnectionTrace trace = search.from(from);
+            ConnectionTrace trace = search.find(from);
             Optional<ConnectionTrace.Branch> branch = endpointSelector.next(trace, cluster.now());
             Optional<ConnectionTrace.PodPort> podPort = branch.flatMap(ConnectionTrace.Branch::reachedPort);
             if (podPort.isPresent()) {
-                pods.join(client, podPort.get());
+                podConnector.relay(client, podPort.get());
                 return;
             }
             LOG.info(

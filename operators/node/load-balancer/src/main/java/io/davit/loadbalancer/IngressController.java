@@ -33,19 +33,19 @@ public final class IngressController implements Controller {
     private static final int HTTPS_PORT = 443;
     private static final Duration RETRY_DELAY = Duration.ofMinutes(1);
 
-    private static final Key CLASS = new Key(null, "davit");
+    private static final Key INGRESS_CLASS_KEY = new Key(null, "davit");
 
     private final String address;
-    private final boolean direct;
+    private final boolean connectsToPodIps;
 
     /** Creates a controller that listens on loopback and reaches pods by port forwarding. */
     public IngressController(LoopbackRange range) {
-        this(range.ofIngresses(), false);
+        this(range.ingressAddress(), false);
     }
 
-    private IngressController(String address, boolean direct) {
+    private IngressController(String address, boolean connectsToPodIps) {
         this.address = address;
-        this.direct = direct;
+        this.connectsToPodIps = connectsToPodIps;
     }
 
     /** Returns a controller that listens on the address of a real node, from which pod IPs are reachable. */
@@ -65,22 +65,24 @@ public final class IngressController implements Controller {
         Cache<Ingress> ingresses = cluster.watch(Ingress.class);
         Cache<IngressClass> classes = cluster.watchAll(
                 IngressClass.class,
-                _ -> Stream.concat(Stream.of(CLASS), ingresses.all().stream().map(Key::of))
+                _ -> Stream.concat(
+                                Stream.of(INGRESS_CLASS_KEY),
+                                ingresses.all().stream().map(Key::of))
                         .toList());
-        cluster.enqueue(CLASS);
-        Work work = new Work(cluster, ingresses, live);
+        cluster.enqueue(INGRESS_CLASS_KEY);
+        Worker work = new Worker(cluster, ingresses, live);
         cluster.onStop(work::close);
-        return key -> key.equals(CLASS) ? ensureClass(cluster, classes) : work.sync(key);
+        return key -> key.equals(INGRESS_CLASS_KEY) ? ensureClass(cluster, classes) : work.sync(key);
     }
 
     /** The class is not marked as the default, so that it neither changes Ingresses nor competes with another class. */
     private Result ensureClass(Cluster cluster, Cache<IngressClass> classes) {
-        if (classes.get(CLASS).isEmpty()) {
+        if (classes.get(INGRESS_CLASS_KEY).isEmpty()) {
             cluster.api()
                     .apply(
                             new IngressClassBuilder()
                                     .withNewMetadata()
-                                    .withName(CLASS.name())
+                                    .withName(INGRESS_CLASS_KEY.name())
                                     .endMetadata()
                                     .withNewSpec()
                                     .withController(IngressMatcher.BUILT_IN_CONTROLLER)
@@ -91,17 +93,17 @@ public final class IngressController implements Controller {
         return Result.done();
     }
 
-    private final class Work {
+    private final class Worker {
 
         private final Cluster cluster;
         private final Cache<Ingress> ingresses;
-        private final NetworkInformers live;
+        private final NetworkInformers informers;
         private @Nullable ReverseProxy server;
 
-        Work(Cluster cluster, Cache<Ingress> ingresses, NetworkInformers live) {
+        Worker(Cluster cluster, Cache<Ingress> ingresses, NetworkInformers informers) {
             this.cluster = cluster;
             this.ingresses = ingresses;
-            this.live = live;
+            this.informers = informers;
         }
 
         Result sync(Key key) {
@@ -111,16 +113,16 @@ public final class IngressController implements Controller {
         }
 
         private Result sync(Ingress ingress) {
-            IngressMatcher matcher = IngressMatcher.builtIn(live.state());
+            IngressMatcher matcher = IngressMatcher.builtIn(informers.state());
             warn(ingress, matcher);
             try {
                 if (matcher.serves(ingress)) {
-                    open();
+                    startProxy();
                 }
                 if (!matcher.serves(ingress) || matcher.blocked(ingress).isPresent()) {
                     withdrawAddress(ingress);
                 } else if (!reportedAddresses(ingress).equals(List.of(address))) {
-                    report(ingress, List.of(address));
+                    updateStatus(ingress, List.of(address));
                     recordEvent(ingress, Events.Type.NORMAL, "Sync", "Scheduled for sync");
                 }
                 return Result.done();
@@ -145,7 +147,7 @@ public final class IngressController implements Controller {
                         Events.Type.WARNING,
                         "IngressClassNotFound",
                         "IngressClass %s does not exist: install its controller, or use the class %s"
-                                .formatted(IngressMatcher.classOf(ingress), CLASS.name()));
+                                .formatted(IngressMatcher.classOf(ingress), INGRESS_CLASS_KEY.name()));
             } else if (matcher.serves(ingress) && !ignored.isEmpty()) {
                 recordEvent(
                         ingress,
@@ -158,21 +160,25 @@ public final class IngressController implements Controller {
         /** Server-side apply removes only this controller's own address, and keeps that of another. */
         private void withdrawAddress(Ingress ingress) {
             if (!reportedAddresses(ingress).isEmpty()) {
-                report(ingress, List.of());
+                updateStatus(ingress, List.of());
             }
         }
 
-        private synchronized void open() throws PortUnavailableException {
+        private synchronized void startProxy() throws PortUnavailableException {
             if (server != null) {
                 return;
             }
             ReverseProxy opened = new ReverseProxy(new IngressRoutes(
-                    cluster, live, direct ? IngressRoutes.direct(live) : new PodConnector(cluster.client())::tunnel));
+                    cluster,
+                    informers,
+                    connectsToPodIps
+                            ? IngressRoutes.direct(informers)
+                            : new PodConnector(cluster.client())::openTunnel));
             int port = HTTP_PORT;
             try {
                 opened.listen(address, HTTP_PORT);
                 port = HTTPS_PORT;
-                opened.listenSecurely(address, HTTPS_PORT);
+                opened.listenTls(address, HTTPS_PORT);
                 server = opened;
             } catch (RuntimeException e) {
                 opened.close();
@@ -181,7 +187,7 @@ public final class IngressController implements Controller {
         }
 
         private synchronized void closeIfUnused() {
-            if (ingresses.all().stream().noneMatch(IngressMatcher.builtIn(live.state())::serves)) {
+            if (ingresses.all().stream().noneMatch(IngressMatcher.builtIn(informers.state())::serves)) {
                 close();
             }
         }
@@ -193,7 +199,7 @@ public final class IngressController implements Controller {
             }
         }
 
-        private void report(Ingress ingress, List<String> addresses) {
+        private void updateStatus(Ingress ingress, List<String> addresses) {
             Ingress status = new IngressBuilder()
                     .withNewMetadata()
                     .withNamespace(ingress.getMetadata().getNamespace())

@@ -35,23 +35,23 @@ final class IngressRoutes implements HttpRouter {
     private static final Logger LOG = LoggerFactory.getLogger(IngressRoutes.class);
 
     private final Cluster cluster;
-    private final NetworkInformers live;
-    private final Tunnels pods;
+    private final NetworkInformers informers;
+    private final PodAddressResolver addressResolver;
     private final EndpointSelector endpointSelector = new EndpointSelector();
 
-    IngressRoutes(Cluster cluster, NetworkInformers live, Tunnels pods) {
+    IngressRoutes(Cluster cluster, NetworkInformers informers, PodAddressResolver addressResolver) {
         this.cluster = cluster;
-        this.live = live;
-        this.pods = pods;
+        this.informers = informers;
+        this.addressResolver = addressResolver;
     }
 
     /** Resolves a pod's port to the address to connect to. */
-    interface Tunnels {
+    interface PodAddressResolver {
         InetSocketAddress localAddress(ConnectionTrace.PodPort podPort) throws IOException;
     }
 
     /** Returns a resolver that connects directly to the pod IP. Simulated pods may be left from an earlier start. */
-    static Tunnels direct(NetworkInformers live) {
+    static PodAddressResolver direct(NetworkInformers live) {
         return podPort -> live.state().pod(podPort.podKey()).stream()
                 .filter(pod -> pod.getStatus().getContainerStatuses().stream()
                         .noneMatch(container -> Simulation.isSimulated(container.getContainerID())))
@@ -63,7 +63,7 @@ final class IngressRoutes implements HttpRouter {
 
     @Override
     public Destination of(String client, Request request) throws IOException {
-        NetworkState network = live.state();
+        NetworkState network = informers.state();
         IngressMatcher matcher = IngressMatcher.builtIn(network);
         IngressRoute route = matcher.route(request);
         if (!(route instanceof IngressRoute.ToService service)) {
@@ -73,7 +73,7 @@ final class IngressRoutes implements HttpRouter {
         Optional<ConnectionTrace.Branch> branch = endpointSelector.next(trace, cluster.now());
         Optional<ConnectionTrace.PodPort> podPort = branch.flatMap(ConnectionTrace.Branch::reachedPort);
         if (podPort.isPresent()) {
-            return new Backend(pods.localAddress(podPort.get()), service.path());
+            return new Backend(addressResolver.localAddress(podPort.get()), service.path());
         }
         Optional<Step> end = branch.flatMap(ConnectionTrace.Branch::failedStep).or(trace::decisiveStep);
         boolean dropped = end.filter(step -> step.result() == Step.Result.DROPS).isPresent();
@@ -86,7 +86,7 @@ final class IngressRoutes implements HttpRouter {
     public Optional<Credential> certificate(String host) {
         Map<Key, Optional<Secret>> read = new HashMap<>();
         Function<Key, Optional<Secret>> secrets = key -> read.computeIfAbsent(key, this::secret);
-        IngressCertificate certificate = IngressCertificate.of(host, live.state(), secrets);
+        IngressCertificate certificate = IngressCertificate.of(host, informers.state(), secrets);
         Key secret = certificate.secret();
         if (secret == null || !certificate.problem().isEmpty()) {
             LOG.info("no certificate for host={} because={}", host, certificate.problem());

@@ -53,21 +53,21 @@ public final class LoadBalancerController implements Controller {
     public Reconciler start(Cluster cluster) {
         ExternalTrafficRouter router =
                 new ExternalTrafficRouter(cluster, NetworkInformers.of(cluster), new PodConnector(cluster.client()));
-        Work work = new Work(cluster, cluster.watch(Service.class), router);
-        cluster.onStop(work.nodePorts);
-        cluster.onStop(work.balancers);
+        Worker work = new Worker(cluster, cluster.watch(Service.class), router);
+        cluster.onStop(work.nodePortListeners);
+        cluster.onStop(work.loadBalancerListeners);
         return work::sync;
     }
 
-    private final class Work {
+    private final class Worker {
 
         private final Cluster cluster;
         private final Cache<Service> services;
         private final ExternalTrafficRouter router;
-        private final ServiceListeners nodePorts = new ServiceListeners();
-        private final ServiceListeners balancers = new ServiceListeners();
+        private final ServiceListeners nodePortListeners = new ServiceListeners();
+        private final ServiceListeners loadBalancerListeners = new ServiceListeners();
 
-        Work(Cluster cluster, Cache<Service> services, ExternalTrafficRouter router) {
+        Worker(Cluster cluster, Cache<Service> services, ExternalTrafficRouter router) {
             this.cluster = cluster;
             this.services = services;
             this.router = router;
@@ -77,9 +77,9 @@ public final class LoadBalancerController implements Controller {
             Optional<Service> service =
                     services.get(key).filter(each -> each.getMetadata().getDeletionTimestamp() == null);
             boolean done = openNodePorts(key, service);
-            if (service.filter(LoadBalancerController::isBalanced).isPresent()) {
-                done &= balance(key, service.get());
-            } else if (balancers.close(key)) {
+            if (service.filter(LoadBalancerController::wantsLoadBalancer).isPresent()) {
+                done &= ensureLoadBalancer(key, service.get());
+            } else if (loadBalancerListeners.close(key)) {
                 service.ifPresent(left -> {
                     recordEvent(left, Events.Type.NORMAL, "DeletingLoadBalancer", "Deleting load balancer");
                     recordEvent(left, Events.Type.NORMAL, "DeletedLoadBalancer", "Deleted load balancer");
@@ -96,9 +96,9 @@ public final class LoadBalancerController implements Controller {
                     .filter(port -> port > 0)
                     .forEach(port -> desired.put(
                             new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
-                            client -> router.toNodePort(client, port)));
+                            client -> router.routeToNodePort(client, port)));
             try {
-                nodePorts.set(key, desired);
+                nodePortListeners.sync(key, desired);
                 return true;
             } catch (PortUnavailableException e) {
                 service.ifPresent(found ->
@@ -107,12 +107,12 @@ public final class LoadBalancerController implements Controller {
             }
         }
 
-        private boolean balance(Key key, Service service) {
+        private boolean ensureLoadBalancer(Key key, Service service) {
             try {
-                String address = open(key, service);
-                if (!List.copyOf(IpAddresses.ofBalancer(service)).equals(List.of(address))) {
+                String address = listen(key, service);
+                if (!List.copyOf(IpAddresses.loadBalancerIps(service)).equals(List.of(address))) {
                     recordEvent(service, Events.Type.NORMAL, "EnsuringLoadBalancer", "Ensuring load balancer");
-                    report(service, address);
+                    updateStatus(service, address);
                     recordEvent(service, Events.Type.NORMAL, "EnsuredLoadBalancer", "Ensured load balancer");
                 }
                 return true;
@@ -127,18 +127,18 @@ public final class LoadBalancerController implements Controller {
         }
 
         /** Listens on an address, preferably the one that the Service already has. */
-        private synchronized String open(Key key, Service service) throws PortUnavailableException {
+        private synchronized String listen(Key key, Service service) throws PortUnavailableException {
             PortUnavailableException last = null;
-            for (String address : candidates(key, service)) {
+            for (String address : candidateAddresses(key, service)) {
                 Map<InetSocketAddress, Consumer<SocketChannel>> desired = new HashMap<>();
                 frontends(service)
                         .map(each -> new InetSocketAddress(address, each.port().getPort()))
-                        .forEach(at -> desired.put(at, client -> router.toBalancer(client, at)));
+                        .forEach(at -> desired.put(at, client -> router.routeToLoadBalancer(client, at)));
                 try {
-                    balancers.set(key, desired);
+                    loadBalancerListeners.sync(key, desired);
                     return address;
                 } catch (PortUnavailableException e) {
-                    if (!e.isUsed()) {
+                    if (!e.isInUse()) {
                         throw e;
                     }
                     last = e;
@@ -150,7 +150,7 @@ public final class LoadBalancerController implements Controller {
             throw new IllegalArgumentException("no free address in " + range);
         }
 
-        private List<String> candidates(Key key, Service service) {
+        private List<String> candidateAddresses(Key key, Service service) {
             String requested = service.getSpec().getLoadBalancerIP();
             if (requested != null && !requested.isEmpty()) {
                 if (!range.contains(requested)) {
@@ -159,18 +159,19 @@ public final class LoadBalancerController implements Controller {
                 }
                 return List.of(requested);
             }
-            Set<String> used = new HashSet<>(balancers.addressesOfOtherServices(key));
+            Set<String> used = new HashSet<>(loadBalancerListeners.addressesOfOtherServices(key));
             services.all().stream()
                     .filter(other -> !Key.of(other).equals(key))
-                    .forEach(other -> used.addAll(IpAddresses.ofBalancer(other)));
-            Stream<String> assigned = IpAddresses.ofBalancer(service).stream().filter(range::contains);
-            return Stream.concat(assigned, range.ofBalancers().filter(each -> !used.contains(each)))
+                    .forEach(other -> used.addAll(IpAddresses.loadBalancerIps(other)));
+            Stream<String> assigned =
+                    IpAddresses.loadBalancerIps(service).stream().filter(range::contains);
+            return Stream.concat(assigned, range.loadBalancerAddresses().filter(each -> !used.contains(each)))
                     .distinct()
                     .limit(MAX_ATTEMPTS)
                     .toList();
         }
 
-        private void report(Service service, String address) {
+        private void updateStatus(Service service, String address) {
             Service status = new ServiceBuilder()
                     .withNewMetadata()
                     .withNamespace(service.getMetadata().getNamespace())
@@ -193,7 +194,7 @@ public final class LoadBalancerController implements Controller {
     }
 
     /** Returns whether this controller handles the Service. A {@code loadBalancerClass} selects a different one. */
-    private static boolean isBalanced(Service service) {
+    private static boolean wantsLoadBalancer(Service service) {
         return "LoadBalancer".equals(service.getSpec().getType())
                 && service.getSpec().getLoadBalancerClass() == null;
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The loopback addresses that a cluster may use. The first serves all Ingresses, and each of the others one load
  * balancer.
  */
-public record LoopbackRange(Cidr block) {
+public record LoopbackRange(Cidr cidr) {
 
     public static final String DEFAULT = "127.7.0.0/24";
 
@@ -35,26 +35,26 @@ public record LoopbackRange(Cidr block) {
         return new LoopbackRange(block);
     }
 
-    String ofIngresses() {
-        return at(1);
+    String ingressAddress() {
+        return addressAt(1);
     }
 
-    Stream<String> ofBalancers() {
-        return IntStream.range(2, (1 << (32 - block.length())) - 1).mapToObj(this::at);
+    Stream<String> loadBalancerAddresses() {
+        return IntStream.range(2, (1 << (32 - cidr.length())) - 1).mapToObj(this::addressAt);
     }
 
     boolean contains(String address) {
         Ip ip = Ip.lenient(address);
-        return ip != null && block.contains(ip);
+        return ip != null && cidr.contains(ip);
     }
 
-    private String at(int index) {
-        int address = block.network().number().intValue() + index;
+    private String addressAt(int index) {
+        int address = cidr.network().number().intValue() + index;
         return new Ip(ByteBuffer.allocate(4).putInt(address).array()).toString();
     }
 
     @Override
     public String toString() {
-        return block.toString();
+        return cidr.toString();
     }
 }

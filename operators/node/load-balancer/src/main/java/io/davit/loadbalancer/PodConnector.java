@@ -23,21 +23,21 @@ final class PodConnector {
     private static final Logger LOG = LoggerFactory.getLogger(PodConnector.class);
 
     private static final int MAX_CONNECTIONS = 1_000;
-    private static final int TIMEOUT = 10_000;
+    private static final int TIMEOUT_MILLIS = 10_000;
 
     /** How long a pod may keep responding after the client has finished sending. */
     private static final Duration HALF_CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
     private final KubernetesClient client;
-    private final Semaphore free = new Semaphore(MAX_CONNECTIONS);
+    private final Semaphore connectionPermits = new Semaphore(MAX_CONNECTIONS);
 
     PodConnector(KubernetesClient client) {
         this.client = client;
     }
 
     /** Relays a connection to a pod's port until either side closes. */
-    void join(SocketChannel from, PodPort to) {
-        if (!free.tryAcquire()) {
+    void relay(SocketChannel from, PodPort to) {
+        if (!connectionPermits.tryAcquire()) {
             LOG.warn(
                     "Rejected a connection to pod {}: the limit of {} open connections is reached",
                     to.podKey(),
@@ -46,7 +46,7 @@ final class PodConnector {
             return;
         }
         Client typed = new Client(from);
-        typed.forward.complete(client.pods()
+        typed.portForward.complete(client.pods()
                 .inNamespace(to.podKey().namespace())
                 .withName(to.podKey().name())
                 .portForward(to.port(), typed, from));
@@ -56,7 +56,7 @@ final class PodConnector {
     private final class Client implements ReadableByteChannel {
 
         private final SocketChannel socket;
-        private final CompletableFuture<PortForward> forward = new CompletableFuture<>();
+        private final CompletableFuture<PortForward> portForward = new CompletableFuture<>();
         private boolean closed;
 
         Client(SocketChannel socket) {
@@ -75,7 +75,7 @@ final class PodConnector {
         private void disconnect() {
             try {
                 Thread.sleep(HALF_CLOSE_TIMEOUT);
-                forward.join().close();
+                portForward.join().close();
             } catch (InterruptedException | IOException e) {
                 LOG.debug("failed to close a connection to a pod: {}", e.toString());
             }
@@ -90,20 +90,20 @@ final class PodConnector {
         public synchronized void close() throws IOException {
             if (!closed) {
                 closed = true;
-                free.release();
+                connectionPermits.release();
             }
             socket.close();
         }
     }
 
     /** Returns a loopback address that forwards one connection to a pod's port. */
-    InetSocketAddress tunnel(PodPort to) throws IOException {
+    InetSocketAddress openTunnel(PodPort to) throws IOException {
         ServerSocketChannel listener = ServerSocketChannel.open();
         listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1);
-        listener.socket().setSoTimeout(TIMEOUT);
+        listener.socket().setSoTimeout(TIMEOUT_MILLIS);
         Thread.ofVirtual().name("balancer-door").start(() -> {
             try (listener) {
-                join(listener.socket().accept().getChannel(), to);
+                relay(listener.socket().accept().getChannel(), to);
             } catch (IOException e) {
                 LOG.debug("no connection arrived at the tunnel to pod {}: {}", to.podKey(), e.toString());
             }

@@ -9,11 +9,11 @@ final class PortUnavailableException extends IOException {
 
     private static final long serialVersionUID = 1L;
 
-    private final boolean used;
+    private final boolean inUse;
 
-    private PortUnavailableException(String message, boolean used, Throwable cause) {
+    private PortUnavailableException(String message, boolean inUse, Throwable cause) {
         super(message, cause);
-        this.used = used;
+        this.inUse = inUse;
     }
 
     static PortUnavailableException of(String host, int port, Throwable failure) {
@@ -50,7 +50,7 @@ final class PortUnavailableException extends IOException {
     }
 
     /** Returns whether the cause is that the port is already in use. */
-    boolean isUsed() {
-        return used;
+    boolean isInUse() {
+        return inUse;
     }
 }

@@ -23,16 +23,16 @@ final class ServiceListeners implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServiceListeners.class);
 
-    private final Map<Key, Map<InetSocketAddress, ServerSocketChannel>> open = new HashMap<>();
+    private final Map<Key, Map<InetSocketAddress, ServerSocketChannel>> socketsByService = new HashMap<>();
 
     /**
      * Opens exactly these ports for a Service, or changes nothing if one is unavailable.
      *
      * @param desired the connection handler for each port
      */
-    synchronized void set(Key service, Map<InetSocketAddress, Consumer<SocketChannel>> desired)
+    synchronized void sync(Key service, Map<InetSocketAddress, Consumer<SocketChannel>> desired)
             throws PortUnavailableException {
-        Map<InetSocketAddress, ServerSocketChannel> existing = open.getOrDefault(service, Map.of());
+        Map<InetSocketAddress, ServerSocketChannel> existing = socketsByService.getOrDefault(service, Map.of());
         Map<InetSocketAddress, ServerSocketChannel> now = new HashMap<>();
         try {
             for (InetSocketAddress address : desired.keySet()) {
@@ -49,15 +49,15 @@ final class ServiceListeners implements AutoCloseable {
             }
         });
         if (now.isEmpty()) {
-            open.remove(service);
+            socketsByService.remove(service);
         } else {
-            open.put(service, now);
+            socketsByService.put(service, now);
         }
     }
 
     /** Closes the ports of a Service and returns whether it had any. */
     synchronized boolean close(Key service) {
-        Map<InetSocketAddress, ServerSocketChannel> closed = open.remove(service);
+        Map<InetSocketAddress, ServerSocketChannel> closed = socketsByService.remove(service);
         if (closed != null) {
             closed.values().forEach(ServiceListeners::close);
         }
@@ -66,7 +66,7 @@ final class ServiceListeners implements AutoCloseable {
 
     /** Returns the addresses that other Services use. */
     synchronized Set<String> addressesOfOtherServices(Key service) {
-        return open.entrySet().stream()
+        return socketsByService.entrySet().stream()
                 .filter(each -> !each.getKey().equals(service))
                 .flatMap(each -> each.getValue().keySet().stream())
                 .map(InetSocketAddress::getHostString)
@@ -114,6 +114,6 @@ final class ServiceListeners implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        List.copyOf(open.keySet()).forEach(this::close);
+        List.copyOf(socketsByService.keySet()).forEach(this::close);
     }
 }

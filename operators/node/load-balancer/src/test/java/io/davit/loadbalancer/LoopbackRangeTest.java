@@ -13,9 +13,9 @@ class LoopbackRangeTest {
     void theFirstAddressIsForIngresses() {
         LoopbackRange range = LoopbackRange.parse("127.7.0.248/29");
 
-        assertThat(range.ofIngresses()).isEqualTo("127.7.0.249");
-        assertThat(range.ofBalancers()).first().isEqualTo("127.7.0.250");
-        assertThat(range.ofBalancers()).last().isEqualTo("127.7.0.254");
+        assertThat(range.ingressAddress()).isEqualTo("127.7.0.249");
+        assertThat(range.loadBalancerAddresses()).first().isEqualTo("127.7.0.250");
+        assertThat(range.loadBalancerAddresses()).last().isEqualTo("127.7.0.254");
         assertThat(range.contains("127.7.0.250")).isTrue();
         assertThat(range.contains("127.7.1.1")).isFalse();
     }

@@ -25,11 +25,11 @@ record ConnectionSource(Peer peer, @Nullable Pod pod, String namespace) {
      */
     static ConnectionSource find(String text, String namespace, NetworkState network) {
         if (text.equals("internet")) {
-            return new ConnectionSource(new Peer.Outside(null), null, namespace);
+            return new ConnectionSource(new Peer.ExternalPeer(null), null, namespace);
         }
         Ip ip = Ip.lenient(text);
         if (ip != null) {
-            return at(ip, namespace, network);
+            return fromIp(ip, namespace, network);
         }
         Optional<Node> node = network.node(text.startsWith("node/") ? text.substring("node/".length()) : text);
         Optional<Pod> pod = text.startsWith("node/") ? Optional.empty() : pod(text, namespace, network);
@@ -40,12 +40,12 @@ record ConnectionSource(Peer peer, @Nullable Pod pod, String namespace) {
                                 .formatted(text, namespace)));
     }
 
-    private static ConnectionSource at(Ip ip, String namespace, NetworkState network) {
+    private static ConnectionSource fromIp(Ip ip, String namespace, NetworkState network) {
         return network.podAt(ip.toString())
                 .map(ConnectionSource::of)
                 .or(() ->
                         network.nodeAt(ip.toString()).map(node -> new ConnectionSource(Peer.of(node), null, namespace)))
-                .orElseGet(() -> new ConnectionSource(new Peer.Outside(ip), null, namespace));
+                .orElseGet(() -> new ConnectionSource(new Peer.ExternalPeer(ip), null, namespace));
     }
 
     static ConnectionSource of(Pod pod) {
@@ -59,11 +59,11 @@ record ConnectionSource(Peer peer, @Nullable Pod pod, String namespace) {
         return network.pod(new Key(before.equals("pod") ? namespace : before, text.substring(slash + 1)));
     }
 
-    Origin side() {
+    Origin origin() {
         return switch (peer) {
-            case Peer.OfPod ignored -> Origin.POD;
-            case Peer.OfNode ignored -> Origin.NODE;
-            case Peer.Outside ignored -> Origin.OUTSIDE;
+            case Peer.PodPeer ignored -> Origin.POD;
+            case Peer.NodePeer ignored -> Origin.NODE;
+            case Peer.ExternalPeer ignored -> Origin.OUTSIDE;
         };
     }
 

@@ -16,34 +16,34 @@ record ConnectionTarget(String scheme, String host, String port, String path) {
 
     static ConnectionTarget parse(String text) {
         if (text.contains("://")) {
-            return url(text);
+            return parseUrl(text);
         }
         if (text.startsWith("[") && text.contains("]")) {
             int end = text.indexOf(']');
             String rest = text.substring(end + 1);
             if (!rest.isEmpty() && !rest.startsWith(":")) {
-                throw unreadable(text);
+                throw parseError(text);
             }
-            return plain(text.substring(1, end), rest.isEmpty() ? "" : rest.substring(1), text);
+            return ofHostAndPort(text.substring(1, end), rest.isEmpty() ? "" : rest.substring(1), text);
         }
         int colon = text.indexOf(':');
         return colon < 0 || colon != text.lastIndexOf(':')
-                ? plain(text, "", text)
-                : plain(text.substring(0, colon), text.substring(colon + 1), text);
+                ? ofHostAndPort(text, "", text)
+                : ofHostAndPort(text.substring(0, colon), text.substring(colon + 1), text);
     }
 
-    private static ConnectionTarget plain(String host, String port, String text) {
+    private static ConnectionTarget ofHostAndPort(String host, String port, String text) {
         if (host.isEmpty() || text.endsWith(":")) {
-            throw unreadable(text);
+            throw parseError(text);
         }
         ConnectionTarget target = new ConnectionTarget("", host, port, "");
-        if (target.number() != null && (target.number() < 1 || target.number() > 65535)) {
+        if (target.portNumber() != null && (target.portNumber() < 1 || target.portNumber() > 65535)) {
             throw new ConnectionException("the port must be between 1 and 65535, not " + port);
         }
         return target;
     }
 
-    private static ConnectionTarget url(String text) {
+    private static ConnectionTarget parseUrl(String text) {
         try {
             URI uri = new URI(text);
             String scheme = Objects.requireNonNullElse(uri.getScheme(), "");
@@ -54,12 +54,12 @@ record ConnectionTarget(String scheme, String host, String port, String path) {
                         scheme, uri.getHost().replaceAll("[\\[\\]]", ""), String.valueOf(port), path);
             }
         } catch (URISyntaxException e) {
-            throw unreadable(text);
+            throw parseError(text);
         }
-        throw unreadable(text);
+        throw parseError(text);
     }
 
-    private static ConnectionException unreadable(String text) {
+    private static ConnectionException parseError(String text) {
         return new ConnectionException(
                 "cannot read \"" + text
                         + "\": expected a target such as db:5432, 10.0.0.7:80, [fd00::7]:80, pod/web-0:80 or https://shop.example/cart");
@@ -76,7 +76,7 @@ record ConnectionTarget(String scheme, String host, String port, String path) {
 
     /** Returns the port number, or null if the port is named or absent. */
     @Nullable
-    Integer number() {
+    Integer portNumber() {
         return port.matches("[0-9]{1,9}") ? Integer.valueOf(port) : null;
     }
 }

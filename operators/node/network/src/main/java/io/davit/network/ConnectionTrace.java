@@ -44,7 +44,7 @@ public record ConnectionTrace(String from, String to, List<Step> steps, List<Bra
 
         /** Returns the step at which the connection fails, or empty if it succeeds. */
         public Optional<Step> failedStep() {
-            return steps.stream().filter(step -> step.result().isEnd()).findFirst();
+            return steps.stream().filter(step -> step.result().isFailure()).findFirst();
         }
 
         /** Returns the pod port that is reached, or empty if the connection fails or the endpoint is not a pod. */
@@ -64,15 +64,15 @@ public record ConnectionTrace(String from, String to, List<Step> steps, List<Bra
 
     public Reachability reachability() {
         Result common = worst(steps);
-        if (common.isEnd()) {
+        if (common.isFailure()) {
             return Reachability.NO;
         }
         List<Result> ends =
                 branches.stream().map(each -> worst(each.steps())).distinct().toList();
-        if (!ends.isEmpty() && ends.stream().allMatch(Result::isEnd)) {
+        if (!ends.isEmpty() && ends.stream().allMatch(Result::isFailure)) {
             return Reachability.NO;
         }
-        if (ends.stream().anyMatch(Result::isEnd) && ends.contains(Result.PASSES)) {
+        if (ends.stream().anyMatch(Result::isFailure) && ends.contains(Result.PASSES)) {
             return Reachability.SOMETIMES;
         }
         return common == Result.UNSURE || ends.contains(Result.UNSURE) ? Reachability.UNSURE : Reachability.YES;
@@ -90,7 +90,7 @@ public record ConnectionTrace(String from, String to, List<Step> steps, List<Bra
         return worst == Result.PASSES
                 ? Optional.empty()
                 : all.stream()
-                        .filter(each -> worst.isEnd() ? each.result().isEnd() : each.result() == worst)
+                        .filter(each -> worst.isFailure() ? each.result().isFailure() : each.result() == worst)
                         .findFirst();
     }
 

@@ -47,7 +47,7 @@ final class ConnectionTracer {
     private final ConnectionTarget target;
     private final String protocol;
     private final EndpointCheck endpointCheck;
-    private final ClusterDnsZone names;
+    private final ClusterDnsZone dnsZone;
     private final List<Step> steps = new ArrayList<>();
     private Optional<ConnectionTrace.Entry> entry = Optional.empty();
 
@@ -63,7 +63,7 @@ final class ConnectionTracer {
         this.target = target;
         this.protocol = protocol;
         this.endpointCheck = new EndpointCheck(network, protocol);
-        this.names = new ClusterDnsZone(network);
+        this.dnsZone = new ClusterDnsZone(network);
     }
 
     /**
@@ -71,113 +71,116 @@ final class ConnectionTracer {
      *
      * @param to the destination, as the user wrote it
      */
-    ConnectionTrace find(String to) {
+    ConnectionTrace trace(String to) {
         List<Branch> branches = branches();
         return new ConnectionTrace(connectionSource.toString(), to, steps, branches, entry);
     }
 
     /** Traces a request whose destination is known to be an Ingress host. */
-    ConnectionTrace findRequest(IngressMatcher matcher) {
-        List<Branch> branches = throughIngress(matcher);
+    ConnectionTrace traceRequest(IngressMatcher matcher) {
+        List<Branch> branches = traceThroughIngress(matcher);
         return new ConnectionTrace(connectionSource.toString(), target.host() + target.path(), steps, branches, entry);
     }
 
     private List<Branch> branches() {
         Ip ip = target.ip();
         if (ip != null) {
-            return toAddress(ip);
+            return traceToAddress(ip);
         }
         int slash = target.host().indexOf('/');
         if (slash > 0) {
             String kind = target.host().substring(0, slash);
             return kind.equals("service") || kind.equals("svc")
-                    ? byName(target.host().substring(slash + 1))
+                    ? traceByServiceName(target.host().substring(slash + 1))
                     : ConnectionSource.pod(target.host(), connectionSource.namespace(), network)
-                            .map(this::toPod)
+                            .map(this::traceToPod)
                             .orElseThrow(() -> new ConnectionException("there is no pod " + target.host()));
         }
         if (connectionSource.pod() != null) {
-            return byDns(connectionSource.pod());
+            return traceViaDns(connectionSource.pod());
         }
         return target.isUrl() && service(target.host()).isEmpty()
-                ? throughIngress(new IngressMatcher(network))
-                : byName(target.host());
+                ? traceThroughIngress(new IngressMatcher(network))
+                : traceByServiceName(target.host());
     }
 
-    private List<Branch> byDns(Pod pod) {
+    private List<Branch> traceViaDns(Pod pod) {
         PodResolver resolver = PodResolver.of(pod);
-        PodResolver.Resolution found = resolver.find(target.host(), names);
-        boolean outside = found.outcome() == Outcome.ELSEWHERE && isForeign(target.host());
+        PodResolver.Resolution found = resolver.resolve(target.host(), dnsZone);
+        boolean outside = found.outcome() == Outcome.ELSEWHERE && isExternalName(target.host());
         if (found.outcome() != Outcome.KNOWN && !outside) {
             Optional<Pod> targetPod = ConnectionSource.pod(target.host(), connectionSource.namespace(), network);
             if (targetPod.isPresent()) {
-                pass("Name", "pods have no short name in DNS: using the address of pod " + Key.of(targetPod.get()));
-                return toPod(targetPod.get());
+                addPassedStep(
+                        "Name", "pods have no short name in DNS: using the address of pod " + Key.of(targetPod.get()));
+                return traceToPod(targetPod.get());
             }
         }
-        if (!resolver.ofCluster() && !outside) {
-            return deadEnd(
+        if (!resolver.usesClusterDns() && !outside) {
+            return failAt(
                     Step.DNS,
                     "the pod uses its node's resolver, which cannot resolve cluster names: set its dnsPolicy to "
-                            + (IpAddresses.sharesNodesNetwork(pod) ? "ClusterFirstWithHostNet" : "ClusterFirst"));
+                            + (IpAddresses.isHostNetwork(pod) ? "ClusterFirstWithHostNet" : "ClusterFirst"));
         }
-        Optional<String> dnsFailure = resolver.ofCluster() ? dnsFailure() : Optional.empty();
+        Optional<String> dnsFailure = resolver.usesClusterDns() ? dnsFailure() : Optional.empty();
         if (dnsFailure.isPresent()) {
-            return deadEnd(Step.DNS, dnsFailure.get());
+            return failAt(Step.DNS, dnsFailure.get());
         }
         if (outside) {
             if (target.isUrl() && hasIngressFor(target.host())) {
-                return throughIngress(new IngressMatcher(network));
+                return traceThroughIngress(new IngressMatcher(network));
             }
-            pass(Step.DNS, target.host() + " is not a cluster DNS name");
-            return toOutside(null);
+            addPassedStep(Step.DNS, target.host() + " is not a cluster DNS name");
+            return traceToExternal(null);
         }
         if (found.outcome() != Outcome.KNOWN) {
-            return deadEnd(Step.DNS, unknownName());
+            return failAt(Step.DNS, unknownNameMessage());
         }
-        return toResolved(found);
+        return traceToResolved(found);
     }
 
-    private List<Branch> toResolved(PodResolver.Resolution found) {
+    private List<Branch> traceToResolved(PodResolver.Resolution found) {
         if (!found.target().isEmpty()) {
-            pass(Step.DNS, "%s is an alias for %s".formatted(found.name(), found.target()));
-            return toOutside(null);
+            addPassedStep(Step.DNS, "%s is an alias for %s".formatted(found.name(), found.target()));
+            return traceToExternal(null);
         }
-        pass(Step.DNS, "%s resolves to %s".formatted(found.name(), ConnectionTrace.abbreviate(found.addresses())));
-        Service service =
-                ClusterDnsZone.owner(found.name()).flatMap(network::service).orElse(null);
-        if (service != null && IpAddresses.ofCluster(service).containsAll(found.addresses())) {
-            return toService(service, EntryPoint.CLUSTER_IP);
+        addPassedStep(
+                Step.DNS, "%s resolves to %s".formatted(found.name(), ConnectionTrace.abbreviate(found.addresses())));
+        Service service = ClusterDnsZone.serviceKeyOf(found.name())
+                .flatMap(network::service)
+                .orElse(null);
+        if (service != null && IpAddresses.clusterIps(service).containsAll(found.addresses())) {
+            return traceToService(service, EntryPoint.CLUSTER_IP);
         }
         List<Branch> branches = new ArrayList<>();
         for (String address : found.addresses()) {
-            branches.addAll(toAddress(Objects.requireNonNull(Ip.lenient(address))));
+            branches.addAll(traceToAddress(Objects.requireNonNull(Ip.lenient(address))));
         }
         return branches;
     }
 
     /** Returns why the client cannot reach the cluster DNS; empty if it can, or if there is none. */
     private Optional<String> dnsFailure() {
-        Service dns = network.service(ClusterDnsZone.SERVER).orElse(null);
+        Service dns = network.service(ClusterDnsZone.DNS_SERVICE).orElse(null);
         if (dns == null) {
             return Optional.empty();
         }
         EndpointCheck dnsCheck = new EndpointCheck(network, "UDP");
         List<ServiceEndpoint> servers = Frontend.of(dns).stream()
                 .filter(each -> each.protocol().equals("UDP"))
-                .flatMap(each -> ServiceEndpoint.of(each, network.slicesOf(ClusterDnsZone.SERVER)).stream())
+                .flatMap(each -> ServiceEndpoint.of(each, network.slicesOf(ClusterDnsZone.DNS_SERVICE)).stream())
                 .toList();
-        if (servers.isEmpty() || servers.stream().anyMatch(each -> dnsCheck.isOpen(connectionSource.peer(), each))) {
+        if (servers.isEmpty() || servers.stream().anyMatch(each -> dnsCheck.isAllowed(connectionSource.peer(), each))) {
             return Optional.empty();
         }
-        return dnsCheck.at(connectionSource.peer(), servers.getFirst())
+        return dnsCheck.check(connectionSource.peer(), servers.getFirst())
                 .failedStep()
                 .map(step ->
                         "queries for %s do not reach the cluster DNS: %s".formatted(target.host(), step.because()));
     }
 
     /** Returns whether a name appears to be external: it contains neither a namespace nor a Service name. */
-    private boolean isForeign(String name) {
+    private boolean isExternalName(String name) {
         List<String> labels = List.of(name.split("\\."));
         return labels.size() > 1
                 && !labels.contains("svc")
@@ -191,7 +194,7 @@ final class ConnectionTracer {
         return dot < 0 ? Optional.empty() : service(name.substring(dot + 1));
     }
 
-    private String unknownName() {
+    private String unknownNameMessage() {
         Key desired = key(target.host());
         Service governing = governingService(target.host()).orElse(null);
         if (governing != null && !network.hasNamespace(Objects.requireNonNullElse(desired.namespace(), ""))) {
@@ -220,38 +223,38 @@ final class ConnectionTracer {
     /**
      * Resolves a Service without DNS, for clients that do not use the cluster DNS and for explicit Service references.
      */
-    private List<Branch> byName(String name) {
+    private List<Branch> traceByServiceName(String name) {
         Service service = service(name).orElse(null);
         if (service == null) {
             return ConnectionSource.pod(name, connectionSource.namespace(), network)
-                    .map(this::toPod)
+                    .map(this::traceToPod)
                     .orElseThrow(() -> new ConnectionException("there is no Service or pod " + key(name)));
         }
         if (Frontend.isAlias(service)) {
-            pass(
+            addPassedStep(
                     "Service",
                     "%s is an alias for %s"
                             .formatted(key(name), service.getSpec().getExternalName()));
-            return toOutside(null);
+            return traceToExternal(null);
         }
         if (Frontend.isHeadless(service)) {
-            return deadEnd(
+            return failAt(
                     "Service",
                     "%s is headless: its endpoints can be found only through the cluster DNS".formatted(key(name)));
         }
-        return connectionSource.side() != Origin.OUTSIDE
-                ? toService(service, EntryPoint.CLUSTER_IP)
-                : entrance(service)
-                        .map(entryPoint -> toService(service, entryPoint))
-                        .orElseGet(() -> deadEnd(
+        return connectionSource.origin() != Origin.OUTSIDE
+                ? traceToService(service, EntryPoint.CLUSTER_IP)
+                : entryPointOf(service)
+                        .map(entryPoint -> traceToService(service, entryPoint))
+                        .orElseGet(() -> failAt(
                                 "Service", "%s is of type ClusterIP: it has no external address".formatted(key(name))));
     }
 
-    private static Optional<EntryPoint> entrance(Service service) {
-        if (!IpAddresses.ofBalancer(service).isEmpty()) {
+    private static Optional<EntryPoint> entryPointOf(Service service) {
+        if (!IpAddresses.loadBalancerIps(service).isEmpty()) {
             return Optional.of(EntryPoint.LOAD_BALANCER);
         }
-        if (!IpAddresses.external(service).isEmpty()) {
+        if (!IpAddresses.externalIps(service).isEmpty()) {
             return Optional.of(EntryPoint.EXTERNAL_IP);
         }
         return Frontend.of(service).stream().anyMatch(each -> each.nodePort() > 0)
@@ -259,7 +262,7 @@ final class ConnectionTracer {
                 : Optional.empty();
     }
 
-    private List<Branch> toAddress(Ip ip) {
+    private List<Branch> traceToAddress(Ip ip) {
         String address = ip.toString();
         List<Service> services = network.servicesAt(address);
         if (!services.isEmpty()) {
@@ -267,44 +270,44 @@ final class ConnectionTracer {
                     .filter(each -> frontend(each).isPresent())
                     .findFirst()
                     .orElse(services.getFirst());
-            EntryPoint entryPoint = IpAddresses.ofCluster(service).contains(address)
+            EntryPoint entryPoint = IpAddresses.clusterIps(service).contains(address)
                     ? EntryPoint.CLUSTER_IP
-                    : IpAddresses.external(service).contains(address)
+                    : IpAddresses.externalIps(service).contains(address)
                             ? EntryPoint.EXTERNAL_IP
                             : EntryPoint.LOAD_BALANCER;
-            return entryPoint == EntryPoint.CLUSTER_IP && connectionSource.side() == Origin.OUTSIDE
-                    ? deadEnd(
+            return entryPoint == EntryPoint.CLUSTER_IP && connectionSource.origin() == Origin.OUTSIDE
+                    ? failAt(
                             "Service",
                             "%s is the ClusterIP of %s: it is not routable from outside the cluster"
                                     .formatted(address, Key.of(service)))
-                    : toService(service, entryPoint);
+                    : traceToService(service, entryPoint);
         }
         return network.nodeAt(address)
-                .map(node -> toNode(node, address))
-                .or(() -> network.podAt(address).map(this::toPod))
+                .map(node -> traceToNode(node, address))
+                .or(() -> network.podAt(address).map(this::traceToPod))
                 .orElseGet(() -> target.isUrl() && hasIngressFor(target.host())
-                        ? throughIngress(new IngressMatcher(network))
-                        : toOutside(ip));
+                        ? traceThroughIngress(new IngressMatcher(network))
+                        : traceToExternal(ip));
     }
 
-    private List<Branch> toNode(Node node, String address) {
-        int port = number("specify the node's port as a number");
+    private List<Branch> traceToNode(Node node, String address) {
+        int port = portNumber("specify the node's port as a number");
         Optional<Frontend> frontend = network.servicesOnNodePort(port).stream()
                 .flatMap(each -> Frontend.of(each).stream())
                 .filter(each -> each.nodePort() == port && each.protocol().equals(protocol))
                 .findFirst();
         if (frontend.isPresent()) {
-            return deliver(frontend.get(), EntryPoint.NODE_PORT, Viewpoint.of(node));
+            return traceToEndpoints(frontend.get(), EntryPoint.NODE_PORT, Viewpoint.of(node));
         }
         Optional<Pod> pod = network.podsOnNetworkOf(node.getMetadata().getName()).stream()
-                .filter(each -> DestinationPort.declared(each)
+                .filter(each -> DestinationPort.containerPorts(each)
                         .anyMatch(declared -> declared.getContainerPort() == port
                                 && DestinationPort.protocol(declared).equals(protocol)))
                 .findFirst();
         if (pod.isPresent()) {
-            return List.of(endpointCheck.at(connectionSource.peer(), pod.get(), port, address + ":" + port));
+            return List.of(endpointCheck.check(connectionSource.peer(), pod.get(), port, address + ":" + port));
         }
-        steps.add(endpointCheck.egress(
+        steps.add(endpointCheck.checkEgress(
                 connectionSource.peer(), Peer.of(node), new DestinationPort(port, protocol, List.of())));
         steps.add(new Step(
                 "Node",
@@ -313,16 +316,16 @@ final class ConnectionTracer {
         return List.of();
     }
 
-    private List<Branch> toPod(Pod pod) {
+    private List<Branch> traceToPod(Pod pod) {
         String address = IpAddresses.of(pod).stream().findFirst().orElse(null);
         if (address == null) {
-            return deadEnd("Pod", Key.of(pod) + " has no address yet");
+            return failAt("Pod", Key.of(pod) + " has no address yet");
         }
-        if (connectionSource.side() == Origin.OUTSIDE) {
+        if (connectionSource.origin() == Origin.OUTSIDE) {
             steps.add(new Step("Pod", Result.UNSURE, "pod IPs are usually not routable from outside the cluster"));
         }
         int port = portOf(pod);
-        return List.of(endpointCheck.at(
+        return List.of(endpointCheck.check(
                 connectionSource.peer(),
                 pod,
                 port,
@@ -330,10 +333,10 @@ final class ConnectionTracer {
     }
 
     private int portOf(Pod pod) {
-        if (target.number() != null) {
-            return target.number();
+        if (target.portNumber() != null) {
+            return target.portNumber();
         }
-        List<ContainerPort> declared = DestinationPort.declared(pod)
+        List<ContainerPort> declared = DestinationPort.containerPorts(pod)
                 .filter(each -> DestinationPort.protocol(each).equals(protocol))
                 .filter(each -> target.port().isEmpty() || target.port().equals(each.getName()))
                 .toList();
@@ -346,24 +349,26 @@ final class ConnectionTracer {
                         : "no container of pod %s has a port named %s".formatted(Key.of(pod), target.port()));
     }
 
-    private int number(String fallback) {
-        if (target.number() == null) {
+    private int portNumber(String fallback) {
+        if (target.portNumber() == null) {
             throw new ConnectionException(fallback + ", as in " + target.host() + ":80");
         }
-        return target.number();
+        return target.portNumber();
     }
 
     /** @param ip null if only a name is known */
-    private List<Branch> toOutside(@Nullable Ip ip) {
-        Peer existing = new Peer.Outside(ip);
-        if (connectionSource.side() == Origin.OUTSIDE) {
+    private List<Branch> traceToExternal(@Nullable Ip ip) {
+        Peer existing = new Peer.ExternalPeer(ip);
+        if (connectionSource.origin() == Origin.OUTSIDE) {
             throw new ConnectionException(target.host() + " is not in the cluster");
         }
         if (ip != null) {
-            pass("Address", ip + " is not a cluster address");
+            addPassedStep("Address", ip + " is not a cluster address");
         }
-        steps.add(endpointCheck.egress(
-                connectionSource.peer(), existing, new DestinationPort(number("specify a port"), protocol, List.of())));
+        steps.add(endpointCheck.checkEgress(
+                connectionSource.peer(),
+                existing,
+                new DestinationPort(portNumber("specify a port"), protocol, List.of())));
         return List.of();
     }
 
@@ -373,36 +378,39 @@ final class ConnectionTracer {
                 .toList();
         if (target.port().isEmpty()) {
             if (all.stream().map(Frontend::port).distinct().count() > 1) {
-                throw new ConnectionException(
-                        "specify a port of Service %s: %s".formatted(Key.of(service), MissingEndpoints.ports(service)));
+                throw new ConnectionException("specify a port of Service %s: %s"
+                        .formatted(Key.of(service), MissingEndpoints.describePorts(service)));
             }
             return all.stream().findFirst();
         }
         Ip ip = target.ip();
         return all.stream()
                 .filter(each -> ip == null || each.six() == ip.isV6())
-                .filter(each -> target.number() == null
+                .filter(each -> target.portNumber() == null
                         ? each.portName().equals(target.port())
-                        : each.port().getPort().equals(target.number()))
+                        : each.port().getPort().equals(target.portNumber()))
                 .findFirst();
     }
 
-    private List<Branch> toService(Service service, EntryPoint entryPoint) {
+    private List<Branch> traceToService(Service service, EntryPoint entryPoint) {
         Frontend frontend = frontend(service).orElse(null);
         if (frontend == null) {
-            return deadEnd(
+            return failAt(
                     "Service",
                     "%s has no port %s/%s, only %s"
-                            .formatted(Key.of(service), target.port(), protocol, MissingEndpoints.ports(service)));
+                            .formatted(
+                                    Key.of(service), target.port(), protocol, MissingEndpoints.describePorts(service)));
         }
-        return deliver(
+        return traceToEndpoints(
                 frontend,
                 entryPoint,
-                connectionSource.side() == Origin.OUTSIDE ? entry(frontend) : connectionSource.viewpoint(network));
+                connectionSource.origin() == Origin.OUTSIDE
+                        ? entryNode(frontend)
+                        : connectionSource.viewpoint(network));
     }
 
     /** Returns the entry node for an external client, preferring one with an endpoint. */
-    private Viewpoint entry(Frontend frontend) {
+    private Viewpoint entryNode(Frontend frontend) {
         List<ServiceEndpoint> all = ServiceEndpoint.of(frontend, network.slicesOf(frontend.key()));
         List<Viewpoint> nodes = network.nodes().stream().map(Viewpoint::of).toList();
         return nodes.stream()
@@ -413,10 +421,10 @@ final class ConnectionTracer {
                 .orElse(Viewpoint.ANY);
     }
 
-    private List<Branch> deliver(Frontend frontend, EntryPoint entryPoint, Viewpoint at) {
+    private List<Branch> traceToEndpoints(Frontend frontend, EntryPoint entryPoint, Viewpoint at) {
         List<ServiceEndpoint> all = ServiceEndpoint.of(frontend, network.slicesOf(frontend.key()));
         entry = Optional.of(new ConnectionTrace.Entry(at, frontend));
-        pass(
+        addPassedStep(
                 "Service",
                 "port %d/%s of %s, through its %s%s"
                         .formatted(
@@ -426,36 +434,36 @@ final class ConnectionTracer {
                                 entryPoint,
                                 entryPoint == EntryPoint.NODE_PORT ? " " + frontend.nodePort() : ""));
         return switch (ProxyDecision.of(
-                frontend, entryPoint, connectionSource.side(), connectionSource.address(), all, at)) {
+                frontend, entryPoint, connectionSource.origin(), connectionSource.address(), all, at)) {
             case ProxyDecision.Rejected ignored ->
-                deadEnd("Endpoints", "refused: " + new MissingEndpoints(network).reason(frontend.service()));
+                failAt("Endpoints", "refused: " + new MissingEndpoints(network).reason(frontend.service()));
             case ProxyDecision.Dropped dropped -> {
                 steps.add(new Step("Endpoints", Result.DROPS, "no response: " + dropped.reason()));
                 yield List.of();
             }
-            case ProxyDecision.Sent sent -> {
-                pass("Endpoints", choice(frontend, sent, all.size()));
-                yield sent.to().stream()
-                        .map(each -> endpointCheck.at(connectionSource.peer(), each))
+            case ProxyDecision.Forwarded sent -> {
+                addPassedStep("Endpoints", describeSelection(frontend, sent, all.size()));
+                yield sent.endpoints().stream()
+                        .map(each -> endpointCheck.check(connectionSource.peer(), each))
                         .toList();
             }
         };
     }
 
-    private String choice(Frontend frontend, ProxyDecision.Sent sent, int all) {
+    private String describeSelection(Frontend frontend, ProxyDecision.Forwarded sent, int all) {
         List<String> parts = new ArrayList<>();
-        parts.add(
-                ConnectionTrace.abbreviate(sent.to().stream().map(ServiceEndpoint::toString).toList())
-                        + (sent.to().size() < all
-                                ? " (%d of %d endpoints)".formatted(sent.to().size(), all)
-                                : ""));
+        parts.add(ConnectionTrace.abbreviate(
+                        sent.endpoints().stream().map(ServiceEndpoint::toString).toList())
+                + (sent.endpoints().size() < all
+                        ? " (%d of %d endpoints)".formatted(sent.endpoints().size(), all)
+                        : ""));
         if (!sent.reason().isEmpty()) {
             parts.add(sent.reason());
         }
-        if (sent.masqueraded() && connectionSource.side() == Origin.OUTSIDE) {
+        if (sent.masqueraded() && connectionSource.origin() == Origin.OUTSIDE) {
             parts.add("the source IP is masqueraded as a node's address");
         }
-        if (frontend.affinity() > 0 && sent.to().size() > 1) {
+        if (frontend.affinity() > 0 && sent.endpoints().size() > 1) {
             parts.add("sessionAffinity: a client keeps its endpoint for %d s".formatted(frontend.affinity()));
         }
         return String.join("; ", parts);
@@ -466,7 +474,7 @@ final class ConnectionTracer {
                 instanceof IngressRoute.NoMatch);
     }
 
-    private List<Branch> throughIngress(IngressMatcher matcher) {
+    private List<Branch> traceThroughIngress(IngressMatcher matcher) {
         boolean secure = target.scheme().equals("https");
         if (secure) {
             IngressCertificate certificate = IngressCertificate.of(target.host(), network, secrets);
@@ -477,52 +485,52 @@ final class ConnectionTracer {
         }
         IngressRoute route = matcher.route(new Request(secure, target.host(), target.path()));
         return switch (route) {
-            case IngressRoute.NoMatch noMatch -> deadEnd("Ingress", noMatch.because());
-            case IngressRoute.Blocked blocked -> deadEnd("Ingress", blocked.toString());
-            case IngressRoute.ToResource resource -> {
+            case IngressRoute.NoMatch noMatch -> failAt("Ingress", noMatch.because());
+            case IngressRoute.Blocked blocked -> failAt("Ingress", blocked.toString());
+            case IngressRoute.ResourceBackend resource -> {
                 steps.add(new Step("Ingress", Result.UNSURE, resource.toString()));
                 yield List.of();
             }
-            case IngressRoute.ToService service -> behindIngress(service);
+            case IngressRoute.ToService service -> traceToIngressBackend(service);
         };
     }
 
-    private List<Branch> behindIngress(IngressRoute.ToService route) {
+    private List<Branch> traceToIngressBackend(IngressRoute.ToService route) {
         Service service = network.service(route.service()).orElse(null);
         String pathNote = route.path().equals(target.path()) ? "" : ", as " + route.path();
         if (service == null) {
-            return deadEnd("Ingress", route + ", which does not exist");
+            return failAt("Ingress", route + ", which does not exist");
         }
-        pass("Ingress", route + pathNote);
-        List<Peer> controllers = controllers(route.ingress());
-        Peer controller = controllers.isEmpty() ? new Peer.Outside(null) : controllers.getFirst();
-        if (connectionSource.side() == Origin.POD) {
-            steps.add(endpointCheck.egress(
+        addPassedStep("Ingress", route + pathNote);
+        List<Peer> controllers = controllerPods(route.ingress());
+        Peer controller = controllers.isEmpty() ? new Peer.ExternalPeer(null) : controllers.getFirst();
+        if (connectionSource.origin() == Origin.POD) {
+            steps.add(endpointCheck.checkEgress(
                     connectionSource.peer(),
                     controller,
-                    new DestinationPort(number("specify a port"), protocol, List.of())));
+                    new DestinationPort(portNumber("specify a port"), protocol, List.of())));
         }
         Frontend frontend = frontend(service, route.backend());
         if (frontend == null) {
-            return deadEnd(
+            return failAt(
                     "Service",
                     "%s does not have the port that the Ingress specifies, only %s"
-                            .formatted(Key.of(service), MissingEndpoints.ports(service)));
+                            .formatted(Key.of(service), MissingEndpoints.describePorts(service)));
         }
         List<ServiceEndpoint> all = ServiceEndpoint.of(frontend, network.slicesOf(frontend.key()));
         if (!(ProxyDecision.of(frontend, EntryPoint.CLUSTER_IP, Origin.NODE, null, all, Viewpoint.ANY)
-                instanceof ProxyDecision.Sent sent)) {
-            return deadEnd(
+                instanceof ProxyDecision.Forwarded sent)) {
+            return failAt(
                     "Endpoints", "the controller responds with 503: " + new MissingEndpoints(network).reason(service));
         }
-        pass(
+        addPassedStep(
                 "Endpoints",
-                choice(frontend, sent, all.size())
+                describeSelection(frontend, sent, all.size())
                         + (controllers.isEmpty()
                                 ? "; the controller's pods are unknown, so it is treated as external"
                                 : "; proxied by the controller " + controller));
-        return sent.to().stream()
-                .map(each -> endpointCheck.at(controller, each))
+        return sent.endpoints().stream()
+                .map(each -> endpointCheck.check(controller, each))
                 .toList();
     }
 
@@ -537,7 +545,7 @@ final class ConnectionTracer {
     }
 
     /** Returns the Ingress controller pods behind an Ingress's address. */
-    private List<Peer> controllers(Key ingress) {
+    private List<Peer> controllerPods(Key ingress) {
         return network.ingresses().stream()
                 .filter(each -> Key.of(each).equals(ingress))
                 .flatMap(ConnectionTracer::addresses)
@@ -558,11 +566,11 @@ final class ConnectionTracer {
                         .filter(Objects::nonNull);
     }
 
-    private void pass(String name, String reason) {
+    private void addPassedStep(String name, String reason) {
         steps.add(new Step(name, Result.PASSES, reason));
     }
 
-    private List<Branch> deadEnd(String name, String reason) {
+    private List<Branch> failAt(String name, String reason) {
         steps.add(new Step(name, Result.ENDS, reason));
         return List.of();
     }

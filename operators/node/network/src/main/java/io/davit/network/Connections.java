@@ -84,11 +84,11 @@ public final class Connections {
         ConnectionTarget target = new ConnectionTarget(
                 request.secure() ? "https" : "http", request.host(), request.secure() ? "443" : "80", request.path());
         return new ConnectionTracer(network, secrets, ConnectionSource.find(client, "", network), target, "TCP")
-                .findRequest(matcher);
+                .traceRequest(matcher);
     }
 
     private ConnectionTrace trace(ConnectionSource client, String to, String protocol) {
-        return new ConnectionTracer(network, secrets, client, ConnectionTarget.parse(to), protocol).find(to);
+        return new ConnectionTracer(network, secrets, client, ConnectionTarget.parse(to), protocol).trace(to);
     }
 
     /** Returns the kube-proxy rules for the connection's Service on its first node, for comparison with a real node. */
@@ -101,7 +101,7 @@ public final class Connections {
                                         : entry.node().node(),
                                 entry.serviceKey(),
                                 format,
-                                new NodeRules(network, entry.node()).text(entry.serviceKey(), format)))
+                                new NodeRules(network, entry.node()).render(entry.serviceKey(), format)))
                 .orElse("\nNo node has rules for this connection.\n");
     }
 

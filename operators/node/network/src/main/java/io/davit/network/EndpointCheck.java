@@ -32,37 +32,39 @@ final class EndpointCheck {
         this.protocol = protocol;
     }
 
-    ConnectionTrace.Branch at(Peer from, ServiceEndpoint endpoint) {
+    ConnectionTrace.Branch check(Peer from, ServiceEndpoint endpoint) {
         Optional<Pod> pod =
                 Optional.ofNullable(endpoint.pod()).flatMap(network::pod).or(() -> network.podAt(endpoint.address()));
-        return pod.map(found -> at(from, found, endpoint.port(), endpoint.toString()))
-                .orElseGet(() -> at(from, endpoint, endpoint.toString()));
+        return pod.map(found -> check(from, found, endpoint.port(), endpoint.toString()))
+                .orElseGet(() -> check(from, endpoint, endpoint.toString()));
     }
 
     /** Checks a connection to an endpoint that is not a pod. */
-    private ConnectionTrace.Branch at(Peer from, ServiceEndpoint endpoint, String name) {
+    private ConnectionTrace.Branch check(Peer from, ServiceEndpoint endpoint, String name) {
         Peer to = network.nodeAt(endpoint.address())
                 .map(Peer::of)
-                .orElseGet(() -> new Peer.Outside(Ip.lenient(endpoint.address())));
+                .orElseGet(() -> new Peer.ExternalPeer(Ip.lenient(endpoint.address())));
         return new ConnectionTrace.Branch(
                 name,
                 Optional.empty(),
-                List.of(egress(from, to, new DestinationPort(endpoint.port(), protocol, List.of()))));
+                List.of(checkEgress(from, to, new DestinationPort(endpoint.port(), protocol, List.of()))));
     }
 
-    ConnectionTrace.Branch at(Peer from, Pod pod, int number, String address) {
+    ConnectionTrace.Branch check(Peer from, Pod pod, int number, String address) {
         DestinationPort port = DestinationPort.of(number, protocol, pod);
         Peer to = Peer.of(pod);
         List<Step> steps = new ArrayList<>();
-        steps.add(egress(from, to, port));
-        steps.add(step("Ingress policy", evaluator.ingress(from, to, port)));
+        steps.add(checkEgress(from, to, port));
+        steps.add(step("Ingress policy", evaluator.evaluateIngress(from, to, port)));
         steps.add(checkListening(pod, number));
         return new ConnectionTrace.Branch(
-                address + " (" + Key.of(pod) + ")", Optional.of(new ConnectionTrace.PodPort(Key.of(pod), number)), steps);
+                address + " (" + Key.of(pod) + ")",
+                Optional.of(new ConnectionTrace.PodPort(Key.of(pod), number)),
+                steps);
     }
 
-    Step egress(Peer from, Peer to, DestinationPort port) {
-        return step("Egress policy", evaluator.egress(from, to, port));
+    Step checkEgress(Peer from, Peer to, DestinationPort port) {
+        return step("Egress policy", evaluator.evaluateEgress(from, to, port));
     }
 
     private static Step step(String name, Verdict verdict) {
@@ -70,10 +72,10 @@ final class EndpointCheck {
     }
 
     /** Returns whether NetworkPolicies allow the connection. */
-    boolean isOpen(Peer from, ServiceEndpoint endpoint) {
-        return at(from, endpoint).steps().stream()
+    boolean isAllowed(Peer from, ServiceEndpoint endpoint) {
+        return check(from, endpoint).steps().stream()
                 .limit(2)
-                .noneMatch(step -> step.result().isEnd());
+                .noneMatch(step -> step.result().isFailure());
     }
 
     private Step checkListening(Pod pod, int number) {
@@ -81,7 +83,7 @@ final class EndpointCheck {
         if (problem != null) {
             return new Step("Port", Result.ENDS, "nothing is listening: " + problem);
         }
-        List<ContainerPort> declared = DestinationPort.declared(pod).toList();
+        List<ContainerPort> declared = DestinationPort.containerPorts(pod).toList();
         Optional<ContainerPort> containerPort = declared.stream()
                 .filter(port -> port.getContainerPort() == number
                         && DestinationPort.protocol(port).equals(protocol))

@@ -46,7 +46,8 @@ public final class EndpointSelector {
                 .orElse(any));
     }
 
-    private synchronized ConnectionTrace.Branch withSessionAffinity(ConnectionTrace trace, Frontend frontend, ConnectionTrace.Branch any, Instant now) {
+    private synchronized ConnectionTrace.Branch withSessionAffinity(
+            ConnectionTrace trace, Frontend frontend, ConnectionTrace.Branch any, Instant now) {
         Client client = new Client(trace.from(), frontend.name());
         Affinity before = affinities.get(client);
         ConnectionTrace.Branch selected = trace.branches().stream()

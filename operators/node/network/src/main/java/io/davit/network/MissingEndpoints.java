@@ -38,7 +38,7 @@ final class MissingEndpoints {
                 .toList();
         if (selected.isEmpty()) {
             return "the selector of Service %s, %s, matches no pod%s"
-                    .formatted(key, text(selector), closest(selector, all));
+                    .formatted(key, formatLabels(selector), describeClosestPod(selector, all));
         }
         List<Pod> ready = selected.stream().filter(MissingEndpoints::isReady).toList();
         if (ready.isEmpty()) {
@@ -46,7 +46,7 @@ final class MissingEndpoints {
                     .formatted(
                             key,
                             ConnectionTrace.abbreviate(selected.stream()
-                                    .map(MissingEndpoints::state)
+                                    .map(MissingEndpoints::describeState)
                                     .toList()));
         }
         return service.getSpec().getPorts().stream()
@@ -60,17 +60,18 @@ final class MissingEndpoints {
     }
 
     /** Describes a pod that partially matches the selector, and the labels that differ. */
-    private static String closest(Map<String, String> selector, List<Pod> pods) {
+    private static String describeClosestPod(Map<String, String> selector, List<Pod> pods) {
         Optional<Pod> found = pods.stream()
                 .filter(pod -> selector.keySet().stream().anyMatch(labels(pod)::containsKey))
                 .max(Comparator.comparingLong(pod -> selector.entrySet().stream()
                         .filter(labels(pod).entrySet()::contains)
                         .count()));
-        return found.map(pod -> "; the closest is %s with %s".formatted(Key.of(pod), different(selector, labels(pod))))
+        return found.map(pod -> "; the closest is %s with %s"
+                        .formatted(Key.of(pod), describeLabelDifferences(selector, labels(pod))))
                 .orElse("");
     }
 
-    private static String different(Map<String, String> selector, Map<String, String> labels) {
+    private static String describeLabelDifferences(Map<String, String> selector, Map<String, String> labels) {
         return selector.entrySet().stream()
                 .filter(each -> !labels.entrySet().contains(each))
                 .map(Map.Entry::getKey)
@@ -78,7 +79,7 @@ final class MissingEndpoints {
                 .collect(joining(", "));
     }
 
-    private static String state(Pod pod) {
+    private static String describeState(Pod pod) {
         String problem = EndpointCheck.podProblem(pod);
         return Key.of(pod) + " (" + (problem == null ? "not ready" : problem) + ")";
     }
@@ -95,7 +96,7 @@ final class MissingEndpoints {
         return Objects.requireNonNullElse(pod.getMetadata().getLabels(), Map.of());
     }
 
-    private static String text(Map<String, String> labels) {
+    private static String formatLabels(Map<String, String> labels) {
         return labels.entrySet().stream()
                 .map(each -> each.getKey() + "=" + each.getValue())
                 .sorted()
@@ -103,7 +104,7 @@ final class MissingEndpoints {
     }
 
     /** Lists a Service's ports, for the error about an unknown port. */
-    static String ports(Service service) {
+    static String describePorts(Service service) {
         return Frontend.of(service).stream()
                 .map(each -> each.port().getPort() + "/" + each.protocol()
                         + (each.portName().isEmpty() ? "" : " (" + each.portName() + ")"))

@@ -27,7 +27,7 @@ public record Step(String name, Result result, String because) {
         }
 
         /** Returns whether the connection fails at this step. */
-        public boolean isEnd() {
+        public boolean isFailure() {
             return this == ENDS || this == DROPS;
         }
 

@@ -52,7 +52,7 @@ public record Way(String from, String to, List<Step> steps, List<Branch> branche
 
         /** Returns the step at which the connection fails, or empty if it succeeds. */
         public Optional<Step> end() {
-            return steps.stream().filter(step -> step.result().isEnd()).findFirst();
+            return steps.stream().filter(step -> step.result().isFailure()).findFirst();
         }
 
         /** Returns the pod port that is reached, or empty if the connection fails or the endpoint is not a pod. */

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Reads {@code connections.md}: each part has a documented rule, objects, and connections with what decides about them. */
 class ConnectionsTest {
 
-    private static final Pattern BLOCK = Pattern.compile("(?s)```(\\w+)\n(.*?)```");
+    private static final Pattern CODE_BLOCK = Pattern.compile("(?s)```(\\w+)\n(.*?)```");
 
     record Case(String rule, NetworkState network, String from, String to, Reachability reachability, String reason) {
 
@@ -39,13 +39,13 @@ class ConnectionsTest {
         }
     }
 
-    private static NetworkFixture scene(NetworkFixture base, String part) {
+    private static NetworkFixture fixtureFor(NetworkFixture base, String part) {
         NetworkFixture networkFixture = base.copy();
-        for (MatchResult block : BLOCK.matcher(part).results().toList()) {
+        for (MatchResult block : CODE_BLOCK.matcher(part).results().toList()) {
             if (block.group(1).equals("yaml")) {
-                networkFixture.yaml(block.group(2));
+                networkFixture.addYaml(block.group(2));
             } else {
-                networkFixture.lines(block.group(2));
+                networkFixture.addLines(block.group(2));
             }
         }
         return networkFixture;
@@ -53,10 +53,10 @@ class ConnectionsTest {
 
     static Stream<Case> cases() throws IOException {
         List<String> parts = Arrays.asList(page().split("(?m)^## "));
-        NetworkFixture base = scene(new NetworkFixture(), parts.get(1));
+        NetworkFixture base = fixtureFor(new NetworkFixture(), parts.get(1));
         List<Case> cases = new ArrayList<>();
         for (String part : parts.subList(2, parts.size())) {
-            NetworkState network = scene(base, part).network();
+            NetworkState network = fixtureFor(base, part).network();
             String rule = part.lines().findFirst().orElseThrow();
             part.lines()
                     .filter(line -> line.startsWith("| ") && line.contains(":"))
@@ -78,7 +78,8 @@ class ConnectionsTest {
     @MethodSource("cases")
     void tracesConnectionsAsDocumented(Case each) {
         String[] to = each.to().split("/(?=UDP$)");
-        ConnectionTrace trace = new Connections(each.network()).trace(each.from(), to[0], "shop", to.length > 1 ? to[1] : "TCP");
+        ConnectionTrace trace =
+                new Connections(each.network()).trace(each.from(), to[0], "shop", to.length > 1 ? to[1] : "TCP");
 
         assertThat(trace.reachability()).as(trace.toString()).isEqualTo(each.reachability());
         assertThat(
@@ -100,13 +101,15 @@ class ConnectionsTest {
         Way way = connections.way(each.from(), to[0], "shop", protocol);
 
         assertThat(way.reach().name()).isEqualTo(each.reachability().name());
-        assertThat(way).hasToString(connections.trace(each.from(), to[0], "shop", protocol).toString());
+        assertThat(way)
+                .hasToString(
+                        connections.trace(each.from(), to[0], "shop", protocol).toString());
     }
 
     @Test
     void reportsMissingObjects() throws IOException {
         Connections connections = new Connections(
-                scene(new NetworkFixture(), page().split("(?m)^## ")[1]).network());
+                fixtureFor(new NetworkFixture(), page().split("(?m)^## ")[1]).network());
 
         assertThatThrownBy(() -> connections.trace("nobody", "db:5432", "shop", "TCP"))
                 .hasMessageContaining("there is no pod \"nobody\" in the namespace shop");
@@ -123,7 +126,7 @@ class ConnectionsTest {
     @Test
     void describesEachStepOfTheTrace() throws IOException {
         NetworkFixture networkFixture =
-                scene(new NetworkFixture(), page().split("(?m)^## ")[1]).yaml("""
+                fixtureFor(new NetworkFixture(), page().split("(?m)^## ")[1]).addYaml("""
                 apiVersion: networking.k8s.io/v1
                 kind: NetworkPolicy
                 metadata: {namespace: shop, name: closed}

@@ -30,13 +30,13 @@ public final class NetworkFixture {
     private final List<HasMetadata> objects = new ArrayList<>();
 
     /** Lines such as {@code pod shop/web app=web 10.1.1.1 node1 http:8080}. */
-    public NetworkFixture lines(String text) {
-        text.lines().map(String::strip).filter(line -> !line.isEmpty()).forEach(this::line);
+    public NetworkFixture addLines(String text) {
+        text.lines().map(String::strip).filter(line -> !line.isEmpty()).forEach(this::addLine);
         return this;
     }
 
     /** Objects between lines of three dashes. */
-    public NetworkFixture yaml(String text) {
+    public NetworkFixture addYaml(String text) {
         for (String each : text.split("(?m)^---$")) {
             add(YAML.unmarshal("---\n" + each));
         }
@@ -68,24 +68,24 @@ public final class NetworkFixture {
         return network;
     }
 
-    private void line(String line) {
+    private void addLine(String line) {
         List<String> words = Arrays.asList(line.split(" +"));
         List<String> rest = words.subList(2, words.size());
         switch (words.getFirst()) {
             case "namespace" ->
-                yaml(
+                addYaml(
                         "{apiVersion: v1, kind: Namespace, metadata: {name: %s, labels: {kubernetes.io/metadata.name: %s%s}}}"
-                                .formatted(words.get(1), words.get(1), more(labels(rest))));
-            case "node" -> yaml("""
+                                .formatted(words.get(1), words.get(1), extraLabels(labels(rest))));
+            case "node" -> addYaml("""
                         {apiVersion: v1, kind: Node, metadata: {name: %s, labels: {topology.kubernetes.io/zone: %s}},
                         status: {addresses: [{type: InternalIP, address: %s}]}}""".formatted(words.get(1), rest.get(1), rest.getFirst()));
-            case "pod" -> pod(Key.parse(words.get(1)), rest);
-            case "service" -> service(Key.parse(words.get(1)), rest);
+            case "pod" -> addPod(Key.parse(words.get(1)), rest);
+            case "service" -> addService(Key.parse(words.get(1)), rest);
             default -> throw new IllegalArgumentException(line);
         }
     }
 
-    private static String more(String labels) {
+    private static String extraLabels(String labels) {
         return labels.isEmpty() ? "" : ", " + labels;
     }
 
@@ -96,12 +96,12 @@ public final class NetworkFixture {
                 .collect(Collectors.joining(", "));
     }
 
-    private void pod(Key key, List<String> words) {
+    private void addPod(Key key, List<String> words) {
         List<String> others = words.stream().filter(word -> !word.contains("=")).toList();
         String node = others.get(1);
         boolean host = others.getFirst().startsWith("192.");
         String ports = others.stream().skip(2).map(NetworkFixture::port).collect(Collectors.joining(", "));
-        yaml("""
+        addYaml("""
                 {apiVersion: v1, kind: Pod, metadata: {namespace: %s, name: %s, labels: {%s}},
                 spec: {nodeName: %s, hostNetwork: %s, containers: [{name: c, image: i, ports: [%s]}]},
                 status: {phase: Running, podIP: %s, conditions: [{type: Ready, status: "True"}]}}""".formatted(key.namespace(), key.name(), labels(words), node, host, ports, others.getFirst()));
@@ -113,7 +113,7 @@ public final class NetworkFixture {
                 .formatted(parts[0], parts[1], parts.length > 2 ? parts[2] : "TCP");
     }
 
-    private void service(Key key, List<String> words) {
+    private void addService(Key key, List<String> words) {
         List<String> others = words.stream().filter(word -> !word.contains("=")).toList();
         String ports = others.stream()
                 .skip(1)
@@ -121,7 +121,7 @@ public final class NetworkFixture {
                 .map(parts -> "{name: %s, port: %s, protocol: %s, targetPort: %s}"
                         .formatted(parts[0], parts[1], parts[2], parts[3]))
                 .collect(Collectors.joining(", "));
-        yaml("""
+        addYaml("""
                 {apiVersion: v1, kind: Service, metadata: {namespace: %s, name: %s},
                 spec: {clusterIP: %s, selector: {%s}, ports: [%s]}}""".formatted(key.namespace(), key.name(), others.getFirst(), labels(words), ports));
     }
@@ -184,7 +184,7 @@ public final class NetworkFixture {
                 ? Optional.of(port.getPort())
                 : port.getTargetPort().getIntVal() != null
                         ? Optional.of(port.getTargetPort().getIntVal())
-                        : DestinationPort.declared(pod)
+                        : DestinationPort.containerPorts(pod)
                                 .filter(each -> port.getTargetPort().getStrVal().equals(each.getName()))
                                 .map(ContainerPort::getContainerPort)
                                 .findFirst();

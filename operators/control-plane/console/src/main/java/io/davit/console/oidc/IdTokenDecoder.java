@@ -43,11 +43,11 @@ final class IdTokenDecoder implements JwtDecoder {
     /** Verifies a token as the API server does, and returns its user. */
     static Caller verify(TrustedIssuer issuer, String token) {
         try {
-            return issuer.user(token);
+            return issuer.authenticate(token);
         } catch (InvalidTokenException e) {
             throw e.isTemporary()
                     ? new ApiException(Reason.SERVICE_UNAVAILABLE, "cannot verify the ID token: " + e.getMessage())
-                    : rejected(e.getMessage());
+                    : unauthorized(e.getMessage());
         }
     }
 
@@ -63,17 +63,17 @@ final class IdTokenDecoder implements JwtDecoder {
                     .claims(all -> all.putAll(claims))
                     .build();
         } catch (ParseException | IllegalArgumentException e) {
-            throw rejected(e.getMessage());
+            throw unauthorized(e.getMessage());
         }
         OAuth2TokenValidatorResult result = validator.validate(jwt);
         if (result.hasErrors()) {
-            throw rejected(
+            throw unauthorized(
                     result.getErrors().stream().map(OAuth2Error::getDescription).collect(Collectors.joining("; ")));
         }
         return jwt;
     }
 
-    private static ApiException rejected(@Nullable String reason) {
+    private static ApiException unauthorized(@Nullable String reason) {
         return new ApiException(Reason.UNAUTHORIZED, "the ID token was rejected: " + reason);
     }
 }

@@ -52,7 +52,7 @@ final class TokenClient {
     }
 
     OAuth2AccessTokenResponse redeem(OAuth2AuthorizationCodeGrantRequest request) {
-        return tokens(new RestClientAuthorizationCodeTokenResponseClient(), request);
+        return requestTokens(new RestClientAuthorizationCodeTokenResponseClient(), request);
     }
 
     OAuth2AccessTokenResponse refresh(ClientRegistration client, String token) {
@@ -60,7 +60,7 @@ final class TokenClient {
         OAuth2AccessToken unused = new OAuth2AccessToken(OAuth2AccessToken.TokenType.BEARER, "unused", null, null);
         OAuth2RefreshTokenGrantRequest request =
                 new OAuth2RefreshTokenGrantRequest(client, unused, new OAuth2RefreshToken(token, null));
-        return tokens(new RestClientRefreshTokenTokenResponseClient(), request);
+        return requestTokens(new RestClientRefreshTokenTokenResponseClient(), request);
     }
 
     /** Revokes a token (RFC 7009), for which Spring Security has no client. */
@@ -97,7 +97,7 @@ final class TokenClient {
         return error.getErrorCode() + (description == null || description.isEmpty() ? "" : " (" + description + ")");
     }
 
-    private <T extends AbstractOAuth2AuthorizationGrantRequest> OAuth2AccessTokenResponse tokens(
+    private <T extends AbstractOAuth2AuthorizationGrantRequest> OAuth2AccessTokenResponse requestTokens(
             AbstractRestClientOAuth2AccessTokenResponseClient<T> client, T request) {
         return call(rest -> {
             client.setRestClient(rest);
@@ -123,11 +123,11 @@ final class TokenClient {
                     .defaultStatusHandler(new OAuth2ErrorResponseErrorHandler())
                     .build());
         } catch (OAuth2AuthorizationException | RestClientException e) {
-            throw explain(e);
+            throw toApiException(e);
         }
     }
 
-    private ApiException explain(RuntimeException failure) {
+    private ApiException toApiException(RuntimeException failure) {
         Throwable cause = NestedExceptionUtils.getMostSpecificCause(failure);
         if (cause instanceof HttpClientErrorException.Unauthorized) {
             return new ApiException(Reason.UNAUTHORIZED, issuer.url() + " rejected the console's client ID or secret");

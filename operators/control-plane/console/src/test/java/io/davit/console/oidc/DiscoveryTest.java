@@ -28,7 +28,7 @@ class DiscoveryTest {
             """);
 
     @Test
-    void requestsTheUsualScopesThatAreSupportedUnlessScopesAreGiven() throws IOException {
+    void requestsSupportedDefaultScopesUnlessConfigured() throws IOException {
         assertThat(registration("").getScopes()).containsExactly("openid", "email", "offline_access");
         assertThat(registration("", "roles").getScopes()).containsExactly("openid", "roles");
     }

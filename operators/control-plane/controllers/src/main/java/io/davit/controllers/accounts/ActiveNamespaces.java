@@ -22,7 +22,7 @@ final class ActiveNamespaces {
         return new Key(null, object.getMetadata().getNamespace());
     }
 
-    static boolean contain(Cache<Namespace> namespaces, Key namespace) {
+    static boolean contains(Cache<Namespace> namespaces, Key namespace) {
         return namespaces
                 .get(namespace)
                 .filter(found -> found.getMetadata().getDeletionTimestamp() == null)

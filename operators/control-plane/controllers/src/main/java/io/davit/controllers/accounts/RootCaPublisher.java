@@ -20,9 +20,9 @@ import java.util.Optional;
 /** Publishes the API server's CA certificate in each active namespace, as the ConfigMap {@code kube-root-ca.crt}. */
 public final class RootCaPublisher implements Controller {
 
-    private static final String NAME = "kube-root-ca.crt";
-    private static final String DESCRIPTION = "kubernetes.io/description";
-    private static final String TEXT =
+    private static final String CONFIG_MAP_NAME = "kube-root-ca.crt";
+    private static final String DESCRIPTION_ANNOTATION = "kubernetes.io/description";
+    private static final String DESCRIPTION_TEXT =
             "Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the"
                     + " internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of"
                     + " Kubernetes clusters.";
@@ -35,15 +35,15 @@ public final class RootCaPublisher implements Controller {
     @Override
     public Reconciler start(Cluster cluster) {
         Cache<Namespace> namespaces = cluster.watch(Namespace.class);
-        Cache<ConfigMap> maps =
-                cluster.watch(cluster.cache(ConfigMap.class, "", "metadata.name=" + NAME), ActiveNamespaces::keyOf);
+        Cache<ConfigMap> maps = cluster.watch(
+                cluster.cache(ConfigMap.class, "", "metadata.name=" + CONFIG_MAP_NAME), ActiveNamespaces::keyOf);
         Optional<String> rootCa = rootCa(cluster.client().getConfiguration());
         if (rootCa.isPresent()) {
-            ActiveNamespaces.requireAtStartup(cluster, maps, "ConfigMap", NAME);
+            ActiveNamespaces.requireAtStartup(cluster, maps, "ConfigMap", CONFIG_MAP_NAME);
         }
         return namespace -> {
-            if (rootCa.isPresent() && ActiveNamespaces.contain(namespaces, namespace)) {
-                publish(cluster, namespace.name(), rootCa.get(), maps.get(new Key(namespace.name(), NAME)));
+            if (rootCa.isPresent() && ActiveNamespaces.contains(namespaces, namespace)) {
+                publish(cluster, namespace.name(), rootCa.get(), maps.get(new Key(namespace.name(), CONFIG_MAP_NAME)));
             }
             return Result.done();
         };
@@ -56,16 +56,16 @@ public final class RootCaPublisher implements Controller {
                     new ConfigMapBuilder()
                             .withNewMetadata()
                             .withNamespace(namespace)
-                            .withName(NAME)
-                            .addToAnnotations(DESCRIPTION, TEXT)
+                            .withName(CONFIG_MAP_NAME)
+                            .addToAnnotations(DESCRIPTION_ANNOTATION, DESCRIPTION_TEXT)
                             .endMetadata()
                             .withData(Map.of("ca.crt", rootCa))
                             .build());
-        } else if (!isRight(existing.get(), rootCa)) {
+        } else if (!isUpToDate(existing.get(), rootCa)) {
             cluster.client()
                     .resource(new ConfigMapBuilder(existing.get())
                             .editMetadata()
-                            .addToAnnotations(DESCRIPTION, TEXT)
+                            .addToAnnotations(DESCRIPTION_ANNOTATION, DESCRIPTION_TEXT)
                             .endMetadata()
                             .withData(Map.of("ca.crt", rootCa))
                             .withBinaryData(null)
@@ -89,10 +89,10 @@ public final class RootCaPublisher implements Controller {
         }
     }
 
-    private static boolean isRight(ConfigMap map, String rootCa) {
+    private static boolean isUpToDate(ConfigMap map, String rootCa) {
         Map<String, String> annotations = map.getMetadata().getAnnotations();
         return Map.of("ca.crt", rootCa).equals(map.getData())
                 && annotations != null
-                && TEXT.equals(annotations.get(DESCRIPTION));
+                && DESCRIPTION_TEXT.equals(annotations.get(DESCRIPTION_ANNOTATION));
     }
 }

@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
 /** Ensures that each active namespace has a {@code default} ServiceAccount. */
 public final class ServiceAccountController implements Controller {
 
-    private static final String DEFAULT = "default";
+    private static final String DEFAULT_SERVICE_ACCOUNT = "default";
 
     @Override
     public String name() {
@@ -22,17 +22,19 @@ public final class ServiceAccountController implements Controller {
     public Reconciler start(Cluster cluster) {
         Cache<Namespace> namespaces = cluster.watch(Namespace.class);
         Cache<ServiceAccount> accounts = cluster.watch(
-                cluster.cache(ServiceAccount.class, "", "metadata.name=" + DEFAULT), ActiveNamespaces::keyOf);
-        ActiveNamespaces.requireAtStartup(cluster, accounts, "ServiceAccount", DEFAULT);
+                cluster.cache(ServiceAccount.class, "", "metadata.name=" + DEFAULT_SERVICE_ACCOUNT),
+                ActiveNamespaces::keyOf);
+        ActiveNamespaces.requireAtStartup(cluster, accounts, "ServiceAccount", DEFAULT_SERVICE_ACCOUNT);
         return namespace -> {
-            if (ActiveNamespaces.contain(namespaces, namespace)
-                    && accounts.get(new Key(namespace.name(), DEFAULT)).isEmpty()) {
+            if (ActiveNamespaces.contains(namespaces, namespace)
+                    && accounts.get(new Key(namespace.name(), DEFAULT_SERVICE_ACCOUNT))
+                            .isEmpty()) {
                 ActiveNamespaces.create(
                         cluster,
                         new ServiceAccountBuilder()
                                 .withNewMetadata()
                                 .withNamespace(namespace.name())
-                                .withName(DEFAULT)
+                                .withName(DEFAULT_SERVICE_ACCOUNT)
                                 .endMetadata()
                                 .build());
             }

@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
 public final class ServiceAccountTokenController implements Controller {
 
     static final String SELECTOR = "type=kubernetes.io/service-account-token";
-    private static final String ACCOUNT = "kubernetes.io/service-account.name";
-    private static final String UID = "kubernetes.io/service-account.uid";
-    private static final String TOKEN = "token";
+    private static final String ACCOUNT_NAME_ANNOTATION = "kubernetes.io/service-account.name";
+    private static final String ACCOUNT_UID_ANNOTATION = "kubernetes.io/service-account.uid";
+    private static final String TOKEN_KEY = "token";
     private static final long MAX_EXPIRATION_SECONDS = 1L << 32;
 
     @Override
@@ -61,12 +61,12 @@ public final class ServiceAccountTokenController implements Controller {
     static Key accountOf(Secret secret) {
         return new Key(
                 secret.getMetadata().getNamespace(),
-                secret.getMetadata().getAnnotations().getOrDefault(ACCOUNT, ""));
+                secret.getMetadata().getAnnotations().getOrDefault(ACCOUNT_NAME_ANNOTATION, ""));
     }
 
     private static void syncSecret(Cluster cluster, Secret secret, @Nullable ServiceAccount watched, String rootCa) {
         KubernetesClient client = cluster.client();
-        String uid = secret.getMetadata().getAnnotations().getOrDefault(UID, "");
+        String uid = secret.getMetadata().getAnnotations().getOrDefault(ACCOUNT_UID_ANNOTATION, "");
         // The cache may see the Secret before its account, including an account that replaces another.
         ServiceAccount account = watched == null
                         || (!uid.isEmpty() && !uid.equals(watched.getMetadata().getUid()))
@@ -83,18 +83,22 @@ public final class ServiceAccountTokenController implements Controller {
         Map<String, String> data = secret.getData() == null ? Map.of() : secret.getData();
         Secret filled = new SecretBuilder(secret)
                 .editMetadata()
-                .addToAnnotations(UID, account.getMetadata().getUid())
+                .addToAnnotations(ACCOUNT_UID_ANNOTATION, account.getMetadata().getUid())
                 .endMetadata()
                 .addToData("ca.crt", encode(rootCa))
                 .addToData("namespace", encode(secret.getMetadata().getNamespace()))
-                .addToData(TOKEN, data.containsKey(TOKEN) ? data.get(TOKEN) : encode(token(client, secret, account)))
+                .addToData(
+                        TOKEN_KEY,
+                        data.containsKey(TOKEN_KEY)
+                                ? data.get(TOKEN_KEY)
+                                : encode(requestToken(client, secret, account)))
                 .build();
         if (!filled.equals(secret)) {
             client.resource(filled).update();
         }
     }
 
-    private static String token(KubernetesClient client, Secret secret, ServiceAccount account) {
+    private static String requestToken(KubernetesClient client, Secret secret, ServiceAccount account) {
         return client.serviceAccounts()
                 .resource(account)
                 .tokenRequest(new TokenRequestBuilder()

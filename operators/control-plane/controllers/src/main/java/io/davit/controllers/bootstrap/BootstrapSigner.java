@@ -30,7 +30,7 @@ import javax.crypto.spec.SecretKeySpec;
 public final class BootstrapSigner implements Controller {
 
     private static final Key CLUSTER_INFO = new Key("kube-public", "cluster-info");
-    private static final String SIGNATURE = "jws-kubeconfig-";
+    private static final String SIGNATURE_KEY_PREFIX = "jws-kubeconfig-";
     private static final String ALGORITHM = "HmacSHA256";
 
     @Override
@@ -69,9 +69,9 @@ public final class BootstrapSigner implements Controller {
 
     private static Map<String, String> sign(Map<String, String> data, List<BootstrapToken> tokens) {
         Map<String, String> signed = new TreeMap<>(data);
-        signed.keySet().removeIf(name -> name.startsWith(SIGNATURE));
+        signed.keySet().removeIf(name -> name.startsWith(SIGNATURE_KEY_PREFIX));
         String kubeconfig = data.getOrDefault("kubeconfig", "");
-        tokens.forEach(token -> signed.put(SIGNATURE + token.id(), signature(kubeconfig, token)));
+        tokens.forEach(token -> signed.put(SIGNATURE_KEY_PREFIX + token.id(), signature(kubeconfig, token)));
         return signed;
     }
 

@@ -31,26 +31,26 @@ public final class CsrApprovingController implements Controller {
         Cache<CertificateSigningRequest> requests = cluster.watch(CertificateSigningRequest.class);
         return key -> {
             requests.get(key)
-                    .filter(CsrApprovingController::isOpen)
-                    .filter(CsrApprovingController::isKubelets)
+                    .filter(CsrApprovingController::isPending)
+                    .filter(CsrApprovingController::isKubeletClientCsr)
                     .ifPresent(request -> decide(cluster.client(), request));
             return Result.done();
         };
     }
 
-    private static boolean isOpen(CertificateSigningRequest request) {
+    private static boolean isPending(CertificateSigningRequest request) {
         return !request.isMarkedForDeletion()
                 && Csrs.condition(request, Csrs.APPROVED).isEmpty()
                 && Csrs.condition(request, Csrs.DENIED).isEmpty();
     }
 
-    private static boolean isKubelets(CertificateSigningRequest request) {
+    private static boolean isKubeletClientCsr(CertificateSigningRequest request) {
         CertificateSigningRequestSpec spec = request.getSpec();
         if (!spec.getSignerName().equals(SignerRules.KUBELET_CLIENT)) {
             return false;
         }
         try {
-            return SignerRules.problem(spec.getSignerName(), Csrs.content(request), spec.getUsages())
+            return SignerRules.validate(spec.getSignerName(), Csrs.parseRequest(request), spec.getUsages())
                     .isEmpty();
         } catch (PkiException unreadable) {
             return false;
@@ -58,7 +58,7 @@ public final class CsrApprovingController implements Controller {
     }
 
     private static void decide(KubernetesClient client, CertificateSigningRequest request) {
-        SigningRequest content = Csrs.content(request);
+        SigningRequest content = Csrs.parseRequest(request);
         boolean isSelfRequest = content.commonName().equals(request.getSpec().getUsername());
         if (isSelfRequest && isAuthorized(client, request, "selfnodeclient")) {
             approve(client, request, "Auto approving self kubelet client certificate after SubjectAccessReview.");

@@ -58,12 +58,12 @@ public final class CsrCleanerController implements Controller {
         Optional<Instant> decidedAt = Csrs.condition(request, conditionType)
                 .map(CertificateSigningRequestCondition::getLastUpdateTime)
                 .map(time -> Instant.parse(time).plus(DECIDED_TTL));
-        return Stream.of(decidedAt, certificateEnd(request))
+        return Stream.of(decidedAt, certificateExpiry(request))
                 .flatMap(Optional::stream)
                 .min(Instant::compareTo);
     }
 
-    private static Optional<Instant> certificateEnd(CertificateSigningRequest request) {
+    private static Optional<Instant> certificateExpiry(CertificateSigningRequest request) {
         if (!Csrs.isIssued(request)) {
             return Optional.empty();
         }

@@ -68,7 +68,7 @@ public final class CsrSigningController implements Controller {
         Cache<CertificateSigningRequest> requests = cluster.watch(CertificateSigningRequest.class);
         return key -> {
             requests.get(key)
-                    .filter(CsrSigningController::isDue)
+                    .filter(CsrSigningController::needsSigning)
                     .ifPresent(request -> cluster.client()
                             .resource(process(request, ca, cluster.now()))
                             .updateStatus());
@@ -76,7 +76,7 @@ public final class CsrSigningController implements Controller {
         };
     }
 
-    private static boolean isDue(CertificateSigningRequest request) {
+    private static boolean needsSigning(CertificateSigningRequest request) {
         return SignerRules.isBuiltIn(request.getSpec().getSignerName())
                 && !request.isMarkedForDeletion()
                 && !Csrs.isIssued(request)
@@ -87,8 +87,8 @@ public final class CsrSigningController implements Controller {
     private static CertificateSigningRequest process(CertificateSigningRequest request, Signer signer, Instant now) {
         CertificateSigningRequestSpec spec = request.getSpec();
         try {
-            SigningRequest content = Csrs.content(request);
-            String problem = SignerRules.problem(spec.getSignerName(), content, spec.getUsages());
+            SigningRequest content = Csrs.parseRequest(request);
+            String problem = SignerRules.validate(spec.getSignerName(), content, spec.getUsages());
             return problem.isEmpty()
                     ? withCertificate(
                             request,

@@ -42,7 +42,7 @@ final class Csrs {
     /**
      * @throws io.davit.pki.PkiException if the request cannot be parsed
      */
-    static SigningRequest content(CertificateSigningRequest request) {
+    static SigningRequest parseRequest(CertificateSigningRequest request) {
         return SigningRequest.fromPem(
                 Base64.getDecoder().decode(request.getSpec().getRequest()));
     }

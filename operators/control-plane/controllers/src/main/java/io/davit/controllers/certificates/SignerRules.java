@@ -17,15 +17,16 @@ import java.util.TreeSet;
  */
 final class SignerRules {
 
-    static final String CLIENT = "kubernetes.io/kube-apiserver-client";
+    static final String API_SERVER_CLIENT = "kubernetes.io/kube-apiserver-client";
     static final String KUBELET_CLIENT = "kubernetes.io/kube-apiserver-client-kubelet";
     static final String KUBELET_SERVING = "kubernetes.io/kubelet-serving";
-    static final String LEGACY = "kubernetes.io/legacy-unknown";
+    static final String LEGACY_UNKNOWN = "kubernetes.io/legacy-unknown";
 
-    private static final Set<String> SIGNERS = Set.of(CLIENT, KUBELET_CLIENT, KUBELET_SERVING, LEGACY);
+    private static final Set<String> SIGNERS =
+            Set.of(API_SERVER_CLIENT, KUBELET_CLIENT, KUBELET_SERVING, LEGACY_UNKNOWN);
 
-    private static final String SIGNATURE = "digital signature";
-    private static final String ENCIPHERMENT = "key encipherment";
+    private static final String DIGITAL_SIGNATURE = "digital signature";
+    private static final String KEY_ENCIPHERMENT = "key encipherment";
     private static final String CLIENT_AUTH = "client auth";
     private static final String SERVER_AUTH = "server auth";
 
@@ -37,18 +38,19 @@ final class SignerRules {
     }
 
     /** Returns why a built-in signer must not sign the request; empty if it may. */
-    static String problem(String signer, SigningRequest request, Collection<String> usages) {
+    static String validate(String signer, SigningRequest request, Collection<String> usages) {
         return switch (signer) {
-            case CLIENT -> ofClient(usages);
-            case KUBELET_CLIENT -> ofKubeletClient(request, usages);
-            case KUBELET_SERVING -> ofKubeletServing(request, usages);
+            case API_SERVER_CLIENT -> validateClient(usages);
+            case KUBELET_CLIENT -> validateKubeletClient(request, usages);
+            case KUBELET_SERVING -> validateKubeletServing(request, usages);
             default -> "";
         };
     }
 
-    private static String ofClient(Collection<String> usages) {
+    private static String validateClient(Collection<String> usages) {
         return usages.stream()
-                .filter(usage -> !Set.of(SIGNATURE, ENCIPHERMENT, CLIENT_AUTH).contains(usage))
+                .filter(usage -> !Set.of(DIGITAL_SIGNATURE, KEY_ENCIPHERMENT, CLIENT_AUTH)
+                        .contains(usage))
                 .findFirst()
                 .map(problem -> "invalid usage for client certificate: " + problem)
                 .orElse(
@@ -57,8 +59,8 @@ final class SignerRules {
                                 : "missing required usage for client certificate: " + CLIENT_AUTH);
     }
 
-    private static String ofKubeletClient(SigningRequest request, Collection<String> usages) {
-        if (isNoNode(request)) {
+    private static String validateKubeletClient(SigningRequest request, Collection<String> usages) {
+        if (lacksNodesOrganization(request)) {
             return "subject organization is not system:nodes";
         }
         for (NameKind kind : List.of(NameKind.DNS, NameKind.EMAIL, NameKind.ADDRESS, NameKind.URI)) {
@@ -66,12 +68,12 @@ final class SignerRules {
                 return notAllowed(kind);
             }
         }
-        String unnamed = ofName(request);
-        return unnamed.isEmpty() ? ofUsages(usages, CLIENT_AUTH) : unnamed;
+        String unnamed = validateCommonName(request);
+        return unnamed.isEmpty() ? validateUsages(usages, CLIENT_AUTH) : unnamed;
     }
 
-    private static String ofKubeletServing(SigningRequest request, Collection<String> usages) {
-        if (isNoNode(request)) {
+    private static String validateKubeletServing(SigningRequest request, Collection<String> usages) {
+        if (lacksNodesOrganization(request)) {
             return "subject organization is not system:nodes";
         }
         if (!request.names().contains(NameKind.DNS) && !request.names().contains(NameKind.ADDRESS)) {
@@ -82,15 +84,15 @@ final class SignerRules {
                 return notAllowed(kind);
             }
         }
-        String problem = ofUsages(usages, SERVER_AUTH);
-        return problem.isEmpty() ? ofName(request) : problem;
+        String problem = validateUsages(usages, SERVER_AUTH);
+        return problem.isEmpty() ? validateCommonName(request) : problem;
     }
 
-    private static boolean isNoNode(SigningRequest request) {
+    private static boolean lacksNodesOrganization(SigningRequest request) {
         return !request.organizations().equals(List.of("system:nodes"));
     }
 
-    private static String ofName(SigningRequest request) {
+    private static String validateCommonName(SigningRequest request) {
         return request.commonName().startsWith("system:node:")
                 ? ""
                 : "subject common name does not begin with system:node:";
@@ -107,10 +109,10 @@ final class SignerRules {
     }
 
     /** Validates the key usages. Key encipherment is optional, because only RSA keys support it. */
-    private static String ofUsages(Collection<String> usages, String purpose) {
+    private static String validateUsages(Collection<String> usages, String purpose) {
         Set<String> requested = new HashSet<>(usages);
-        requested.add(ENCIPHERMENT);
-        Set<String> desired = new TreeSet<>(Set.of(SIGNATURE, ENCIPHERMENT, purpose));
+        requested.add(KEY_ENCIPHERMENT);
+        Set<String> desired = new TreeSet<>(Set.of(DIGITAL_SIGNATURE, KEY_ENCIPHERMENT, purpose));
         return requested.equals(desired) ? "" : "usages did not match [" + String.join(" ", desired) + "]";
     }
 }

@@ -28,9 +28,9 @@ public final class ResourceClaimController implements Controller {
     /**
      * The prefix that distinguishes the queue keys of ResourceClaims from those of pods. No object name starts with it.
      */
-    private static final String CLAIM = "claim/";
+    private static final String CLAIM_KEY_PREFIX = "claim/";
 
-    private static final String OWNER = "owner";
+    private static final String OWNER_INDEX = "owner";
 
     @Override
     public String name() {
@@ -40,20 +40,21 @@ public final class ResourceClaimController implements Controller {
     @Override
     public Reconciler start(Cluster cluster) {
         Cache<Pod> pods = cluster.watchAll(Pod.class, ResourceClaimController::affectedBy);
-        Cache<ResourceClaim> claims = cluster.indexed(ResourceClaim.class, OWNER, ResourceClaimController::owners);
+        Cache<ResourceClaim> claims =
+                cluster.indexed(ResourceClaim.class, OWNER_INDEX, ResourceClaimController::owners);
         cluster.watchAll(ResourceClaim.class, ResourceClaimController::affectedBy);
         Cache<ResourceClaimTemplate> templates = cluster.watchAll(
                 ResourceClaimTemplate.class,
                 template -> pods.all().stream()
-                        .filter(pod -> uses(pod, template))
+                        .filter(pod -> usesTemplate(pod, template))
                         .map(Key::of)
                         .toList());
         ResourceClaimCreator creator =
-                new ResourceClaimCreator(cluster, templates, pod -> claims.find(OWNER, uid(pod)));
+                new ResourceClaimCreator(cluster, templates, pod -> claims.find(OWNER_INDEX, uid(pod)));
         ResourceClaimReleaser release = new ResourceClaimReleaser(cluster, pods);
         return ControllerClient.requeueOnConflict(key -> {
-            if (key.name().startsWith(CLAIM)) {
-                Key claim = new Key(key.namespace(), key.name().substring(CLAIM.length()));
+            if (key.name().startsWith(CLAIM_KEY_PREFIX)) {
+                Key claim = new Key(key.namespace(), key.name().substring(CLAIM_KEY_PREFIX.length()));
                 claims.get(claim).ifPresent(release::sync);
             } else {
                 pods.get(key)
@@ -64,7 +65,7 @@ public final class ResourceClaimController implements Controller {
         });
     }
 
-    private static boolean uses(Pod pod, ResourceClaimTemplate template) {
+    private static boolean usesTemplate(Pod pod, ResourceClaimTemplate template) {
         return template.getMetadata().getNamespace().equals(pod.getMetadata().getNamespace())
                 && pod.getSpec().getResourceClaims().stream()
                         .anyMatch(use -> template.getMetadata().getName().equals(use.getResourceClaimTemplateName()));
@@ -75,7 +76,7 @@ public final class ResourceClaimController implements Controller {
             return List.of();
         }
         List<Key> keys = new ArrayList<>(List.of(Key.of(pod)));
-        ResourceClaimCreator.names(pod).forEach(name -> keys.add(claim(pod, name)));
+        ResourceClaimCreator.claimNames(pod).forEach(name -> keys.add(claimKey(pod, name)));
         return keys;
     }
 
@@ -85,15 +86,15 @@ public final class ResourceClaimController implements Controller {
                 : claim.getStatus().getReservedFor().stream().map(ResourceClaimConsumerReference::getName);
         Stream<String> owner = ControllerRefs.controllerOf(claim).map(OwnerReference::getName).stream();
         return Stream.concat(
-                        Stream.of(claim(claim, claim.getMetadata().getName())),
+                        Stream.of(claimKey(claim, claim.getMetadata().getName())),
                         Stream.concat(users, owner)
                                 .distinct()
                                 .map(name -> new Key(claim.getMetadata().getNamespace(), name)))
                 .toList();
     }
 
-    private static Key claim(HasMetadata near, String name) {
-        return new Key(near.getMetadata().getNamespace(), CLAIM + name);
+    private static Key claimKey(HasMetadata near, String name) {
+        return new Key(near.getMetadata().getNamespace(), CLAIM_KEY_PREFIX + name);
     }
 
     private static List<String> owners(ResourceClaim claim) {

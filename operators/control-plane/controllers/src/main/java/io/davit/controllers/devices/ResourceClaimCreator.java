@@ -29,32 +29,32 @@ import java.util.stream.Stream;
 /** Creates a pod's ResourceClaims from templates, and records their names in the pod's status. */
 final class ResourceClaimCreator {
 
-    private static final String MANAGER = "ResourceClaimController";
-    private static final String SOURCE = "resource_claim";
+    private static final String FIELD_MANAGER = "ResourceClaimController";
+    private static final String EVENT_SOURCE = "resource_claim";
 
     /** The annotation that links a ResourceClaim to its entry in the pod's {@code spec.resourceClaims}. */
-    private static final String ENTRY = "resource.kubernetes.io/pod-claim-name";
+    private static final String POD_CLAIM_NAME_ANNOTATION = "resource.kubernetes.io/pod-claim-name";
 
     /** The maximum prefix length, which leaves space for a hyphen and five random characters. */
     private static final int MAX_PREFIX_LENGTH = 57;
 
-    private static final int MAX_PODS = 256;
+    private static final int MAX_RESERVED_FOR = 256;
 
     private final Cluster cluster;
     private final ControllerClient controllerClient;
     private final Cache<ResourceClaimTemplate> templates;
-    private final Function<Pod, List<ResourceClaim>> owned;
+    private final Function<Pod, List<ResourceClaim>> ownedClaims;
 
     ResourceClaimCreator(
-            Cluster cluster, Cache<ResourceClaimTemplate> templates, Function<Pod, List<ResourceClaim>> owned) {
+            Cluster cluster, Cache<ResourceClaimTemplate> templates, Function<Pod, List<ResourceClaim>> ownedClaims) {
         this.cluster = cluster;
         this.controllerClient = new ControllerClient(cluster.api());
         this.templates = templates;
-        this.owned = owned;
+        this.ownedClaims = ownedClaims;
     }
 
     /** Returns the names of the pod's ResourceClaims, as far as they are known. */
-    static Stream<String> names(Pod pod) {
+    static Stream<String> claimNames(Pod pod) {
         return Stream.concat(
                         pod.getSpec().getResourceClaims().stream().map(PodResourceClaim::getResourceClaimName),
                         generatedNames(pod).values().stream())
@@ -79,7 +79,7 @@ final class ResourceClaimCreator {
             String name = created.get(entry.getName());
             boolean exists = name != null
                     && (name.isEmpty()
-                            || owned.apply(pod).stream()
+                            || ownedClaims.apply(pod).stream()
                                     .anyMatch(claim ->
                                             claim.getMetadata().getName().equals(name)));
             if (entry.getResourceClaimTemplateName() != null && !exists) {
@@ -95,7 +95,7 @@ final class ResourceClaimCreator {
             updatePodStatus(pod, created);
         }
         if (pod.getSpec().getNodeName() != null && !pod.getSpec().getNodeName().isEmpty()) {
-            names(pod)
+            claimNames(pod)
                     .flatMap(name -> claims.get(new Key(pod.getMetadata().getNamespace(), name)).stream())
                     .filter(claim -> canReserve(pod, claim))
                     .forEach(claim -> reserve(pod, claim));
@@ -104,10 +104,10 @@ final class ResourceClaimCreator {
 
     /** Returns a ResourceClaim that was created earlier but not recorded in the status, or else creates one. */
     private Optional<ResourceClaim> claimFor(Pod pod, PodResourceClaim entry) {
-        Optional<ResourceClaim> existing = owned.apply(pod).stream()
+        Optional<ResourceClaim> existing = ownedClaims.apply(pod).stream()
                 .filter(claim -> claim.getMetadata().getAnnotations() != null
                         && entry.getName()
-                                .equals(claim.getMetadata().getAnnotations().get(ENTRY)))
+                                .equals(claim.getMetadata().getAnnotations().get(POD_CLAIM_NAME_ANNOTATION)))
                 .findFirst();
         if (existing.isPresent()) {
             return existing;
@@ -124,7 +124,7 @@ final class ResourceClaimCreator {
             return Optional.empty();
         }
         try {
-            return Optional.of(controllerClient.create(claim(pod, entry, template.get())));
+            return Optional.of(controllerClient.create(buildClaim(pod, entry, template.get())));
         } catch (KubernetesClientException e) {
             if (!ControllerClient.isNamespaceTerminating(e) && !ControllerClient.isAlreadyExists(e)) {
                 fail(pod, entry, "create ResourceClaim : " + e.getMessage());
@@ -135,16 +135,16 @@ final class ResourceClaimCreator {
 
     private void fail(Pod pod, PodResourceClaim entry, String problem) {
         cluster.events()
-                .from(SOURCE)
+                .from(EVENT_SOURCE)
                 .warning(
                         pod,
                         "FailedResourceClaimCreation",
                         "PodResourceClaim %s: %s".formatted(entry.getName(), problem));
     }
 
-    private static ResourceClaim claim(Pod pod, PodResourceClaim entry, ResourceClaimTemplate template) {
+    private static ResourceClaim buildClaim(Pod pod, PodResourceClaim entry, ResourceClaimTemplate template) {
         ObjectMeta metadata = Objects.requireNonNullElseGet(template.getSpec().getMetadata(), ObjectMeta::new);
-        String prefix = prefix(pod.getMetadata().getName(), entry.getName());
+        String prefix = namePrefix(pod.getMetadata().getName(), entry.getName());
         // Use the same name on every attempt, so that a lost response does not cause a duplicate.
         Random suffix = new Random(Objects.hash(pod.getMetadata().getUid(), entry.getName()));
         return new ResourceClaimBuilder()
@@ -154,15 +154,15 @@ final class ResourceClaimCreator {
                 .withName(GeneratedName.from(prefix, suffix))
                 .withLabels(metadata.getLabels())
                 .withAnnotations(metadata.getAnnotations())
-                .addToAnnotations(ENTRY, entry.getName())
-                .withOwnerReferences(ControllerRefs.reference(pod))
+                .addToAnnotations(POD_CLAIM_NAME_ANNOTATION, entry.getName())
+                .withOwnerReferences(ControllerRefs.newControllerRef(pod))
                 .endMetadata()
                 .withSpec(template.getSpec().getSpec())
                 .build();
     }
 
     /** Joins both names, truncating them proportionally if they are too long. */
-    static String prefix(String pod, String entry) {
+    static String namePrefix(String pod, String entry) {
         String prefix = pod + "-" + entry + "-";
         return prefix.length() <= MAX_PREFIX_LENGTH
                 ? prefix
@@ -185,14 +185,14 @@ final class ResourceClaimCreator {
                 status.put("resourceClaimName", name);
             }
         });
-        cluster.api().applyStatus(Pod.class, applied, MANAGER);
+        cluster.api().applyStatus(Pod.class, applied, FIELD_MANAGER);
     }
 
     /** Returns whether the ResourceClaim still has to be reserved for a pod that was bound without the scheduler. */
     private static boolean canReserve(Pod pod, ResourceClaim claim) {
         return claim.getStatus() != null
                 && claim.getStatus().getAllocation() != null
-                && claim.getStatus().getReservedFor().size() < MAX_PODS
+                && claim.getStatus().getReservedFor().size() < MAX_RESERVED_FOR
                 && claim.getStatus().getReservedFor().stream()
                         .noneMatch(user -> pod.getMetadata().getUid().equals(user.getUid()));
     }

@@ -38,7 +38,7 @@ final class ResourceClaimReleaser {
         boolean hasFinalizer = claim.getMetadata().getFinalizers().contains(FINALIZER);
         boolean isLeaving = claim.getMetadata().getDeletionTimestamp() != null;
         if (users.size() < before.size()) {
-            ResourceClaim changed = reserve(claim, users, hasFinalizer);
+            ResourceClaim changed = updateReservedFor(claim, users, hasFinalizer);
             if (users.isEmpty() && hasFinalizer) {
                 removeFinalizer(changed);
             }
@@ -46,14 +46,14 @@ final class ResourceClaimReleaser {
             removeFinalizer(
                     claim.getStatus() == null || claim.getStatus().getAllocation() == null
                             ? claim
-                            : reserve(claim, users, true));
+                            : updateReservedFor(claim, users, true));
         }
         if (users.isEmpty() && !isLeaving && isOrphaned(claim)) {
             controllerClient.delete(claim);
         }
     }
 
-    private ResourceClaim reserve(
+    private ResourceClaim updateReservedFor(
             ResourceClaim claim, List<ResourceClaimConsumerReference> users, boolean hasFinalizer) {
         AllocationResult devices =
                 users.isEmpty() && hasFinalizer ? null : claim.getStatus().getAllocation();

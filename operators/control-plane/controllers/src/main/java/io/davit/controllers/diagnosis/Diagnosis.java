@@ -35,23 +35,24 @@ public final class Diagnosis {
     public static Optional<String> ofPod(
             ObjectSource cluster, ObjectSource.Server server, String namespace, String name) {
         return cluster.find(Pod.class, namespace, name)
-                .map(pod -> text(pod, new PodCauses(cluster, server, pod).all(), PodCauses.conditions(pod), cluster));
+                .map(pod -> format(pod, new PodCauses(cluster, server, pod).all(), PodCauses.conditions(pod), cluster));
     }
 
     public static Optional<String> ofNode(ObjectSource cluster, String name) {
         return cluster.find(Node.class, null, name)
-                .map(node -> text(node, NodeCauses.of(node), NodeCauses.conditions(node), cluster));
+                .map(node -> format(node, NodeCauses.of(node), NodeCauses.conditions(node), cluster));
     }
 
     public static Optional<String> ofClaim(ObjectSource cluster, String namespace, String name) {
         return cluster.find(PersistentVolumeClaim.class, namespace, name)
-                .map(claim -> text(claim, PvcCauses.of(claim, cluster).stream().toList(), List.of(), cluster));
+                .map(claim ->
+                        format(claim, PvcCauses.of(claim, cluster).stream().toList(), List.of(), cluster));
     }
 
     /** An abnormal condition, or an Event. */
-    record Symptom(String from, String reason, String message) {}
+    record Symptom(String source, String reason, String message) {}
 
-    private static String text(
+    private static String format(
             HasMetadata object, List<String> causes, List<Symptom> conditions, ObjectSource cluster) {
         String namespace = object.getMetadata().getNamespace();
         String name = (namespace == null ? object.getKind().toLowerCase(Locale.ROOT) + " " : namespace + "/")
@@ -64,7 +65,7 @@ public final class Diagnosis {
                 cause -> text.append(name).append(": ").append(cause).append(cause.endsWith(".") ? "\n" : ".\n"));
         TextTable table = new TextTable();
         table.add(List.of("SAID BY", "REASON", "MESSAGE"));
-        conditions.forEach(each -> table.add(List.of(each.from(), each.reason(), each.message())));
+        conditions.forEach(each -> table.add(List.of(each.source(), each.reason(), each.message())));
         events(object, cluster)
                 .forEach(event -> table.add(List.of(
                         "Event",

@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
 /** Explains why a pod does not start or keeps failing. */
 final class PodCauses {
 
-    private static final String LOOPS = "CrashLoopBackOff";
-    private static final int NOT_EXECUTABLE = 126;
-    private static final int NOT_FOUND = 127;
+    private static final String CRASH_LOOP_BACK_OFF = "CrashLoopBackOff";
+    private static final int EXIT_NOT_EXECUTABLE = 126;
+    private static final int EXIT_NOT_FOUND = 127;
     private static final int MAX_LENGTH = 500;
 
     private final ObjectSource cluster;
@@ -45,7 +45,7 @@ final class PodCauses {
 
     List<String> all() {
         String node = pod.getSpec().getNodeName();
-        return node == null || node.isEmpty() ? schedulingCauses() : containers();
+        return node == null || node.isEmpty() ? schedulingCauses() : containerCauses();
     }
 
     private List<String> schedulingCauses() {
@@ -57,14 +57,14 @@ final class PodCauses {
                         PersistentVolumeClaim.class, pod.getMetadata().getNamespace(), name);
                 if (claim.isEmpty()) {
                     causes.add("PVC " + name + " does not exist");
-                } else if (!PvcCauses.waitsForPod(claim.get(), cluster)) {
+                } else if (!PvcCauses.waitsForFirstConsumer(claim.get(), cluster)) {
                     PvcCauses.of(claim.get(), cluster)
                             .ifPresent(reason -> causes.add("PVC " + name + " is not bound: " + reason));
                 }
             }
         }
         causes.add(conditions(pod).stream()
-                .filter(each -> each.from().startsWith("PodScheduled"))
+                .filter(each -> each.source().startsWith("PodScheduled"))
                 .map(Symptom::message)
                 .findFirst()
                 .map(message -> "it has no node: " + message)
@@ -73,7 +73,7 @@ final class PodCauses {
         return causes;
     }
 
-    private List<String> containers() {
+    private List<String> containerCauses() {
         PodStatus status = pod.getStatus();
         List<String> causes = Stream.concat(
                         status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream())
@@ -95,7 +95,7 @@ final class PodCauses {
         ContainerStateTerminated last = lastFailure(status);
         if (last != null
                 && !Boolean.TRUE.equals(status.getReady())
-                && (waiting == null || LOOPS.equals(waiting.getReason()))) {
+                && (waiting == null || CRASH_LOOP_BACK_OFF.equals(waiting.getReason()))) {
             return Optional.of(name + " " + describeTermination(status, last));
         }
         if (waiting != null) {
@@ -121,11 +121,11 @@ final class PodCauses {
 
     private String describeTermination(ContainerStatus status, ContainerStateTerminated last) {
         if ("OOMKilled".equals(last.getReason())) {
-            return "was killed because it needs more memory than " + limit(status.getName());
+            return "was killed because it needs more memory than " + memoryLimit(status.getName());
         }
-        String words = lastWords(status);
+        String words = lastLogLine(status);
         return switch (last.getExitCode()) {
-                    case NOT_EXECUTABLE, NOT_FOUND ->
+                    case EXIT_NOT_EXECUTABLE, EXIT_NOT_FOUND ->
                         "exits with code %d: its command cannot be started".formatted(last.getExitCode());
                     default -> "fails with exit code " + last.getExitCode();
                 }
@@ -133,7 +133,7 @@ final class PodCauses {
     }
 
     /** Returns the last line of the container's log, or an empty string if it cannot be read. */
-    private String lastWords(ContainerStatus status) {
+    private String lastLogLine(ContainerStatus status) {
         String path = "/api/v1/namespaces/%s/pods/%s/log?tailLines=1&container=%s&previous=%s"
                 .formatted(
                         pod.getMetadata().getNamespace(),
@@ -147,7 +147,7 @@ final class PodCauses {
         }
     }
 
-    private String limit(String container) {
+    private String memoryLimit(String container) {
         return Stream.concat(pod.getSpec().getInitContainers().stream(), pod.getSpec().getContainers().stream())
                 .filter(each -> each.getName().equals(container))
                 .map(Container::getResources)

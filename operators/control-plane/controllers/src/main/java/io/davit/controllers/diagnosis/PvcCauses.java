@@ -39,12 +39,12 @@ final class PvcCauses {
         return Optional.of(classes.stream()
                 .filter(each -> each.getMetadata().getName().equals(name))
                 .findFirst()
-                .map(PvcCauses::waits)
+                .map(PvcCauses::pendingReason)
                 .orElseGet(() -> "there is no storage class " + name + describeClasses(classes)));
     }
 
     /** Returns whether the PVC only waits for its pod to be scheduled. */
-    static boolean waitsForPod(PersistentVolumeClaim claim, ObjectSource cluster) {
+    static boolean waitsForFirstConsumer(PersistentVolumeClaim claim, ObjectSource cluster) {
         return claim.getSpec().getVolumeName() == null
                 && cluster.list(StorageClass.class).stream()
                         .anyMatch(each -> each.getMetadata()
@@ -53,7 +53,7 @@ final class PvcCauses {
                                 && "WaitForFirstConsumer".equals(each.getVolumeBindingMode()));
     }
 
-    private static String waits(StorageClass storageClass) {
+    private static String pendingReason(StorageClass storageClass) {
         if (NO_PROVISIONER.equals(storageClass.getProvisioner())) {
             return "its storage class has no provisioner: create a matching PersistentVolume";
         }

@@ -8,13 +8,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The pod counts of a PodDisruptionBudget.
  *
- * @param expected the expected number of pods
- * @param desired the number of pods that must be healthy
+ * @param expectedPods the expected number of pods
+ * @param desiredHealthy the number of pods that must be healthy
  */
-record BudgetCounts(int expected, int desired) {
+record BudgetCounts(int expectedPods, int desiredHealthy) {
 
     /** Returns whether the expected count depends on the scale of the pods' controllers. */
-    static boolean countsReplicas(PodDisruptionBudgetSpec spec) {
+    static boolean needsControllerScale(PodDisruptionBudgetSpec spec) {
         return spec.getMaxUnavailable() != null || isPercent(spec.getMinAvailable());
     }
 
@@ -25,18 +25,20 @@ record BudgetCounts(int expected, int desired) {
     static BudgetCounts of(PodDisruptionBudgetSpec spec, int pods, int replicas) {
         if (spec.getMaxUnavailable() != null) {
             return new BudgetCounts(
-                    replicas, Math.max(0, replicas - ReplicaCounts.share(spec.getMaxUnavailable(), replicas, true)));
+                    replicas,
+                    Math.max(
+                            0, replicas - ReplicaCounts.resolveIntOrPercent(spec.getMaxUnavailable(), replicas, true)));
         }
         return isPercent(spec.getMinAvailable())
-                ? new BudgetCounts(replicas, ReplicaCounts.share(spec.getMinAvailable(), replicas, true))
-                : new BudgetCounts(pods, ReplicaCounts.share(spec.getMinAvailable(), pods, true));
+                ? new BudgetCounts(replicas, ReplicaCounts.resolveIntOrPercent(spec.getMinAvailable(), replicas, true))
+                : new BudgetCounts(pods, ReplicaCounts.resolveIntOrPercent(spec.getMinAvailable(), pods, true));
     }
 
     private static boolean isPercent(@Nullable IntOrString amount) {
         return amount != null && amount.getIntVal() == null;
     }
 
-    int allowed(int healthy) {
-        return expected == 0 ? 0 : Math.max(0, healthy - desired);
+    int disruptionsAllowed(int healthy) {
+        return expectedPods == 0 ? 0 : Math.max(0, healthy - desiredHealthy);
     }
 }

@@ -36,10 +36,10 @@ import java.util.TreeMap;
  */
 public final class DisruptionController implements Controller {
 
-    private static final String SOURCE = "controllermanager";
-    private static final String SELECTOR = "selector";
-    private static final String LABELS = "labels";
-    private static final String ALLOWED = "DisruptionAllowed";
+    private static final String EVENT_SOURCE = "controllermanager";
+    private static final String SELECTOR_INDEX = "selector";
+    private static final String LABEL_INDEX = "labels";
+    private static final String DISRUPTION_ALLOWED = "DisruptionAllowed";
 
     /** How long an evicted pod may remain undeleted before it counts as healthy again. */
     private static final Duration DELETION_TIMEOUT = Duration.ofMinutes(2);
@@ -52,27 +52,27 @@ public final class DisruptionController implements Controller {
     @Override
     public Reconciler start(Cluster cluster) {
         Cache<PodDisruptionBudget> budgets =
-                cluster.indexed(PodDisruptionBudget.class, SELECTOR, budget -> List.of(key(budget)));
+                cluster.indexed(PodDisruptionBudget.class, SELECTOR_INDEX, budget -> List.of(key(budget)));
         cluster.watch(PodDisruptionBudget.class);
-        Cache<Pod> pods = cluster.indexed(Pod.class, LABELS, SelectorKeys.INDEX);
+        Cache<Pod> pods = cluster.indexed(Pod.class, LABEL_INDEX, SelectorKeys.INDEX);
         cluster.watchAll(
                 Pod.class,
                 pod -> SelectorKeys.ofObject(pod).stream()
-                        .flatMap(key -> budgets.find(SELECTOR, key).stream())
+                        .flatMap(key -> budgets.find(SELECTOR_INDEX, key).stream())
                         .filter(budget -> selects(budget, pod))
                         .map(Key::of)
                         .toList());
         ExpectedScale expectedScale = new ExpectedScale(cluster);
         cluster.cache(Pod.class).onChange(change -> {
             if (change.before() == null && budgets.size() > 1) {
-                warnOfSeveral(cluster, change.object(), budgets);
+                warnOfMultipleBudgets(cluster, change.object(), budgets);
             }
         });
         return ControllerClient.requeueOnConflict(key -> budgets.get(key)
-                .map(budget -> count(
+                .map(budget -> syncStatus(
                         cluster,
                         budget,
-                        pods.find(LABELS, key(budget)).stream()
+                        pods.find(LABEL_INDEX, key(budget)).stream()
                                 .filter(pod -> selects(budget, pod) && !PodStates.isTerminal(pod))
                                 .toList(),
                         expectedScale))
@@ -80,9 +80,9 @@ public final class DisruptionController implements Controller {
     }
 
     /** Warns about a pod that matches several budgets, because it cannot be evicted. */
-    private static void warnOfSeveral(Cluster cluster, Pod pod, Cache<PodDisruptionBudget> budgets) {
+    private static void warnOfMultipleBudgets(Cluster cluster, Pod pod, Cache<PodDisruptionBudget> budgets) {
         List<String> names = SelectorKeys.ofObject(pod).stream()
-                .flatMap(key -> budgets.find(SELECTOR, key).stream())
+                .flatMap(key -> budgets.find(SELECTOR_INDEX, key).stream())
                 .filter(budget -> selects(budget, pod))
                 .map(budget -> budget.getMetadata().getName())
                 .toList();
@@ -90,7 +90,7 @@ public final class DisruptionController implements Controller {
             String message = "Pod \"%s\"/\"%s\" matches multiple PodDisruptionBudgets.  Chose \"%s\" arbitrarily."
                     .formatted(
                             pod.getMetadata().getNamespace(), pod.getMetadata().getName(), names.getFirst());
-            cluster.events().from(SOURCE).warning(pod, "MultiplePodDisruptionBudgets", message);
+            cluster.events().from(EVENT_SOURCE).warning(pod, "MultiplePodDisruptionBudgets", message);
         }
     }
 
@@ -105,13 +105,13 @@ public final class DisruptionController implements Controller {
                 budget.getSpec().getSelector(), pod.getMetadata().getLabels());
     }
 
-    private static Result count(
+    private static Result syncStatus(
             Cluster cluster, PodDisruptionBudget budget, List<Pod> pods, ExpectedScale expectedScale) {
         Instant now = cluster.now();
         PodDisruptionBudgetStatus before =
                 Objects.requireNonNullElseGet(budget.getStatus(), PodDisruptionBudgetStatus::new);
         if (pods.isEmpty()) {
-            record(cluster, budget, Events.Type.NORMAL, "NoPods", "No matching pods found");
+            recordEvent(cluster, budget, Events.Type.NORMAL, "NoPods", "No matching pods found");
         }
         Map<String, String> disrupted = new TreeMap<>();
         pods.stream()
@@ -124,7 +124,7 @@ public final class DisruptionController implements Controller {
                             && Instant.parse(since).plus(DELETION_TIMEOUT).isAfter(now)) {
                         disrupted.put(pod.getMetadata().getName(), since);
                     } else if (since != null) {
-                        notDeleted(cluster, pod);
+                        recordNotDeleted(cluster, pod);
                     }
                 });
         int healthy = (int) pods.stream()
@@ -136,24 +136,24 @@ public final class DisruptionController implements Controller {
                 .withObservedGeneration(budget.getMetadata().getGeneration())
                 .withDisruptedPods(disrupted);
         try {
-            boolean counts = BudgetCounts.countsReplicas(budget.getSpec());
+            boolean counts = BudgetCounts.needsControllerScale(budget.getSpec());
             if (counts
                     && pods.stream()
                             .anyMatch(pod -> ControllerRefs.controllerOf(pod).isEmpty())) {
-                record(cluster, budget, Events.Type.WARNING, "UnmanagedPods", unmanagedPodsMessage(budget));
+                recordEvent(cluster, budget, Events.Type.WARNING, "UnmanagedPods", unmanagedPodsMessage(budget));
             }
             int desired = counts ? expectedScale.of(pods) : pods.size();
             BudgetCounts numbers = BudgetCounts.of(budget.getSpec(), pods.size(), desired);
-            int allowed = numbers.allowed(healthy);
-            status.withExpectedPods(numbers.expected())
-                    .withDesiredHealthy(numbers.desired())
+            int allowed = numbers.disruptionsAllowed(healthy);
+            status.withExpectedPods(numbers.expectedPods())
+                    .withDesiredHealthy(numbers.desiredHealthy())
                     .withCurrentHealthy(healthy)
                     .withDisruptionsAllowed(allowed)
                     .withConditions(condition(
                             budget, before, allowed > 0, allowed > 0 ? "SufficientPods" : "InsufficientPods", "", now));
         } catch (ExpectedScale.UnknownScaleException e) {
             String message = "Failed to calculate the number of expected pods: " + e.getMessage();
-            record(cluster, budget, Events.Type.WARNING, "CalculateExpectedPodCountFailed", message);
+            recordEvent(cluster, budget, Events.Type.WARNING, "CalculateExpectedPodCountFailed", message);
             status.withDisruptionsAllowed(0)
                     .withConditions(
                             condition(budget, before, false, "SyncFailed", String.valueOf(e.getMessage()), now));
@@ -178,10 +178,10 @@ public final class DisruptionController implements Controller {
     }
 
     /** Records the {@code NotDeleted} Event. The namespace appears twice, as in kube-controller-manager's message. */
-    private static void notDeleted(Cluster cluster, Pod pod) {
+    private static void recordNotDeleted(Cluster cluster, Pod pod) {
         String namespace = pod.getMetadata().getNamespace();
         String message = "Pod was expected by PDB %s/%s to be deleted but it wasn't".formatted(namespace, namespace);
-        cluster.events().from(SOURCE).warning(pod, "NotDeleted", message);
+        cluster.events().from(EVENT_SOURCE).warning(pod, "NotDeleted", message);
     }
 
     private static Condition condition(
@@ -193,13 +193,13 @@ public final class DisruptionController implements Controller {
             Instant now) {
         String status = holds ? "True" : "False";
         String since = before.getConditions().stream()
-                .filter(each ->
-                        each.getType().equals(ALLOWED) && each.getStatus().equals(status))
+                .filter(each -> each.getType().equals(DISRUPTION_ALLOWED)
+                        && each.getStatus().equals(status))
                 .map(Condition::getLastTransitionTime)
                 .findFirst()
                 .orElseGet(() -> now.truncatedTo(ChronoUnit.SECONDS).toString());
         return new ConditionBuilder()
-                .withType(ALLOWED)
+                .withType(DISRUPTION_ALLOWED)
                 .withStatus(status)
                 .withObservedGeneration(budget.getMetadata().getGeneration())
                 .withLastTransitionTime(since)
@@ -208,8 +208,8 @@ public final class DisruptionController implements Controller {
                 .build();
     }
 
-    private static void record(
+    private static void recordEvent(
             Cluster cluster, PodDisruptionBudget budget, Events.Type type, String reason, String message) {
-        cluster.events().from(SOURCE).record(budget, type, reason, message);
+        cluster.events().from(EVENT_SOURCE).record(budget, type, reason, message);
     }
 }

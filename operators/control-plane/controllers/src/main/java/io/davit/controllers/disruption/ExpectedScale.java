@@ -19,16 +19,16 @@ import java.util.Optional;
 final class ExpectedScale {
 
     private final Cache<Deployment> deployments;
-    private final Cache<ReplicaSet> sets;
+    private final Cache<ReplicaSet> replicaSets;
     private final Cache<StatefulSet> statefulSets;
-    private final Cache<ReplicationController> controllers;
+    private final Cache<ReplicationController> replicationControllers;
     private final CustomScales customScales;
 
     ExpectedScale(Cluster cluster) {
         deployments = cluster.cache(Deployment.class);
-        sets = cluster.cache(ReplicaSet.class);
+        replicaSets = cluster.cache(ReplicaSet.class);
         statefulSets = cluster.cache(StatefulSet.class);
-        controllers = cluster.cache(ReplicationController.class);
+        replicationControllers = cluster.cache(ReplicationController.class);
         customScales = new CustomScales(cluster.api());
     }
 
@@ -42,7 +42,7 @@ final class ExpectedScale {
         }
     }
 
-    private record Size(String uid, int replicas) {}
+    private record ControllerScale(String uid, int replicas) {}
 
     /** Returns the total scale. Pods without a controller are ignored. */
     int of(List<Pod> pods) throws UnknownScaleException {
@@ -52,7 +52,7 @@ final class ExpectedScale {
             if (owner.isEmpty() || sizes.containsKey(owner.get().getUid())) {
                 continue;
             }
-            Size size = size(pod.getMetadata().getNamespace(), owner.get())
+            ControllerScale size = scaleOf(pod.getMetadata().getNamespace(), owner.get())
                     .orElseThrow(() -> new UnknownScaleException("found no controllers for pod \"%s\""
                             .formatted(pod.getMetadata().getName())));
             sizes.put(size.uid(), size.replicas());
@@ -60,37 +60,38 @@ final class ExpectedScale {
         return sizes.values().stream().mapToInt(Integer::intValue).sum();
     }
 
-    private Optional<Size> size(String namespace, OwnerReference owner) throws UnknownScaleException {
+    private Optional<ControllerScale> scaleOf(String namespace, OwnerReference owner) throws UnknownScaleException {
         Key key = new Key(namespace, owner.getName());
         return switch (owner.getKind()) {
-            case "ReplicaSet" -> sizeOfSet(key, owner);
+            case "ReplicaSet" -> replicaSetScale(key, owner);
             case "Deployment" ->
                 deployments
                         .get(key)
-                        .map(deployment ->
-                                new Size(owner.getUid(), deployment.getSpec().getReplicas()));
+                        .map(deployment -> new ControllerScale(
+                                owner.getUid(), deployment.getSpec().getReplicas()));
             case "StatefulSet" ->
                 statefulSets
                         .get(key)
-                        .map(statefulSet ->
-                                new Size(owner.getUid(), statefulSet.getSpec().getReplicas()));
+                        .map(statefulSet -> new ControllerScale(
+                                owner.getUid(), statefulSet.getSpec().getReplicas()));
             case "ReplicationController" ->
-                controllers
+                replicationControllers
                         .get(key)
-                        .map(controller ->
-                                new Size(owner.getUid(), controller.getSpec().getReplicas()));
-            default -> customScales.replicas(namespace, owner).map(replicas -> new Size(owner.getUid(), replicas));
+                        .map(controller -> new ControllerScale(
+                                owner.getUid(), controller.getSpec().getReplicas()));
+            default ->
+                customScales.replicas(namespace, owner).map(replicas -> new ControllerScale(owner.getUid(), replicas));
         };
     }
 
     /** Returns the scale of a ReplicaSet, or of the Deployment that owns it. */
-    private Optional<Size> sizeOfSet(Key key, OwnerReference owner) throws UnknownScaleException {
-        Optional<ReplicaSet> set = sets.get(key);
+    private Optional<ControllerScale> replicaSetScale(Key key, OwnerReference owner) throws UnknownScaleException {
+        Optional<ReplicaSet> set = replicaSets.get(key);
         Optional<OwnerReference> deployment = set.flatMap(ControllerRefs::controllerOf)
                 .filter(above -> above.getKind().equals("Deployment"));
         return deployment.isPresent()
-                ? size(String.valueOf(key.namespace()), deployment.get())
+                ? scaleOf(String.valueOf(key.namespace()), deployment.get())
                 : set.map(replicaSet ->
-                        new Size(owner.getUid(), replicaSet.getSpec().getReplicas()));
+                        new ControllerScale(owner.getUid(), replicaSet.getSpec().getReplicas()));
     }
 }

@@ -26,14 +26,14 @@ import org.jspecify.annotations.Nullable;
  */
 record DesiredSlices(List<EndpointSlice> slices, List<TopologyHints.HintEvent> events) {
 
-    private static final int SIZE = 100;
-    private static final String HEADLESS = "service.kubernetes.io/headless";
+    private static final int MAX_ENDPOINTS_PER_SLICE = 100;
+    private static final String HEADLESS_LABEL = "service.kubernetes.io/headless";
 
     static DesiredSlices of(
             Service service, List<PodEndpoint> backends, List<EndpointSlice> existing, Cache<Node> nodes) {
         List<EndpointSlice> slices = new ArrayList<>();
         List<TopologyHints.HintEvent> events = new ArrayList<>();
-        for (String family : families(service)) {
+        for (String family : ipFamilies(service)) {
             Map<List<PodEndpoint.Port>, List<Endpoint>> groups = new LinkedHashMap<>();
             for (PodEndpoint podEndpoint : backends) {
                 podEndpoint
@@ -42,14 +42,14 @@ record DesiredSlices(List<EndpointSlice> slices, List<TopologyHints.HintEvent> e
                                 .add(endpoint(service, podEndpoint, address, nodes)));
             }
             List<Endpoint> all = groups.values().stream().flatMap(List::stream).toList();
-            TopologyHints.add(service, family, all, () -> ZoneCpuRatios.of(nodes.all()), areShared(existing, family))
+            TopologyHints.add(service, family, all, () -> ZoneCpuRatios.of(nodes.all()), hasHints(existing, family))
                     .ifPresent(events::add);
             if (groups.isEmpty()) {
                 slices.add(slice(service, family, List.of(), List.of()));
             }
             groups.forEach((ports, endpoints) -> {
-                for (int i = 0; i < endpoints.size(); i += SIZE) {
-                    List<Endpoint> part = endpoints.subList(i, Math.min(endpoints.size(), i + SIZE));
+                for (int i = 0; i < endpoints.size(); i += MAX_ENDPOINTS_PER_SLICE) {
+                    List<Endpoint> part = endpoints.subList(i, Math.min(endpoints.size(), i + MAX_ENDPOINTS_PER_SLICE));
                     slices.add(slice(service, family, ports, part));
                 }
             });
@@ -57,14 +57,14 @@ record DesiredSlices(List<EndpointSlice> slices, List<TopologyHints.HintEvent> e
         return new DesiredSlices(slices, events);
     }
 
-    private static boolean areShared(List<EndpointSlice> slices, String family) {
+    private static boolean hasHints(List<EndpointSlice> slices, String family) {
         return slices.stream()
                 .filter(slice -> slice.getAddressType().equals(family))
                 .flatMap(slice -> slice.getEndpoints().stream())
                 .anyMatch(endpoint -> endpoint.getHints() != null);
     }
 
-    private static List<String> families(Service service) {
+    private static List<String> ipFamilies(Service service) {
         List<String> families = service.getSpec().getIpFamilies();
         return families == null || families.isEmpty() ? List.of("IPv4") : families;
     }
@@ -90,7 +90,7 @@ record DesiredSlices(List<EndpointSlice> slices, List<TopologyHints.HintEvent> e
                 ? null
                 : nodes.get(new Key(null, node))
                         .map(found -> found.getMetadata().getLabels())
-                        .map(labels -> labels.get(ZoneCpuRatios.ZONE))
+                        .map(labels -> labels.get(ZoneCpuRatios.ZONE_LABEL))
                         .orElse(null);
     }
 
@@ -98,17 +98,19 @@ record DesiredSlices(List<EndpointSlice> slices, List<TopologyHints.HintEvent> e
             Service service, String family, List<PodEndpoint.Port> ports, List<Endpoint> endpoints) {
         Map<String, String> labels =
                 new TreeMap<>(Objects.requireNonNullElse(service.getMetadata().getLabels(), Map.of()));
-        labels.put(EndpointSliceController.SERVICE, service.getMetadata().getName());
-        labels.put(EndpointSliceController.MANAGER, EndpointSliceController.CONTROLLER_NAME);
+        labels.put(
+                EndpointSliceController.SERVICE_NAME_LABEL,
+                service.getMetadata().getName());
+        labels.put(EndpointSliceController.MANAGED_BY_LABEL, EndpointSliceController.CONTROLLER_NAME);
         if (ServicePods.isHeadless(service)) {
-            labels.put(HEADLESS, "");
+            labels.put(HEADLESS_LABEL, "");
         }
         return new EndpointSliceBuilder()
                 .withNewMetadata()
                 .withNamespace(service.getMetadata().getNamespace())
                 .withGenerateName(service.getMetadata().getName() + "-")
                 .withLabels(labels)
-                .withOwnerReferences(ControllerRefs.reference(service))
+                .withOwnerReferences(ControllerRefs.newControllerRef(service))
                 .endMetadata()
                 .withAddressType(family)
                 .withPorts(ports.stream().map(DesiredSlices::port).toList())

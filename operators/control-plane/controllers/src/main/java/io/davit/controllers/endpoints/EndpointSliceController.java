@@ -23,11 +23,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EndpointSliceController implements Controller {
 
-    static final String SERVICE = "kubernetes.io/service-name";
-    static final String MANAGER = "endpointslice.kubernetes.io/managed-by";
+    static final String SERVICE_NAME_LABEL = "kubernetes.io/service-name";
+    static final String MANAGED_BY_LABEL = "endpointslice.kubernetes.io/managed-by";
     static final String CONTROLLER_NAME = "endpointslice-controller.k8s.io";
 
-    private static final String INDEX = "service";
+    private static final String SERVICE_INDEX = "service";
     private static final String NAME = "endpointslice-controller";
     private static final Duration SYNC_DELAY = Duration.ofSeconds(1);
 
@@ -39,14 +39,17 @@ public final class EndpointSliceController implements Controller {
     @Override
     public Reconciler start(Cluster cluster) {
         ServicePods pods = new ServicePods(cluster);
-        Cache<EndpointSlice> slices = cluster.indexed(EndpointSlice.class, INDEX, EndpointSliceController::indexKeys);
+        Cache<EndpointSlice> slices =
+                cluster.indexed(EndpointSlice.class, SERVICE_INDEX, EndpointSliceController::indexKeys);
         cluster.watch(
                 EndpointSlice.class,
                 slice -> indexKeys(slice).stream().findFirst().map(Key::parse).orElse(null));
         Cache<Node> nodes = cluster.cache(Node.class);
         nodes.onChange(change -> {
-            if (!supply(change.before()).equals(supply(change.after()))) {
-                pods.services().filter(TopologyHints::areShared).forEach(service -> cluster.enqueue(Key.of(service)));
+            if (!nodeCapacity(change.before()).equals(nodeCapacity(change.after()))) {
+                pods.services()
+                        .filter(TopologyHints::isTopologyAware)
+                        .forEach(service -> cluster.enqueue(Key.of(service)));
             }
         });
         ControllerClient controllerClient = new ControllerClient(cluster.api());
@@ -59,10 +62,10 @@ public final class EndpointSliceController implements Controller {
             }
             List<PodEndpoint> backends = new ArrayList<>(pods.of(service));
             Optional<PodEndpoint> lost = backends.stream()
-                    .filter(podEndpoint -> isLost(podEndpoint, nodes))
+                    .filter(podEndpoint -> isOnMissingNode(podEndpoint, nodes))
                     .findFirst();
-            backends.removeIf(podEndpoint -> isLost(podEndpoint, nodes));
-            List<EndpointSlice> existing = slices.find(INDEX, key.toString());
+            backends.removeIf(podEndpoint -> isOnMissingNode(podEndpoint, nodes));
+            List<EndpointSlice> existing = slices.find(SERVICE_INDEX, key.toString());
             DesiredSlices plan = DesiredSlices.of(service, backends, existing, nodes);
             EndpointSliceReconciler.apply(controllerClient, existing, plan.slices());
             plan.events()
@@ -78,13 +81,13 @@ public final class EndpointSliceController implements Controller {
         });
     }
 
-    private static Optional<ZoneCpuRatios.NodeCapacity> supply(@Nullable Node node) {
+    private static Optional<ZoneCpuRatios.NodeCapacity> nodeCapacity(@Nullable Node node) {
         return Optional.ofNullable(node).flatMap(ZoneCpuRatios.NodeCapacity::of);
     }
 
     /** Returns whether the pod's node does not exist and the Service does not publish not-ready addresses. */
-    private static boolean isLost(PodEndpoint podEndpoint, Cache<Node> nodes) {
-        return !podEndpoint.published()
+    private static boolean isOnMissingNode(PodEndpoint podEndpoint, Cache<Node> nodes) {
+        return !podEndpoint.publishNotReady()
                 && nodes.get(new Key(null, podEndpoint.pod().getSpec().getNodeName()))
                         .isEmpty();
     }
@@ -92,8 +95,8 @@ public final class EndpointSliceController implements Controller {
     private static List<String> indexKeys(EndpointSlice slice) {
         Map<String, String> labels =
                 Objects.requireNonNullElse(slice.getMetadata().getLabels(), Map.of());
-        String service = labels.get(SERVICE);
-        return service == null || !CONTROLLER_NAME.equals(labels.get(MANAGER))
+        String service = labels.get(SERVICE_NAME_LABEL);
+        return service == null || !CONTROLLER_NAME.equals(labels.get(MANAGED_BY_LABEL))
                 ? List.of()
                 : List.of(new Key(slice.getMetadata().getNamespace(), service).toString());
     }

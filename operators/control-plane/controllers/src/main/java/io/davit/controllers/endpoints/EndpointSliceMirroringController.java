@@ -22,10 +22,10 @@ import java.util.Optional;
  */
 public final class EndpointSliceMirroringController implements Controller {
 
-    private static final String SKIP = "endpointslice.kubernetes.io/skip-mirror";
-    private static final String LEADER = "control-plane.alpha.kubernetes.io/leader";
-    private static final String INDEX = "mirrored";
-    private static final String SOURCE = "endpoint-slice-mirroring-controller";
+    private static final String SKIP_MIRROR_LABEL = "endpointslice.kubernetes.io/skip-mirror";
+    private static final String LEADER_ANNOTATION = "control-plane.alpha.kubernetes.io/leader";
+    private static final String ENDPOINTS_INDEX = "mirrored";
+    private static final String EVENT_SOURCE = "endpoint-slice-mirroring-controller";
 
     @Override
     public String name() {
@@ -37,15 +37,18 @@ public final class EndpointSliceMirroringController implements Controller {
         Cache<Endpoints> all = cluster.watch(Endpoints.class);
         Cache<Service> services = cluster.watch(Service.class);
         Cache<EndpointSlice> slices =
-                cluster.indexed(EndpointSlice.class, INDEX, EndpointSliceMirroringController::origin);
+                cluster.indexed(EndpointSlice.class, ENDPOINTS_INDEX, EndpointSliceMirroringController::endpointsKeys);
         cluster.watch(
                 EndpointSlice.class,
-                slice -> origin(slice).stream().findFirst().map(Key::parse).orElse(null));
+                slice -> endpointsKeys(slice).stream()
+                        .findFirst()
+                        .map(Key::parse)
+                        .orElse(null));
         ControllerClient controllerClient = new ControllerClient(cluster.api());
         return ControllerClient.requeueOnConflict(key -> {
-            List<EndpointSlice> existing = slices.find(INDEX, key.toString());
+            List<EndpointSlice> existing = slices.find(ENDPOINTS_INDEX, key.toString());
             Optional<Endpoints> endpoints = all.get(key)
-                    .filter(each -> isCopied(each)
+                    .filter(each -> shouldMirrorEndpoints(each)
                             && services.get(key)
                                     .filter(EndpointSliceMirroringController::shouldMirror)
                                     .isPresent());
@@ -57,29 +60,29 @@ public final class EndpointSliceMirroringController implements Controller {
             EndpointSliceReconciler.apply(controllerClient, existing, mirror.slices());
             mirror.warnings()
                     .forEach((reason, message) ->
-                            cluster.events().from(SOURCE).warning(endpoints.get(), reason, message));
+                            cluster.events().from(EVENT_SOURCE).warning(endpoints.get(), reason, message));
             return Result.done();
         });
     }
 
     /** Returns the Endpoints that a slice mirrors. */
-    private static List<String> origin(EndpointSlice slice) {
+    private static List<String> endpointsKeys(EndpointSlice slice) {
         Map<String, String> labels =
                 Objects.requireNonNullElse(slice.getMetadata().getLabels(), Map.of());
-        String name = labels.get(MirroredSlices.SERVICE);
-        return name == null || !MirroredSlices.CONTROLLER_NAME.equals(labels.get(MirroredSlices.MANAGER))
+        String name = labels.get(MirroredSlices.SERVICE_NAME_LABEL);
+        return name == null || !MirroredSlices.CONTROLLER_NAME.equals(labels.get(MirroredSlices.MANAGED_BY_LABEL))
                 ? List.of()
                 : List.of(new Key(slice.getMetadata().getNamespace(), name).toString());
     }
 
-    private static boolean isCopied(Endpoints endpoints) {
+    private static boolean shouldMirrorEndpoints(Endpoints endpoints) {
         Map<String, String> labels =
                 Objects.requireNonNullElse(endpoints.getMetadata().getLabels(), Map.of());
         Map<String, String> annotations =
                 Objects.requireNonNullElse(endpoints.getMetadata().getAnnotations(), Map.of());
         return endpoints.getMetadata().getDeletionTimestamp() == null
-                && !"true".equals(labels.get(SKIP))
-                && !annotations.containsKey(LEADER);
+                && !"true".equals(labels.get(SKIP_MIRROR_LABEL))
+                && !annotations.containsKey(LEADER_ANNOTATION);
     }
 
     private static boolean shouldMirror(Service service) {

@@ -35,11 +35,11 @@ import java.util.stream.Stream;
 public final class EndpointsController implements Controller {
 
     private static final int MAX_ADDRESSES = 1000;
-    private static final String MANAGER = "endpoints.kubernetes.io/managed-by";
+    private static final String MANAGED_BY_LABEL = "endpoints.kubernetes.io/managed-by";
     private static final String CONTROLLER_NAME = "endpoint-controller";
-    private static final String TIME = "endpoints.kubernetes.io/last-change-trigger-time";
-    private static final String CAPACITY = "endpoints.kubernetes.io/over-capacity";
-    private static final String HEADLESS = "service.kubernetes.io/headless";
+    private static final String TRIGGER_TIME_ANNOTATION = "endpoints.kubernetes.io/last-change-trigger-time";
+    private static final String OVER_CAPACITY_ANNOTATION = "endpoints.kubernetes.io/over-capacity";
+    private static final String HEADLESS_LABEL = "service.kubernetes.io/headless";
 
     @Override
     public String name() {
@@ -59,7 +59,7 @@ public final class EndpointsController implements Controller {
             } else if (ServicePods.isManaged(service.get())) {
                 Endpoints desired = desiredEndpoints(service.get(), pods.of(service.get()), cluster.now());
                 try {
-                    correct(controllerClient, existing, desired);
+                    createOrUpdate(controllerClient, existing, desired);
                 } catch (KubernetesClientException e) {
                     if (e.getCode() != 409 && !ControllerClient.isNamespaceTerminating(e)) {
                         recordFailure(cluster, desired, existing, key, String.valueOf(e.getMessage()));
@@ -73,7 +73,7 @@ public final class EndpointsController implements Controller {
 
     private static boolean isManaged(Endpoints endpoints) {
         return endpoints.getMetadata().getLabels() != null
-                && CONTROLLER_NAME.equals(endpoints.getMetadata().getLabels().get(MANAGER));
+                && CONTROLLER_NAME.equals(endpoints.getMetadata().getLabels().get(MANAGED_BY_LABEL));
     }
 
     private static void recordFailure(
@@ -87,7 +87,8 @@ public final class EndpointsController implements Controller {
         }
     }
 
-    private static void correct(ControllerClient controllerClient, Optional<Endpoints> existing, Endpoints desired) {
+    private static void createOrUpdate(
+            ControllerClient controllerClient, Optional<Endpoints> existing, Endpoints desired) {
         if (existing.isEmpty()) {
             controllerClient.create(desired);
         } else if (!existing.get().getSubsets().equals(desired.getSubsets())
@@ -109,8 +110,8 @@ public final class EndpointsController implements Controller {
         boolean six =
                 families != null && !families.isEmpty() && families.getFirst().equals("IPv6");
         List<PodEndpoint> endpoints = backends.stream()
-                .filter(podEndpoint ->
-                        podEndpoint.address(six).isPresent() && (!podEndpoint.terminating() || podEndpoint.published()))
+                .filter(podEndpoint -> podEndpoint.address(six).isPresent()
+                        && (!podEndpoint.terminating() || podEndpoint.publishNotReady()))
                 .filter(podEndpoint -> !podEndpoint.ports().isEmpty()
                         || service.getSpec().getPorts().isEmpty())
                 .toList();
@@ -120,9 +121,10 @@ public final class EndpointsController implements Controller {
                 .limit(MAX_ADDRESSES)
                 .toList();
         Map<String, String> annotations = new TreeMap<>();
-        annotations.put(TIME, now.truncatedTo(ChronoUnit.SECONDS).toString());
+        annotations.put(
+                TRIGGER_TIME_ANNOTATION, now.truncatedTo(ChronoUnit.SECONDS).toString());
         if (fitting.size() < endpoints.size()) {
-            annotations.put(CAPACITY, "truncated");
+            annotations.put(OVER_CAPACITY_ANNOTATION, "truncated");
         }
         return new EndpointsBuilder()
                 .withNewMetadata()
@@ -166,9 +168,9 @@ public final class EndpointsController implements Controller {
     private static Map<String, String> labels(Service service) {
         Map<String, String> labels =
                 new TreeMap<>(Objects.requireNonNullElse(service.getMetadata().getLabels(), Map.of()));
-        labels.put(MANAGER, CONTROLLER_NAME);
+        labels.put(MANAGED_BY_LABEL, CONTROLLER_NAME);
         if (ServicePods.isHeadless(service)) {
-            labels.put(HEADLESS, "");
+            labels.put(HEADLESS_LABEL, "");
         }
         return labels;
     }

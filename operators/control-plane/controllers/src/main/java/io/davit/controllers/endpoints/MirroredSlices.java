@@ -28,24 +28,24 @@ import java.util.stream.Stream;
  */
 record MirroredSlices(List<EndpointSlice> slices, Map<String, String> warnings) {
 
-    static final String SERVICE = "kubernetes.io/service-name";
-    static final String MANAGER = "endpointslice.kubernetes.io/managed-by";
+    static final String SERVICE_NAME_LABEL = "kubernetes.io/service-name";
+    static final String MANAGED_BY_LABEL = "endpointslice.kubernetes.io/managed-by";
     static final String CONTROLLER_NAME = "endpointslicemirroring-controller.k8s.io";
 
     private static final int MAX_ENDPOINTS = 1000;
-    private static final List<String> NOT_COPIED = List.of(
+    private static final List<String> SKIPPED_ANNOTATIONS = List.of(
             "endpoints.kubernetes.io/last-change-trigger-time", "kubectl.kubernetes.io/last-applied-configuration");
-    private static final String NUMBER = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
-    private static final Predicate<String> FOUR =
-            Pattern.compile("(" + NUMBER + "\\.){3}" + NUMBER).asMatchPredicate();
-    private static final Predicate<String> SIX =
+    private static final String OCTET_REGEX = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
+    private static final Predicate<String> IS_IPV4 =
+            Pattern.compile("(" + OCTET_REGEX + "\\.){3}" + OCTET_REGEX).asMatchPredicate();
+    private static final Predicate<String> IS_IPV6 =
             Pattern.compile("(?=.*:.*:)[0-9a-fA-F:.]{2,45}").asMatchPredicate();
 
     /** The address family and ports that the endpoints of one slice share. */
-    private record Group(String family, List<EndpointPort> ports) {}
+    private record SliceKey(String family, List<EndpointPort> ports) {}
 
     static MirroredSlices of(Endpoints endpoints) {
-        Map<Group, List<Endpoint>> groups = new LinkedHashMap<>();
+        Map<SliceKey, List<Endpoint>> groups = new LinkedHashMap<>();
         int invalid = 0;
         int skipped = 0;
         for (EndpointSubset subset : endpoints.getSubsets()) {
@@ -65,7 +65,7 @@ record MirroredSlices(List<EndpointSlice> slices, Map<String, String> warnings) 
                     all.stream().filter(each -> !family(each).isEmpty()).toList();
             valid.stream()
                     .limit(MAX_ENDPOINTS)
-                    .forEach(each -> groups.computeIfAbsent(new Group(family(each), ports), any -> new ArrayList<>())
+                    .forEach(each -> groups.computeIfAbsent(new SliceKey(family(each), ports), any -> new ArrayList<>())
                             .add(each));
             invalid += all.size() - valid.size();
             skipped += all.size() - Math.min(MAX_ENDPOINTS, valid.size());
@@ -106,22 +106,22 @@ record MirroredSlices(List<EndpointSlice> slices, Map<String, String> warnings) 
     /** Returns the address family; empty if the address is invalid. */
     private static String family(Endpoint endpoint) {
         String address = endpoint.getAddresses().getFirst();
-        return FOUR.test(address) ? "IPv4" : SIX.test(address) ? "IPv6" : "";
+        return IS_IPV4.test(address) ? "IPv4" : IS_IPV6.test(address) ? "IPv6" : "";
     }
 
-    private static EndpointSlice slice(Endpoints endpoints, Group group, List<Endpoint> addresses) {
+    private static EndpointSlice slice(Endpoints endpoints, SliceKey group, List<Endpoint> addresses) {
         ObjectMeta meta = endpoints.getMetadata();
         Map<String, String> annotations = new TreeMap<>(Objects.requireNonNullElse(meta.getAnnotations(), Map.of()));
-        NOT_COPIED.forEach(annotations::remove);
+        SKIPPED_ANNOTATIONS.forEach(annotations::remove);
         return new EndpointSliceBuilder()
                 .withNewMetadata()
                 .withNamespace(meta.getNamespace())
                 .withGenerateName(meta.getName() + "-")
                 .withLabels(meta.getLabels())
-                .addToLabels(SERVICE, meta.getName())
-                .addToLabels(MANAGER, CONTROLLER_NAME)
+                .addToLabels(SERVICE_NAME_LABEL, meta.getName())
+                .addToLabels(MANAGED_BY_LABEL, CONTROLLER_NAME)
                 .withAnnotations(annotations)
-                .withOwnerReferences(ControllerRefs.reference(endpoints))
+                .withOwnerReferences(ControllerRefs.newControllerRef(endpoints))
                 .endMetadata()
                 .withAddressType(group.family())
                 .withPorts(group.ports())

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param ports the Service's ports that the pod provides
  */
-record PodEndpoint(Pod pod, List<Port> ports, boolean serving, boolean terminating, boolean published) {
+record PodEndpoint(Pod pod, List<Port> ports, boolean serving, boolean terminating, boolean publishNotReady) {
 
     /**
      * @param name empty for a Service's only port
@@ -44,7 +44,7 @@ record PodEndpoint(Pod pod, List<Port> ports, boolean serving, boolean terminati
 
     /** Returns whether the endpoint may receive new connections. */
     boolean ready() {
-        return published || (serving && !terminating);
+        return publishNotReady || (serving && !terminating);
     }
 
     /** Returns the pod's IP address of one family; empty if it has none. */

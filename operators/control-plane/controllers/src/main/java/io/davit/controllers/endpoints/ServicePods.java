@@ -16,21 +16,21 @@ import java.util.stream.Stream;
 /** Finds the pods that Services select, and enqueues a pod's Services when it changes. */
 final class ServicePods {
 
-    private static final String SELECTOR = "selector";
-    private static final String LABELS = "labels";
+    private static final String SELECTOR_INDEX = "selector";
+    private static final String LABEL_INDEX = "labels";
 
     private final Cache<Service> services;
     private final Cache<Pod> pods;
 
     ServicePods(Cluster cluster) {
         services = cluster.indexed(
-                Service.class, SELECTOR, service -> isManaged(service) ? List.of(key(service)) : List.of());
-        pods = cluster.indexed(Pod.class, LABELS, SelectorKeys.INDEX);
+                Service.class, SELECTOR_INDEX, service -> isManaged(service) ? List.of(key(service)) : List.of());
+        pods = cluster.indexed(Pod.class, LABEL_INDEX, SelectorKeys.INDEX);
         cluster.watch(Service.class);
         cluster.watchAll(
                 Pod.class,
                 pod -> SelectorKeys.ofObject(pod).stream()
-                        .flatMap(key -> services.find(SELECTOR, key).stream())
+                        .flatMap(key -> services.find(SELECTOR_INDEX, key).stream())
                         .filter(service -> selects(service, pod))
                         .map(Key::of)
                         .toList());
@@ -58,7 +58,7 @@ final class ServicePods {
 
     /** Returns the selected pods that have an IP address and have not terminated. */
     List<PodEndpoint> of(Service service) {
-        return pods.find(LABELS, key(service)).stream()
+        return pods.find(LABEL_INDEX, key(service)).stream()
                 .filter(pod -> selects(service, pod) && !PodStates.isTerminal(pod))
                 .filter(pod -> pod.getStatus() != null
                         && pod.getStatus().getPodIP() != null

@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
 final class TopologyHints {
 
     /** The annotations that enable topology aware routing, including the deprecated one. */
-    private static final List<String> MODES =
+    private static final List<String> MODE_ANNOTATIONS =
             List.of("service.kubernetes.io/topology-mode", "service.kubernetes.io/topology-aware-hints");
 
-    private static final String DISABLED = "TopologyAwareHintsDisabled";
+    private static final String HINTS_DISABLED_REASON = "TopologyAwareHintsDisabled";
 
     private TopologyHints() {}
 
@@ -32,10 +32,10 @@ final class TopologyHints {
     record HintEvent(Type type, String reason, String message) {}
 
     /** Returns whether topology aware routing is enabled, which allocates the endpoints to zones. */
-    static boolean areShared(Service service) {
+    static boolean isTopologyAware(Service service) {
         Map<String, String> annotations =
                 Objects.requireNonNullElse(service.getMetadata().getAnnotations(), Map.of());
-        return MODES.stream()
+        return MODE_ANNOTATIONS.stream()
                 .filter(annotations::containsKey)
                 .findFirst()
                 .map(annotations::get)
@@ -53,9 +53,9 @@ final class TopologyHints {
         List<Endpoint> ready = endpoints.stream()
                 .filter(each -> Boolean.TRUE.equals(each.getConditions().getReady()))
                 .toList();
-        if (!areShared(service)) {
+        if (!isTopologyAware(service)) {
             String desired = Objects.requireNonNullElse(service.getSpec().getTrafficDistribution(), "");
-            ready.forEach(each -> each.setHints(near(each, desired)));
+            ready.forEach(each -> each.setHints(trafficDistributionHints(each, desired)));
             return Optional.empty();
         }
         try {
@@ -70,7 +70,7 @@ final class TopologyHints {
                     ? Optional.empty()
                     : event(Type.NORMAL, "TopologyAwareHintsEnabled", "Topology Aware Hints has been enabled", family);
         } catch (ZoneCpuRatios.HintsDisabledException e) {
-            return event(Type.WARNING, DISABLED, String.valueOf(e.getMessage()), family);
+            return event(Type.WARNING, HINTS_DISABLED_REASON, String.valueOf(e.getMessage()), family);
         }
     }
 
@@ -78,7 +78,7 @@ final class TopologyHints {
         return Optional.of(new HintEvent(type, reason, message + ", addressType: " + family));
     }
 
-    private static @Nullable EndpointHints near(Endpoint endpoint, String desired) {
+    private static @Nullable EndpointHints trafficDistributionHints(Endpoint endpoint, String desired) {
         return switch (desired) {
             case "PreferClose", "PreferSameZone" -> hints(endpoint.getZone(), null);
             case "PreferSameNode" -> hints(endpoint.getZone(), endpoint.getNodeName());

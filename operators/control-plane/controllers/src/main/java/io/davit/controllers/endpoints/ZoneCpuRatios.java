@@ -21,12 +21,12 @@ import java.util.TreeMap;
  */
 record ZoneCpuRatios(Map<String, Double> shares) {
 
-    static final String ZONE = "topology.kubernetes.io/zone";
+    static final String ZONE_LABEL = "topology.kubernetes.io/zone";
 
     /** The maximum expected overload of an endpoint. */
-    private static final double OVERLOAD = 0.2;
+    private static final double OVERLOAD_THRESHOLD = 0.2;
 
-    private static final List<String> CONTROL_PLANE =
+    private static final List<String> CONTROL_PLANE_LABELS =
             List.of("node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master");
 
     /** Thrown when endpoints cannot be allocated to zones, with kube-controller-manager's message. */
@@ -43,18 +43,18 @@ record ZoneCpuRatios(Map<String, Double> shares) {
      * A node's contribution to its zone.
      *
      * @param zone empty if the node has no zone label
-     * @param processors the node's CPU in millicores
+     * @param milliCpu the node's CPU in millicores
      */
-    record NodeCapacity(String zone, long processors) {
+    record NodeCapacity(String zone, long milliCpu) {
 
         /** Returns a node's contribution; empty if the node is excluded. */
         static Optional<NodeCapacity> of(Node node) {
             Map<String, String> labels =
                     Objects.requireNonNullElse(node.getMetadata().getLabels(), Map.of());
-            return !isReady(node) || CONTROL_PLANE.stream().anyMatch(labels::containsKey)
+            return !isReady(node) || CONTROL_PLANE_LABELS.stream().anyMatch(labels::containsKey)
                     ? Optional.empty()
                     : Optional.of(new NodeCapacity(
-                            labels.getOrDefault(ZONE, ""),
+                            labels.getOrDefault(ZONE_LABEL, ""),
                             PodRequests.amounts(node.getStatus().getAllocatable())
                                     .getOrDefault(PodRequests.CPU, 0L)));
         }
@@ -65,9 +65,9 @@ record ZoneCpuRatios(Map<String, Double> shares) {
         List<NodeCapacity> supplies =
                 nodes.stream().flatMap(node -> NodeCapacity.of(node).stream()).toList();
         Map<String, Double> shares = new TreeMap<>();
-        double all = supplies.stream().mapToLong(NodeCapacity::processors).sum();
-        supplies.forEach(each -> shares.merge(each.zone(), each.processors() / all, Double::sum));
-        boolean complete = supplies.stream().noneMatch(each -> each.zone().isEmpty() || each.processors() == 0);
+        double all = supplies.stream().mapToLong(NodeCapacity::milliCpu).sum();
+        supplies.forEach(each -> shares.merge(each.zone(), each.milliCpu() / all, Double::sum));
+        boolean complete = supplies.stream().noneMatch(each -> each.zone().isEmpty() || each.milliCpu() == 0);
         return new ZoneCpuRatios(complete && shares.size() > 1 ? shares : Map.of());
     }
 
@@ -134,7 +134,7 @@ record ZoneCpuRatios(Map<String, Double> shares) {
         int min = 0;
         for (Map.Entry<String, Double> zone : shares.entrySet()) {
             double fair = zone.getValue() * endpoints;
-            int minimum = (int) Math.ceil(fair / (1 + OVERLOAD));
+            int minimum = (int) Math.ceil(fair / (1 + OVERLOAD_THRESHOLD));
             desired.put(zone.getKey(), Math.max(fair, minimum));
             min += minimum;
         }

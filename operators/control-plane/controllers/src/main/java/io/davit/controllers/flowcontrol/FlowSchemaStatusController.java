@@ -22,10 +22,10 @@ import java.util.Optional;
  */
 public final class FlowSchemaStatusController implements Controller {
 
-    private static final String TYPE = "Dangling";
+    private static final String DANGLING_CONDITION = "Dangling";
 
     /** The field manager that kube-apiserver uses for this condition. */
-    private static final String MANAGER = "api-priority-and-fairness-config-consumer-v1";
+    private static final String FIELD_MANAGER = "api-priority-and-fairness-config-consumer-v1";
 
     @Override
     public String name() {
@@ -38,30 +38,30 @@ public final class FlowSchemaStatusController implements Controller {
         Cache<PriorityLevelConfiguration> levels = cluster.watchAll(
                 PriorityLevelConfiguration.class,
                 level -> schemas.all().stream()
-                        .filter(schema ->
-                                levelOf(schema).equals(level.getMetadata().getName()))
+                        .filter(schema -> priorityLevelOf(schema)
+                                .equals(level.getMetadata().getName()))
                         .map(Key::of)
                         .toList());
         return key -> {
             schemas.get(key).ifPresent(schema -> {
-                String level = levelOf(schema);
+                String level = priorityLevelOf(schema);
                 boolean exists = levels.get(new Key(null, level)).isPresent();
                 FlowSchemaCondition desired = condition(level, exists, cluster.now());
-                if (!isReported(schema, desired)) {
-                    report(cluster, schema, desired);
+                if (!hasCondition(schema, desired)) {
+                    applyCondition(cluster, schema, desired);
                 }
             });
             return Result.done();
         };
     }
 
-    private static String levelOf(FlowSchema schema) {
+    private static String priorityLevelOf(FlowSchema schema) {
         return schema.getSpec().getPriorityLevelConfiguration().getName();
     }
 
     private static FlowSchemaCondition condition(String level, boolean exists, Instant now) {
         return new FlowSchemaConditionBuilder()
-                .withType(TYPE)
+                .withType(DANGLING_CONDITION)
                 .withStatus(exists ? "False" : "True")
                 .withReason(exists ? "Found" : "NotFound")
                 .withMessage("This FlowSchema references the PriorityLevelConfiguration object named \"%s\" %s"
@@ -70,17 +70,19 @@ public final class FlowSchemaStatusController implements Controller {
                 .build();
     }
 
-    private static boolean isReported(FlowSchema schema, FlowSchemaCondition desired) {
+    private static boolean hasCondition(FlowSchema schema, FlowSchemaCondition desired) {
         List<FlowSchemaCondition> existing =
                 schema.getStatus() == null ? List.of() : schema.getStatus().getConditions();
         Optional<FlowSchemaCondition> same = new ArrayList<>(existing)
-                .stream().filter(each -> each.getType().equals(TYPE)).findFirst();
+                .stream()
+                        .filter(each -> each.getType().equals(DANGLING_CONDITION))
+                        .findFirst();
         return same.filter(each -> each.getStatus().equals(desired.getStatus())
                         && each.getMessage().equals(desired.getMessage()))
                 .isPresent();
     }
 
-    private static void report(Cluster cluster, FlowSchema schema, FlowSchemaCondition condition) {
+    private static void applyCondition(Cluster cluster, FlowSchema schema, FlowSchemaCondition condition) {
         FlowSchema status = new FlowSchemaBuilder()
                 .withNewMetadata()
                 .withName(schema.getMetadata().getName())
@@ -89,6 +91,6 @@ public final class FlowSchemaStatusController implements Controller {
                 .withConditions(condition)
                 .endStatus()
                 .build();
-        cluster.api().applyStatus(FlowSchema.class, status, MANAGER);
+        cluster.api().applyStatus(FlowSchema.class, status, FIELD_MANAGER);
     }
 }

@@ -23,17 +23,17 @@ final class DependencyGraph {
 
     private static final int CACHE_SIZE = 10_000;
 
-    private final Map<String, GraphNode> items = new HashMap<>();
+    private final Map<String, GraphNode> nodesByUid = new HashMap<>();
     private final Map<String, Set<String>> dependents = new HashMap<>();
-    private final Set<Identity> absent = latest();
-    private final Set<String> orphaning = latest();
-    private final Set<String> unblocked = latest();
+    private final Set<Identity> absentOwners = newBoundedSet();
+    private final Set<String> orphaningOwners = newBoundedSet();
+    private final Set<String> unblockedOwners = newBoundedSet();
 
     /** The UID alone is not enough: an unresolvable reference must not count as a reference to a deleted owner. */
     private record Identity(
             String apiVersion, String kind, @Nullable String namespace, String uid) {}
 
-    private static <T> Set<T> latest() {
+    private static <T> Set<T> newBoundedSet() {
         return Collections.newSetFromMap(new LinkedHashMap<>() {
             private static final long serialVersionUID = 1;
 
@@ -46,8 +46,9 @@ final class DependencyGraph {
 
     /** Records the current state of an object. */
     synchronized Collection<String> observe(GraphNode graphNode) {
-        GraphNode before =
-                graphNode.isRelevant() ? items.put(graphNode.uid(), graphNode) : items.remove(graphNode.uid());
+        GraphNode before = graphNode.isRelevant()
+                ? nodesByUid.put(graphNode.uid(), graphNode)
+                : nodesByUid.remove(graphNode.uid());
         Set<String> affected = new LinkedHashSet<>();
         boolean sameOwners = before != null && before.owners().equals(graphNode.owners());
         if (!sameOwners) {
@@ -56,7 +57,7 @@ final class DependencyGraph {
             }
             graphNode.owners().forEach(owner -> link(owner.getUid(), graphNode.uid()));
         }
-        boolean differs = before == null || graphNode.differs(before);
+        boolean differs = before == null || graphNode.hasRelevantChange(before);
         if (!sameOwners || differs) {
             affected.add(graphNode.uid());
         }
@@ -69,10 +70,10 @@ final class DependencyGraph {
     /** Records the deletion of an object. */
     synchronized Collection<String> remove(GraphNode graphNode) {
         String uid = graphNode.uid();
-        GraphNode before = items.remove(uid);
+        GraphNode before = nodesByUid.remove(uid);
         Set<String> affected = new LinkedHashSet<>(dependentsOf(uid));
         // Even without dependents, because one may be observed after its owner's deletion.
-        absent.add(new Identity(
+        absentOwners.add(new Identity(
                 graphNode.resource().apiVersion(), graphNode.resource().kind(), graphNode.namespace(), uid));
         if (before != null) {
             unlink(before, affected);
@@ -81,18 +82,18 @@ final class DependencyGraph {
     }
 
     private Collection<String> retainKnown(Set<String> uids) {
-        uids.removeIf(uid -> !items.containsKey(uid));
+        uids.removeIf(uid -> !nodesByUid.containsKey(uid));
         return uids;
     }
 
     synchronized Optional<GraphNode> get(String uid) {
-        return Optional.ofNullable(items.get(uid));
+        return Optional.ofNullable(nodesByUid.get(uid));
     }
 
     synchronized List<GraphNode> dependents(String uid) {
         List<GraphNode> nodes = new ArrayList<>();
         for (String dependent : dependentsOf(uid)) {
-            @Nullable GraphNode graphNode = items.get(dependent);
+            @Nullable GraphNode graphNode = nodesByUid.get(dependent);
             if (graphNode != null) {
                 nodes.add(graphNode);
             }
@@ -103,29 +104,30 @@ final class DependencyGraph {
     /** Returns whether a dependent blocks the owner's deletion. */
     synchronized boolean isBlocked(String owner) {
         return dependentsOf(owner).stream().anyMatch(uid -> {
-            GraphNode dependent = items.get(uid);
-            return dependent != null && dependent.blocks(owner);
+            GraphNode dependent = nodesByUid.get(uid);
+            return dependent != null && dependent.blocksDeletionOf(owner);
         });
     }
 
     /** Returns true only the first time that it is called for an unblocked owner. */
     synchronized boolean isFirstVisit(String owner) {
-        return unblocked.add(owner);
+        return unblockedOwners.add(owner);
     }
 
     /** Returns whether the owner's deletion was observed, either at cluster scope or in the dependent's namespace. */
     synchronized boolean isAbsent(OwnerReference owner, @Nullable String namespace) {
-        return absent.contains(new Identity(owner.getApiVersion(), owner.getKind(), null, owner.getUid()))
-                || absent.contains(new Identity(owner.getApiVersion(), owner.getKind(), namespace, owner.getUid()));
+        return absentOwners.contains(new Identity(owner.getApiVersion(), owner.getKind(), null, owner.getUid()))
+                || absentOwners.contains(
+                        new Identity(owner.getApiVersion(), owner.getKind(), namespace, owner.getUid()));
     }
 
     /** Records that an owner orphans its dependents, including those that are observed after its deletion. */
-    synchronized void orphans(String owner) {
-        orphaning.add(owner);
+    synchronized void markOrphaning(String owner) {
+        orphaningOwners.add(owner);
     }
 
     synchronized boolean hasOrphaned(String owner) {
-        return orphaning.contains(owner);
+        return orphaningOwners.contains(owner);
     }
 
     private Set<String> dependentsOf(String uid) {

@@ -23,10 +23,10 @@ public final class GarbageCollector implements Controller {
     /** The number of workers. More would slow down the other clients of a small server. */
     private static final int CONCURRENCY = 2;
 
-    private final MetadataInformers objects;
+    private final MetadataInformers informers;
 
-    public GarbageCollector(MetadataInformers objects) {
-        this.objects = objects;
+    public GarbageCollector(MetadataInformers informers) {
+        this.informers = informers;
     }
 
     @Override
@@ -37,7 +37,7 @@ public final class GarbageCollector implements Controller {
     @Override
     public Reconciler start(Cluster cluster) {
         DependencyGraph graph = new DependencyGraph();
-        MetadataInformers.Started resources = objects.in(cluster, new MetadataInformers.Listener() {
+        MetadataInformers.ClusterInformers resources = informers.register(cluster, new MetadataInformers.Listener() {
             @Override
             public void onUpsert(ServerResource resource, ObjectMeta object) {
                 enqueue(graph.observe(new GraphNode(resource, object)));

@@ -40,16 +40,16 @@ final class GarbageCollectorWorker {
 
     private final Cluster cluster;
     private final DependencyGraph graph;
-    private final MetadataInformers.Started started;
-    private final MetadataClient metadata;
-    private final OwnerResolver owners;
+    private final MetadataInformers.ClusterInformers started;
+    private final MetadataClient metadataClient;
+    private final OwnerResolver ownerResolver;
 
-    GarbageCollectorWorker(Cluster cluster, DependencyGraph graph, MetadataInformers.Started started) {
+    GarbageCollectorWorker(Cluster cluster, DependencyGraph graph, MetadataInformers.ClusterInformers started) {
         this.cluster = cluster;
         this.graph = graph;
         this.started = started;
-        this.metadata = new MetadataClient(cluster.api());
-        this.owners = new OwnerResolver(graph, started, metadata);
+        this.metadataClient = new MetadataClient(cluster.api());
+        this.ownerResolver = new OwnerResolver(graph, started, metadataClient);
     }
 
     /** Returns the queue key of an object. */
@@ -60,15 +60,15 @@ final class GarbageCollectorWorker {
     Result process(GraphNode graphNode) {
         try {
             if (graphNode.orphansDependents()) {
-                orphan(graphNode);
+                orphanDependents(graphNode);
             } else if (graphNode.waitsForDependents()) {
-                return release(graphNode);
+                return finalizeOwner(graphNode);
             } else if (!graphNode.isDeleting() && !graphNode.owners().isEmpty()) {
                 Duration rest = namespaceDeletionDelay(graphNode);
                 if (rest.isPositive()) {
                     return Result.requeueAfter(rest);
                 }
-                change(graphNode, this::collect);
+                retryIfStale(graphNode, this::attemptToDelete);
             }
             return Result.done();
         } catch (UnknownKindException e) {
@@ -100,14 +100,15 @@ final class GarbageCollectorWorker {
      *
      * @param step its requests must fail if the object differs from the state passed to it
      */
-    private void change(GraphNode cached, Consumer<GraphNode> step) {
+    private void retryIfStale(GraphNode cached, Consumer<GraphNode> step) {
         try {
             step.accept(cached);
         } catch (KubernetesClientException e) {
             if (e.getCode() != 409 && e.getCode() != 404) {
                 throw e;
             }
-            metadata.get(cached.resource(), cached.namespace(), cached.name())
+            metadataClient
+                    .get(cached.resource(), cached.namespace(), cached.name())
                     .filter(existing -> existing.getUid().equals(cached.uid()))
                     .map(existing -> new GraphNode(cached.resource(), existing))
                     .ifPresent(step);
@@ -118,32 +119,33 @@ final class GarbageCollectorWorker {
      * Removes an owner's finalizer once no dependent blocks it. Checks twice, because a new dependent may be observed
      * after its owner's deletion.
      */
-    private Result release(GraphNode owner) {
+    private Result finalizeOwner(GraphNode owner) {
         if (graph.isBlocked(owner.uid())) {
             return Result.done();
         }
         if (graph.isFirstVisit(owner.uid())) {
             return Result.requeueAfter(LATE_EVENT_DELAY);
         }
-        change(owner, existing -> removeFinalizer(existing, GraphNode.FOREGROUND));
+        retryIfStale(owner, existing -> removeFinalizer(existing, GraphNode.FOREGROUND_FINALIZER));
         return Result.done();
     }
 
-    private void orphan(GraphNode owner) {
-        graph.orphans(owner.uid());
-        Concurrently.map(graph.dependents(owner.uid()), CONCURRENCY, dependent -> part(dependent, owner.uid()));
-        change(owner, existing -> removeFinalizer(existing, GraphNode.ORPHAN));
+    private void orphanDependents(GraphNode owner) {
+        graph.markOrphaning(owner.uid());
+        Concurrently.map(
+                graph.dependents(owner.uid()), CONCURRENCY, dependent -> removeOwnerReference(dependent, owner.uid()));
+        retryIfStale(owner, existing -> removeFinalizer(existing, GraphNode.ORPHAN_FINALIZER));
     }
 
-    private GraphNode part(GraphNode dependent, String owner) {
-        change(
+    private GraphNode removeOwnerReference(GraphNode dependent, String owner) {
+        retryIfStale(
                 dependent,
                 existing ->
                         keepOwners(existing, reference -> !reference.getUid().equals(owner)));
         return dependent;
     }
 
-    private void collect(GraphNode graphNode) {
+    private void attemptToDelete(GraphNode graphNode) {
         if (graphNode.isDeleting() || graphNode.owners().isEmpty()) {
             return;
         }
@@ -151,13 +153,13 @@ final class GarbageCollectorWorker {
             keepOwners(graphNode, owner -> !graph.hasOrphaned(owner.getUid()));
             return;
         }
-        Map<OwnerReference, OwnerState> ownerStates = owners.of(graphNode);
+        Map<OwnerReference, OwnerState> ownerStates = ownerResolver.of(graphNode);
         ownerStates.forEach((owner, ownerState) -> {
-            if (ownerState == OwnerState.ELSEWHERE || ownerState == OwnerState.SOMEWHERE) {
-                warnOfForeignOwner(graphNode, owner);
+            if (ownerState == OwnerState.IN_OTHER_NAMESPACE || ownerState == OwnerState.UNRESOLVABLE) {
+                warnOfInvalidOwnerNamespace(graphNode, owner);
             }
         });
-        if (ownerStates.containsValue(OwnerState.SOMEWHERE)) {
+        if (ownerStates.containsValue(OwnerState.UNRESOLVABLE)) {
             return;
         }
         if (ownerStates.values().stream().anyMatch(OwnerState::isPresent)) {
@@ -171,7 +173,7 @@ final class GarbageCollectorWorker {
             return;
         }
         List<GraphNode> dependents = graph.dependents(graphNode.uid());
-        if (ownerStates.containsValue(OwnerState.WAITING) && !dependents.isEmpty()) {
+        if (ownerStates.containsValue(OwnerState.DELETING_DEPENDENTS) && !dependents.isEmpty()) {
             GraphNode last =
                     dependents.stream().anyMatch(GraphNode::waitsForDependents) ? unblockOwners(graphNode) : graphNode;
             delete(last, "Foreground");
@@ -180,7 +182,7 @@ final class GarbageCollectorWorker {
         }
     }
 
-    private void warnOfForeignOwner(GraphNode graphNode, OwnerReference owner) {
+    private void warnOfInvalidOwnerNamespace(GraphNode graphNode, OwnerReference owner) {
         GenericKubernetesResource dependent = new GenericKubernetesResource();
         dependent.setApiVersion(graphNode.resource().apiVersion());
         dependent.setKind(graphNode.resource().kind());
@@ -205,11 +207,11 @@ final class GarbageCollectorWorker {
     private void delete(GraphNode graphNode, String policy) {
         DeleteOptions options = new DeleteOptions();
         options.setPropagationPolicy(
-                graphNode.has(GraphNode.ORPHAN)
+                graphNode.hasFinalizer(GraphNode.ORPHAN_FINALIZER)
                         ? "Orphan"
-                        : graphNode.has(GraphNode.FOREGROUND) ? "Foreground" : policy);
+                        : graphNode.hasFinalizer(GraphNode.FOREGROUND_FINALIZER) ? "Foreground" : policy);
         options.setPreconditions(new Preconditions(graphNode.meta().getResourceVersion(), graphNode.uid()));
-        metadata.delete(graphNode.resource(), graphNode.meta(), options);
+        metadataClient.delete(graphNode.resource(), graphNode.meta(), options);
     }
 
     private void keepOwners(GraphNode graphNode, Predicate<OwnerReference> keep) {
@@ -218,7 +220,7 @@ final class GarbageCollectorWorker {
         graphNode.owners().stream()
                 .filter(keep)
                 .forEach(reference -> retained.add(cluster.api().toTree(reference)));
-        metadata.patch(graphNode.resource(), graphNode.meta(), change);
+        metadataClient.patch(graphNode.resource(), graphNode.meta(), change);
     }
 
     /** Breaks a cycle of owners that wait for each other. */
@@ -229,17 +231,18 @@ final class GarbageCollectorWorker {
                 .owners()
                 .forEach(reference ->
                         unblocked.add(((ObjectNode) cluster.api().toTree(reference)).put("blockOwnerDeletion", false)));
-        return new GraphNode(graphNode.resource(), metadata.patch(graphNode.resource(), graphNode.meta(), change));
+        return new GraphNode(
+                graphNode.resource(), metadataClient.patch(graphNode.resource(), graphNode.meta(), change));
     }
 
     private void removeFinalizer(GraphNode graphNode, String finalizer) {
-        if (graphNode.has(finalizer)) {
+        if (graphNode.hasFinalizer(finalizer)) {
             ObjectNode change = JsonNodeFactory.instance.objectNode();
             ArrayNode left = change.putArray("finalizers");
             graphNode.meta().getFinalizers().stream()
                     .filter(each -> !each.equals(finalizer))
                     .forEach(left::add);
-            metadata.patch(graphNode.resource(), graphNode.meta(), change);
+            metadataClient.patch(graphNode.resource(), graphNode.meta(), change);
         }
     }
 }

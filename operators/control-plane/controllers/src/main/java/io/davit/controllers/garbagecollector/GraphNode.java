@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /** A node in the dependency graph: an object that has owners or is being deleted. */
 record GraphNode(ServerResource resource, ObjectMeta meta) {
 
-    static final String FOREGROUND = "foregroundDeletion";
-    static final String ORPHAN = "orphan";
+    static final String FOREGROUND_FINALIZER = "foregroundDeletion";
+    static final String ORPHAN_FINALIZER = "orphan";
 
     @Nullable
     String namespace() {
@@ -30,7 +30,7 @@ record GraphNode(ServerResource resource, ObjectMeta meta) {
         return Objects.requireNonNullElse(meta.getOwnerReferences(), List.of());
     }
 
-    boolean has(String finalizer) {
+    boolean hasFinalizer(String finalizer) {
         return meta.getFinalizers() != null && meta.getFinalizers().contains(finalizer);
     }
 
@@ -40,12 +40,12 @@ record GraphNode(ServerResource resource, ObjectMeta meta) {
 
     /** Returns whether the object is in foreground deletion. */
     boolean waitsForDependents() {
-        return isDeleting() && has(FOREGROUND);
+        return isDeleting() && hasFinalizer(FOREGROUND_FINALIZER);
     }
 
     /** Returns whether the object is being deleted with the orphan policy. */
     boolean orphansDependents() {
-        return isDeleting() && has(ORPHAN);
+        return isDeleting() && hasFinalizer(ORPHAN_FINALIZER);
     }
 
     /** Returns whether the object is relevant, that is, it has owners or is being deleted. */
@@ -54,14 +54,14 @@ record GraphNode(ServerResource resource, ObjectMeta meta) {
     }
 
     /** Returns whether a change since the earlier state affects the collection of the object or its dependents. */
-    boolean differs(GraphNode before) {
+    boolean hasRelevantChange(GraphNode before) {
         return isDeleting() != before.isDeleting()
                 || waitsForDependents() != before.waitsForDependents()
                 || orphansDependents() != before.orphansDependents();
     }
 
     /** Returns whether the object blocks the deletion of the owner with this UID. */
-    boolean blocks(String owner) {
+    boolean blocksDeletionOf(String owner) {
         return owners().stream()
                 .anyMatch(reference ->
                         reference.getUid().equals(owner) && Boolean.TRUE.equals(reference.getBlockOwnerDeletion()));

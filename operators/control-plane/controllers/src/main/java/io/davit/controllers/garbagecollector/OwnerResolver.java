@@ -22,29 +22,29 @@ final class OwnerResolver {
     private static final int CACHE_SIZE = 1_000;
 
     private final DependencyGraph graph;
-    private final MetadataInformers.Started started;
-    private final MetadataClient metadata;
+    private final MetadataInformers.ClusterInformers started;
+    private final MetadataClient metadataClient;
 
     /** Caches the owners that were not found, because many dependents may reference the same one. */
-    private final Map<Missing, OwnerState> missing = Collections.synchronizedMap(new LinkedHashMap<>() {
+    private final Map<OwnerKey, OwnerState> absentOwners = Collections.synchronizedMap(new LinkedHashMap<>() {
         private static final long serialVersionUID = 1;
 
         @Override
-        protected boolean removeEldestEntry(Map.Entry<Missing, OwnerState> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<OwnerKey, OwnerState> eldest) {
             return size() > CACHE_SIZE;
         }
     });
 
-    OwnerResolver(DependencyGraph graph, MetadataInformers.Started started, MetadataClient metadata) {
+    OwnerResolver(DependencyGraph graph, MetadataInformers.ClusterInformers started, MetadataClient metadataClient) {
         this.graph = graph;
         this.started = started;
-        this.metadata = metadata;
+        this.metadataClient = metadataClient;
     }
 
     /**
      * The UID alone is not enough: the result for a reference with a wrong name must not apply to correct references.
      */
-    private record Missing(
+    private record OwnerKey(
             ServerResource resource, @Nullable String namespace, String name, String uid) {}
 
     /** Thrown when an owner's kind cannot be resolved. Its dependents are then not deleted. */
@@ -73,7 +73,7 @@ final class OwnerResolver {
         ServerResource resource =
                 started.find(owner.getApiVersion(), owner.getKind()).orElseThrow(() -> new UnknownKindException(owner));
         if (resource.namespaced() && dependent.namespace() == null) {
-            return OwnerState.SOMEWHERE;
+            return OwnerState.UNRESOLVABLE;
         }
         String namespace = resource.namespaced() ? dependent.namespace() : null;
         Optional<ObjectMeta> cached = started.getCached(resource, namespace, owner.getName())
@@ -81,25 +81,26 @@ final class OwnerResolver {
                         metadata.getUid().equals(owner.getUid()) && metadata.getDeletionTimestamp() == null);
         return cached.isPresent()
                 ? OwnerState.PRESENT
-                : lookUp(new Missing(resource, namespace, owner.getName(), owner.getUid()));
+                : lookUp(new OwnerKey(resource, namespace, owner.getName(), owner.getUid()));
     }
 
-    private OwnerState lookUp(Missing key) {
-        OwnerState before = missing.get(key);
+    private OwnerState lookUp(OwnerKey key) {
+        OwnerState before = absentOwners.get(key);
         if (before != null) {
             return before;
         }
-        Optional<ObjectMeta> found = metadata.get(key.resource(), key.namespace(), key.name())
+        Optional<ObjectMeta> found = metadataClient
+                .get(key.resource(), key.namespace(), key.name())
                 .filter(owner -> owner.getUid().equals(key.uid()));
         if (found.isPresent()) {
             return new GraphNode(key.resource(), found.get()).waitsForDependents()
-                    ? OwnerState.WAITING
+                    ? OwnerState.DELETING_DEPENDENTS
                     : OwnerState.PRESENT;
         }
-        OwnerState ownerState = key.namespace() != null && metadata.exists(key.resource(), key.name(), key.uid())
-                ? OwnerState.ELSEWHERE
+        OwnerState ownerState = key.namespace() != null && metadataClient.exists(key.resource(), key.name(), key.uid())
+                ? OwnerState.IN_OTHER_NAMESPACE
                 : OwnerState.ABSENT;
-        missing.put(key, ownerState);
+        absentOwners.put(key, ownerState);
         return ownerState;
     }
 }

@@ -5,18 +5,18 @@ enum OwnerState {
     PRESENT,
 
     /** The owner is in foreground deletion, and is waiting for its dependents. */
-    WAITING,
+    DELETING_DEPENDENTS,
 
     ABSENT,
 
     /** The owner is in a different namespace from the dependent, and counts as absent. */
-    ELSEWHERE,
+    IN_OTHER_NAMESPACE,
 
     /**
      * The owner's kind is namespaced, but the dependent is cluster-scoped. The reference cannot be resolved, so the
      * dependent is never collected.
      */
-    SOMEWHERE;
+    UNRESOLVABLE;
 
     boolean isPresent() {
         return this == PRESENT;

@@ -27,7 +27,7 @@ final class DeletionConditions {
         List<NamespaceCondition> conditions = new ArrayList<>(List.of(
                 condition(
                         "NamespaceDeletionDiscoveryFailure",
-                        undiscovered.isEmpty() ? Optional.empty() : Optional.of(discovery(undiscovered)),
+                        undiscovered.isEmpty() ? Optional.empty() : Optional.of(discoveryFailureMessage(undiscovered)),
                         "DiscoveryFailed",
                         "ResourcesDiscovered",
                         "All resources successfully discovered"),
@@ -39,23 +39,23 @@ final class DeletionConditions {
                         "All legacy kube types successfully parsed"),
                 condition(
                         "NamespaceDeletionContentFailure",
-                        undeleted.isEmpty() ? Optional.empty() : Optional.of(content(undeleted)),
+                        undeleted.isEmpty() ? Optional.empty() : Optional.of(deletionFailureMessage(undeleted)),
                         "ContentDeletionFailed",
                         "ContentDeleted",
                         "All content successfully deleted, may be waiting on finalization"),
                 condition(
                         "NamespaceContentRemaining",
-                        remaining.isEmpty() ? Optional.empty() : Optional.of(remaining.objects()),
+                        remaining.isEmpty() ? Optional.empty() : Optional.of(remaining.describeObjects()),
                         "SomeResourcesRemain",
                         "ContentRemoved",
                         "All content successfully removed"),
                 condition(
                         "NamespaceFinalizersRemaining",
-                        remaining.hasFinalizers() ? Optional.of(remaining.finalizers()) : Optional.empty(),
+                        remaining.hasFinalizers() ? Optional.of(remaining.describeFinalizers()) : Optional.empty(),
                         "SomeFinalizersRemain",
                         "ContentHasNoFinalizers",
                         "All content-preserving finalizers finished")));
-        conditions.forEach(each -> each.setLastTransitionTime(transition(each, before, now)));
+        conditions.forEach(each -> each.setLastTransitionTime(lastTransitionTime(each, before, now)));
         before.stream()
                 .filter(old ->
                         conditions.stream().noneMatch(each -> each.getType().equals(old.getType())))
@@ -63,12 +63,12 @@ final class DeletionConditions {
         return conditions;
     }
 
-    private static String discovery(Map<String, String> failed) {
+    private static String discoveryFailureMessage(Map<String, String> failed) {
         return "Discovery failed for some groups, %d failing: unable to retrieve the complete list of server APIs: %s"
                 .formatted(failed.size(), join(failed));
     }
 
-    private static String content(Map<String, String> failed) {
+    private static String deletionFailureMessage(Map<String, String> failed) {
         return "Failed to delete all resource types, %d remaining: %s"
                 .formatted(failed.size(), String.join(", ", failed.values()));
     }
@@ -90,7 +90,8 @@ final class DeletionConditions {
                 .build();
     }
 
-    private static String transition(NamespaceCondition condition, List<NamespaceCondition> before, Instant now) {
+    private static String lastTransitionTime(
+            NamespaceCondition condition, List<NamespaceCondition> before, Instant now) {
         return before.stream()
                 .filter(old -> old.getType().equals(condition.getType())
                         && old.getStatus().equals(condition.getStatus())

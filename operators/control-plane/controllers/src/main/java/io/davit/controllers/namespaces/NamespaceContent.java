@@ -14,8 +14,8 @@ final class NamespaceContent {
 
     private final Map<ServerResource, Map<String, ObjectMeta>> objects = new HashMap<>();
     private final Instant deadline;
-    private Set<ServerResource> awaited = Set.of();
-    private Instant rest = Instant.MIN;
+    private Set<ServerResource> awaitedResources = Set.of();
+    private Instant suspendedUntil = Instant.MIN;
 
     /**
      * @param deadline when this view expires
@@ -47,12 +47,12 @@ final class NamespaceContent {
 
     /** Suspends processing until these resources have no objects, or until the given time. */
     synchronized void await(Set<ServerResource> resources, Instant until) {
-        awaited = Set.copyOf(resources);
-        rest = until;
+        awaitedResources = Set.copyOf(resources);
+        suspendedUntil = until;
     }
 
-    /** Returns when to process the namespace next; see {@link NamespaceContentTracker#next}. */
-    synchronized Instant next() {
-        return awaited.stream().anyMatch(objects::containsKey) ? rest : Instant.MIN;
+    /** Returns when to process the namespace next; see {@link NamespaceContentTracker#nextSyncTime}. */
+    synchronized Instant nextSyncTime() {
+        return awaitedResources.stream().anyMatch(objects::containsKey) ? suspendedUntil : Instant.MIN;
     }
 }

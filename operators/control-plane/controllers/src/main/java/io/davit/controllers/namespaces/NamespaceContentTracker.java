@@ -31,7 +31,7 @@ final class NamespaceContentTracker implements MetadataInformers.Listener {
     }
 
     /** Returns the contents of a namespace, and starts tracking them. */
-    NamespaceContent of(String namespace, MetadataInformers.Started started) {
+    NamespaceContent of(String namespace, MetadataInformers.ClusterInformers started) {
         NamespaceContent cached = terminating.get(namespace);
         if (cached != null && cluster.now().isBefore(cached.deadline())) {
             return cached;
@@ -40,16 +40,16 @@ final class NamespaceContentTracker implements MetadataInformers.Listener {
         synchronized (content) {
             // Events wait until the contents are loaded, so that a concurrently deleted object is not added back.
             terminating.put(namespace, content);
-            started.content(namespace)
+            started.namespaceContent(namespace)
                     .forEach((resource, objects) -> objects.forEach(object -> content.put(resource, object)));
         }
         return content;
     }
 
     /** Returns when to process a namespace: a past time if there is work to do or the namespace is not tracked. */
-    Instant next(String namespace) {
+    Instant nextSyncTime(String namespace) {
         NamespaceContent cached = terminating.get(namespace);
-        return cached == null ? Instant.MIN : cached.next();
+        return cached == null ? Instant.MIN : cached.nextSyncTime();
     }
 
     void forget(String namespace) {
@@ -58,15 +58,15 @@ final class NamespaceContentTracker implements MetadataInformers.Listener {
 
     @Override
     public void onUpsert(ServerResource resource, ObjectMeta object) {
-        change(object, content -> content.put(resource, object));
+        updateContent(object, content -> content.put(resource, object));
     }
 
     @Override
     public void onDelete(ServerResource resource, ObjectMeta object) {
-        change(object, content -> content.remove(resource, object));
+        updateContent(object, content -> content.remove(resource, object));
     }
 
-    private void change(ObjectMeta object, Consumer<NamespaceContent> change) {
+    private void updateContent(ObjectMeta object, Consumer<NamespaceContent> change) {
         String namespace = object.getNamespace();
         NamespaceContent content = namespace == null ? null : terminating.get(namespace);
         if (content != null) {

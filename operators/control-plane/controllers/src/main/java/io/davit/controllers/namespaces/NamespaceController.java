@@ -33,10 +33,10 @@ public final class NamespaceController implements Controller {
     /** The minimum interval between condition updates. */
     private static final Duration MIN_UPDATE_INTERVAL = Duration.ofMillis(500);
 
-    private final MetadataInformers objects;
+    private final MetadataInformers informers;
 
-    public NamespaceController(MetadataInformers objects) {
-        this.objects = objects;
+    public NamespaceController(MetadataInformers informers) {
+        this.informers = informers;
     }
 
     @Override
@@ -48,9 +48,9 @@ public final class NamespaceController implements Controller {
     public Reconciler start(Cluster cluster) {
         Cache<Namespace> namespaces = cluster.watch(Namespace.class);
         NamespaceContentTracker contents = new NamespaceContentTracker(cluster);
-        MetadataInformers.Started started = objects.in(cluster, contents);
+        MetadataInformers.ClusterInformers started = informers.register(cluster, contents);
         return started.wrap(key -> {
-            Duration rest = Duration.between(cluster.now(), contents.next(key.name()));
+            Duration rest = Duration.between(cluster.now(), contents.nextSyncTime(key.name()));
             if (rest.isPositive()) {
                 return Result.requeueAfter(
                         rest); // Every deleted object enqueues the namespace, and there may be thousands.
@@ -78,14 +78,17 @@ public final class NamespaceController implements Controller {
     private static final class NamespaceSync {
 
         private final Cluster cluster;
-        private final MetadataInformers.Started started;
+        private final MetadataInformers.ClusterInformers started;
         private final Namespace namespace;
         private final String name;
         private final NamespaceContent content;
         private final NamespacedResourcesDeleter deleter;
 
         NamespaceSync(
-                Cluster cluster, MetadataInformers.Started started, Namespace namespace, NamespaceContent content) {
+                Cluster cluster,
+                MetadataInformers.ClusterInformers started,
+                Namespace namespace,
+                NamespaceContent content) {
             this.cluster = cluster;
             this.started = started;
             this.namespace = namespace;
@@ -101,13 +104,13 @@ public final class NamespaceController implements Controller {
             if (!hasCachedContent) {
                 Discovery discovery = Discovery.read(cluster.api()::read);
                 undiscovered = discovery.failed();
-                left = deleter.delete(deleter.read(discovery.resources().stream()
-                        .filter(resource -> resource.namespaced() && resource.can("delete", "list"))
+                left = deleter.delete(deleter.listContent(discovery.resources().stream()
+                        .filter(resource -> resource.namespaced() && resource.supports("delete", "list"))
                         .toList()));
             }
-            report(undiscovered, left);
-            if (!undiscovered.isEmpty() || !deleter.failed().isEmpty()) {
-                throw new IllegalStateException("not everything can be deleted: " + undiscovered + deleter.failed());
+            updateStatus(undiscovered, left);
+            if (!undiscovered.isEmpty() || !deleter.failures().isEmpty()) {
+                throw new IllegalStateException("not everything can be deleted: " + undiscovered + deleter.failures());
             }
             if (left.isEmpty()) {
                 removeFinalizer();
@@ -117,12 +120,12 @@ public final class NamespaceController implements Controller {
             return Result.requeueAfter(hasCachedContent ? NamespaceContentTracker.RESYNC_PERIOD : MIN_UPDATE_INTERVAL);
         }
 
-        private void report(Map<String, String> undiscovered, Map<ServerResource, List<ObjectMeta>> left) {
+        private void updateStatus(Map<String, String> undiscovered, Map<ServerResource, List<ObjectMeta>> left) {
             List<NamespaceCondition> before = namespace.getStatus() == null
                     ? List.of()
                     : namespace.getStatus().getConditions();
             List<NamespaceCondition> now = DeletionConditions.of(
-                    before, undiscovered, deleter.failed(), new RemainingContent(left), cluster.now());
+                    before, undiscovered, deleter.failures(), new RemainingContent(left), cluster.now());
             if (!now.equals(before)) {
                 Namespace reported = new NamespaceBuilder(namespace)
                         .editOrNewStatus()
@@ -130,7 +133,7 @@ public final class NamespaceController implements Controller {
                         .endStatus()
                         .build();
                 reported.getMetadata().setResourceVersion(null);
-                put(reported, "status");
+                updateSubresource(reported, "status");
             }
         }
 
@@ -143,10 +146,10 @@ public final class NamespaceController implements Controller {
                     .endSpec()
                     .build();
             free.getMetadata().setResourceVersion(null);
-            put(free, "finalize");
+            updateSubresource(free, "finalize");
         }
 
-        private void put(Namespace changed, String subresource) {
+        private void updateSubresource(Namespace changed, String subresource) {
             try {
                 cluster.api()
                         .send(

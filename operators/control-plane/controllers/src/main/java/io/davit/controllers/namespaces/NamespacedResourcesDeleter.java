@@ -24,23 +24,23 @@ final class NamespacedResourcesDeleter {
      */
     private static final int LIST_CONCURRENCY = 4;
 
-    private final MetadataClient metadata;
+    private final MetadataClient metadataClient;
     private final String namespace;
-    private final Map<String, String> failed = new ConcurrentSkipListMap<>();
+    private final Map<String, String> failures = new ConcurrentSkipListMap<>();
 
-    NamespacedResourcesDeleter(MetadataClient metadata, String namespace) {
-        this.metadata = metadata;
+    NamespacedResourcesDeleter(MetadataClient metadataClient, String namespace) {
+        this.metadataClient = metadataClient;
         this.namespace = namespace;
     }
 
     /** Returns the resources whose objects could not be listed or deleted, with the error. */
-    Map<String, String> failed() {
-        return failed;
+    Map<String, String> failures() {
+        return failures;
     }
 
     /** Lists the namespace's current contents from the API server. */
-    Map<ServerResource, List<ObjectMeta>> read(Collection<ServerResource> resources) {
-        return each(resources, LIST_CONCURRENCY, resource -> metadata.list(resource, namespace));
+    Map<ServerResource, List<ObjectMeta>> listContent(Collection<ServerResource> resources) {
+        return forEachResource(resources, LIST_CONCURRENCY, resource -> metadataClient.list(resource, namespace));
     }
 
     /**
@@ -49,39 +49,39 @@ final class NamespacedResourcesDeleter {
      * @return the remaining pods or, if there are none, all remaining objects
      */
     Map<ServerResource, List<ObjectMeta>> delete(Map<ServerResource, List<ObjectMeta>> content) {
-        Map<ServerResource, List<ObjectMeta>> pods = delete(content, NamespacedResourcesDeleter::arePods);
-        return pods.isEmpty() && failed.isEmpty() ? delete(content, resource -> !arePods(resource)) : pods;
+        Map<ServerResource, List<ObjectMeta>> pods = delete(content, NamespacedResourcesDeleter::isPodResource);
+        return pods.isEmpty() && failures.isEmpty() ? delete(content, resource -> !isPodResource(resource)) : pods;
     }
 
-    static boolean arePods(ServerResource resource) {
+    static boolean isPodResource(ServerResource resource) {
         return resource.groupResource().equals("pods.");
     }
 
     private Map<ServerResource, List<ObjectMeta>> delete(
             Map<ServerResource, List<ObjectMeta>> content, Predicate<ServerResource> filter) {
         Set<ServerResource> resources = content.keySet();
-        return each(resources.stream().filter(filter).toList(), 1, resource -> {
+        return forEachResource(resources.stream().filter(filter).toList(), 1, resource -> {
             List<ObjectMeta> objects = content.getOrDefault(resource, List.of());
             if (objects.stream().allMatch(object -> object.getDeletionTimestamp() != null)) {
                 return objects;
             }
             delete(resource, objects);
-            return metadata.list(resource, namespace);
+            return metadataClient.list(resource, namespace);
         });
     }
 
     private void delete(ServerResource resource, List<ObjectMeta> objects) {
-        if (resource.can("deletecollection")) {
-            metadata.deleteAll(resource, namespace);
+        if (resource.supports("deletecollection")) {
+            metadataClient.deleteAll(resource, namespace);
         } else {
             DeleteOptions options = new DeleteOptions();
             options.setPropagationPolicy("Background");
-            objects.forEach(object -> metadata.delete(resource, object, options));
+            objects.forEach(object -> metadataClient.delete(resource, object, options));
         }
     }
 
     /** Applies an action to each resource and returns the remaining objects, omitting resources that have none. */
-    private Map<ServerResource, List<ObjectMeta>> each(
+    private Map<ServerResource, List<ObjectMeta>> forEachResource(
             Collection<ServerResource> resources, int atOnce, Function<ServerResource, List<ObjectMeta>> action) {
         Map<ServerResource, List<ObjectMeta>> left = new HashMap<>();
         Concurrently.map(resources, atOnce, resource -> Map.entry(resource, attempt(resource, action))).stream()
@@ -95,7 +95,7 @@ final class NamespacedResourcesDeleter {
             return action.apply(resource);
         } catch (KubernetesClientException e) {
             if (e.getCode() != 404) { // The resource itself was removed concurrently.
-                failed.put(resource.groupResource(), String.valueOf(e.getMessage()));
+                failures.put(resource.groupResource(), String.valueOf(e.getMessage()));
             }
             return List.of();
         }

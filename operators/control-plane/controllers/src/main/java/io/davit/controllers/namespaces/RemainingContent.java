@@ -10,44 +10,44 @@ import java.util.stream.Collectors;
 /** Summarizes the remaining contents of a namespace: the number of objects per resource and per finalizer. */
 final class RemainingContent {
 
-    private final Map<String, Integer> objects = new TreeMap<>();
-    private final Map<String, Integer> finalizers = new TreeMap<>();
+    private final Map<String, Integer> countByResource = new TreeMap<>();
+    private final Map<String, Integer> countByFinalizer = new TreeMap<>();
 
     /** Ignores pods, because no other resource is deleted while pods remain. */
     RemainingContent(Map<ServerResource, List<ObjectMeta>> left) {
         left.forEach((resource, objects) -> {
-            if (!NamespacedResourcesDeleter.arePods(resource)) {
+            if (!NamespacedResourcesDeleter.isPodResource(resource)) {
                 add(resource.groupResource(), objects);
             }
         });
     }
 
     private void add(String resource, List<ObjectMeta> left) {
-        objects.put(resource, left.size());
+        countByResource.put(resource, left.size());
         left.stream()
                 .filter(object -> object.getFinalizers() != null)
                 .flatMap(object -> object.getFinalizers().stream())
-                .forEach(finalizer -> finalizers.merge(finalizer, 1, Integer::sum));
+                .forEach(finalizer -> countByFinalizer.merge(finalizer, 1, Integer::sum));
     }
 
     boolean isEmpty() {
-        return objects.isEmpty();
+        return countByResource.isEmpty();
     }
 
     boolean hasFinalizers() {
-        return !finalizers.isEmpty();
+        return !countByFinalizer.isEmpty();
     }
 
-    String objects() {
+    String describeObjects() {
         return "Some resources are remaining: "
-                + objects.entrySet().stream()
+                + countByResource.entrySet().stream()
                         .map(each -> each.getKey() + " has " + each.getValue() + " resource instances")
                         .collect(Collectors.joining(", "));
     }
 
-    String finalizers() {
+    String describeFinalizers() {
         return "Some content in the namespace has finalizers remaining: "
-                + finalizers.entrySet().stream()
+                + countByFinalizer.entrySet().stream()
                         .map(each -> each.getKey() + " in " + each.getValue() + " resource instances")
                         .collect(Collectors.joining(", "));
     }

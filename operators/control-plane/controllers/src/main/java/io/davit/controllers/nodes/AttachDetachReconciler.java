@@ -36,11 +36,12 @@ import java.util.stream.Stream;
 final class AttachDetachReconciler implements Reconciler {
 
     /** Set by kubelets. Davit's own nodes have no CSI support and lack it. */
-    private static final String MANAGED = "volumes.kubernetes.io/controller-managed-attach-detach";
+    private static final String CONTROLLER_MANAGED_ANNOTATION =
+            "volumes.kubernetes.io/controller-managed-attach-detach";
 
     private static final String BY_VOLUME = "PersistentVolume";
-    private static final String SOURCE = "attachdetach-controller";
-    private static final String FAILED = "FailedAttachVolume";
+    private static final String EVENT_SOURCE = "attachdetach-controller";
+    private static final String FAILED_ATTACH_VOLUME = "FailedAttachVolume";
     private static final Duration MAX_WAIT_FOR_UNMOUNT = Duration.ofMinutes(6);
 
     private final Cluster cluster;
@@ -48,8 +49,8 @@ final class AttachDetachReconciler implements Reconciler {
     private final PodVolumes volumes;
     private final Cache<Node> nodes;
     private final Cache<CSIDriver> drivers;
-    private final Cache<VolumeAttachment> byNode;
-    private final Cache<VolumeAttachment> byVolume;
+    private final Cache<VolumeAttachment> attachmentsByNode;
+    private final Cache<VolumeAttachment> attachmentsByVolume;
 
     /** Since when each mounted volume has had no pod, by node and unique name. */
     private final Map<String, Map<String, Instant>> unusedSince = new ConcurrentHashMap<>();
@@ -61,8 +62,9 @@ final class AttachDetachReconciler implements Reconciler {
         nodes = cluster.watch(Node.class);
         drivers = cluster.watchAll(
                 CSIDriver.class, any -> nodes.all().stream().map(Key::of).toList());
-        byNode = cluster.indexed(VolumeAttachment.class, PodReadinessMarker.INDEX, each -> List.of(nodeName(each)));
-        byVolume = cluster.indexed(VolumeAttachment.class, BY_VOLUME, each -> List.of(volumeName(each)));
+        attachmentsByNode =
+                cluster.indexed(VolumeAttachment.class, PodReadinessMarker.NODE_INDEX, each -> List.of(nodeName(each)));
+        attachmentsByVolume = cluster.indexed(VolumeAttachment.class, BY_VOLUME, each -> List.of(volumeName(each)));
         cluster.watchAll(VolumeAttachment.class, this::affectedNodes);
     }
 
@@ -79,7 +81,7 @@ final class AttachDetachReconciler implements Reconciler {
     public Result reconcile(Key key) {
         Optional<Node> node = nodes.get(key);
         Map<String, List<Pod>> used = volumes.podsByVolume(key.name());
-        List<VolumeAttachment> unused = byNode.find(PodReadinessMarker.INDEX, key.name()).stream()
+        List<VolumeAttachment> unused = attachmentsByNode.find(PodReadinessMarker.NODE_INDEX, key.name()).stream()
                 .filter(each -> !each.isMarkedForDeletion() && !used.containsKey(volumeName(each)))
                 .toList();
         Map<String, Instant> since = new HashMap<>();
@@ -93,8 +95,8 @@ final class AttachDetachReconciler implements Reconciler {
         // First, so that the kubelet does not mount a volume that is about to be detached.
         managed.ifPresent(existing -> updateStatus(existing, used, detachable));
         detachable.forEach(controllerClient::delete);
-        managed.ifPresent(existing -> used.forEach((volume, pods) ->
-                attachable(volume, pods).ifPresent(persistentVolume -> attach(key.name(), persistentVolume, pods))));
+        managed.ifPresent(existing -> used.forEach((volume, pods) -> attachableVolume(volume, pods)
+                .ifPresent(persistentVolume -> attach(key.name(), persistentVolume, pods))));
         return since.values().stream()
                 .map(start -> Duration.between(cluster.now(), start.plus(MAX_WAIT_FOR_UNMOUNT)))
                 .filter(Duration::isPositive)
@@ -127,7 +129,7 @@ final class AttachDetachReconciler implements Reconciler {
     }
 
     /** A driver without a CSIDriver object requires attaching. */
-    private Optional<PersistentVolume> attachable(String name, List<Pod> pods) {
+    private Optional<PersistentVolume> attachableVolume(String name, List<Pod> pods) {
         return volumes.volume(name)
                 .filter(volume -> volume.getSpec().getCsi() != null)
                 .filter(volume -> pods.stream().anyMatch(pod -> volumes.isBound(volume, pod)))
@@ -142,26 +144,26 @@ final class AttachDetachReconciler implements Reconciler {
         String name = volume.getMetadata().getName();
         CsiVolume csi = CsiVolume.of(volume).orElseThrow();
         Key key = new Key(null, csi.attachmentName(node));
-        Optional<VolumeAttachment> existing = byVolume.get(key);
+        Optional<VolumeAttachment> existing = attachmentsByVolume.get(key);
         if (existing.isPresent()) {
             existing.map(VolumeAttachment::getStatus)
                     .map(status -> status.getAttachError())
-                    .ifPresent(error -> record(
+                    .ifPresent(error -> recordEvent(
                             pods,
                             Events.Type.WARNING,
-                            FAILED,
+                            FAILED_ATTACH_VOLUME,
                             "AttachVolume.Attach failed for volume \"%s\" : %s".formatted(name, error.getMessage())));
         } else if (isExclusive(volume)
-                && byVolume.find(BY_VOLUME, name).stream()
+                && attachmentsByVolume.find(BY_VOLUME, name).stream()
                         .anyMatch(other -> !nodeName(other).equals(node))) {
-            record(
+            recordEvent(
                     pods,
                     Events.Type.WARNING,
-                    FAILED,
+                    FAILED_ATTACH_VOLUME,
                     "Multi-Attach error for volume \"%s\" Volume is already exclusively attached to one node and can't be attached to another"
                             .formatted(name));
         } else {
-            byVolume.write(
+            attachmentsByVolume.write(
                     key,
                     () -> controllerClient.create(new VolumeAttachmentBuilder()
                             .withNewMetadata()
@@ -182,7 +184,7 @@ final class AttachDetachReconciler implements Reconciler {
     private void updateStatus(Node node, Map<String, List<Pod>> used, List<VolumeAttachment> detachable) {
         String nodeName = node.getMetadata().getName();
         Set<String> attached = new HashSet<>();
-        byNode.find(PodReadinessMarker.INDEX, nodeName).stream()
+        attachmentsByNode.find(PodReadinessMarker.NODE_INDEX, nodeName).stream()
                 .filter(each -> each.getStatus() != null
                         && Boolean.TRUE.equals(each.getStatus().getAttached()))
                 .filter(each -> !each.isMarkedForDeletion())
@@ -194,7 +196,7 @@ final class AttachDetachReconciler implements Reconciler {
                 .filter(csi -> !attached.contains(csi.attachmentName(nodeName)))
                 .isPresent());
         Map<String, List<Pod>> added = new HashMap<>();
-        used.forEach((name, pods) -> attachable(name, pods)
+        used.forEach((name, pods) -> attachableVolume(name, pods)
                 .flatMap(CsiVolume::of)
                 .filter(csi -> attached.contains(csi.attachmentName(nodeName)))
                 .filter(csi -> after.stream().noneMatch(entry -> entry.getName().equals(csi.uniqueName())))
@@ -210,15 +212,15 @@ final class AttachDetachReconciler implements Reconciler {
         patch.putObject("status").set("volumesAttached", cluster.api().toTree(after));
         String path = Kind.of(Node.class).path(null, nodeName) + "/status?fieldManager=kube-controller-manager";
         cluster.api().send("PATCH", path, "application/merge-patch+json", patch);
-        added.forEach((name, pods) -> record(
+        added.forEach((name, pods) -> recordEvent(
                 pods,
                 Events.Type.NORMAL,
                 "SuccessfulAttachVolume",
                 "AttachVolume.Attach succeeded for volume \"%s\" ".formatted(name)));
     }
 
-    private void record(List<Pod> pods, Events.Type type, String reason, String message) {
-        pods.forEach(pod -> cluster.events().from(SOURCE).record(pod, type, reason, message));
+    private void recordEvent(List<Pod> pods, Events.Type type, String reason, String message) {
+        pods.forEach(pod -> cluster.events().from(EVENT_SOURCE).record(pod, type, reason, message));
     }
 
     private static boolean isExclusive(PersistentVolume volume) {
@@ -228,7 +230,7 @@ final class AttachDetachReconciler implements Reconciler {
 
     private static boolean isManaged(Node node) {
         Map<String, String> annotations = node.getMetadata().getAnnotations();
-        return annotations != null && annotations.containsKey(MANAGED);
+        return annotations != null && annotations.containsKey(CONTROLLER_MANAGED_ANNOTATION);
     }
 
     private static NodeStatus status(Node node) {

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 public final class DeviceTaintEvictionController implements Controller {
 
     private static final String NAME = "device-taint-eviction-controller";
-    private static final String POOL = "driver and pool";
+    private static final String POOL_INDEX = "driver and pool";
     private static final PodDisruptor.Cause CAUSE = new PodDisruptor.Cause(
             "DeletionByDeviceTaintManager", "Device Taint manager: deleting due to NoExecute taint");
 
@@ -43,16 +43,18 @@ public final class DeviceTaintEvictionController implements Controller {
     public Reconciler start(Cluster cluster) {
         Cache<ResourceClaim> claims = cluster.indexed(
                 ResourceClaim.class,
-                POOL,
+                POOL_INDEX,
                 claim -> devices(claim)
                         .map(DeviceTaintEvictionController::pool)
                         .distinct()
                         .toList());
-        Cache<ResourceSlice> slices = cluster.indexed(ResourceSlice.class, POOL, slice -> List.of(pool(slice)));
+        Cache<ResourceSlice> slices = cluster.indexed(ResourceSlice.class, POOL_INDEX, slice -> List.of(pool(slice)));
         cluster.watch(ResourceClaim.class);
         cluster.watchAll(
                 ResourceSlice.class,
-                slice -> claims.find(POOL, pool(slice)).stream().map(Key::of).toList());
+                slice -> claims.find(POOL_INDEX, pool(slice)).stream()
+                        .map(Key::of)
+                        .toList());
         // The scheduler reserves a claim before it binds the pod.
         Cache<Pod> pods = cluster.watchAll(
                 Pod.class,
@@ -101,7 +103,7 @@ public final class DeviceTaintEvictionController implements Controller {
 
     /** Returns the device's {@code NoExecute} taints in the latest generation of its pool. */
     private static Stream<DeviceTaint> taints(DeviceRequestAllocationResult device, Cache<ResourceSlice> slices) {
-        List<ResourceSlice> pool = slices.find(POOL, pool(device));
+        List<ResourceSlice> pool = slices.find(POOL_INDEX, pool(device));
         long latest = pool.stream()
                 .mapToLong(DeviceTaintEvictionController::generation)
                 .max()
@@ -120,7 +122,7 @@ public final class DeviceTaintEvictionController implements Controller {
                         .get(new Key(claim.getMetadata().getNamespace(), consumer.getName()))
                         .filter(pod -> pod.getMetadata().getUid().equals(consumer.getUid()))
                         .stream())
-                .filter(pod -> !PodReadinessMarker.nodes(pod).isEmpty()
+                .filter(pod -> !PodReadinessMarker.nodeNames(pod).isEmpty()
                         && !pod.isMarkedForDeletion()
                         && !PodStates.isTerminal(pod))
                 .toList();

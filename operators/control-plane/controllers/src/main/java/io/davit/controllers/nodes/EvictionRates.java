@@ -3,15 +3,16 @@ package io.davit.controllers.nodes;
 /**
  * The per-zone rate limits on node eviction, in nodes per second, as set by kube-controller-manager's flags.
  *
- * @param primary {@code --node-eviction-rate}
- * @param secondary {@code --secondary-node-eviction-rate}, for a large zone that is unhealthy
- * @param unhealthy {@code --unhealthy-zone-threshold}: the fraction of not-ready nodes, from 0 to 1, at which a zone is
+ * @param primaryRate {@code --node-eviction-rate}
+ * @param secondaryRate {@code --secondary-node-eviction-rate}, for a large zone that is unhealthy
+ * @param unhealthyZoneThreshold {@code --unhealthy-zone-threshold}: the fraction of not-ready nodes, from 0 to 1, at which a zone is
  *     unhealthy
- * @param large {@code --large-cluster-size-threshold}: evictions stop in an unhealthy zone with at most this many nodes
+ * @param largeClusterThreshold {@code --large-cluster-size-threshold}: evictions stop in an unhealthy zone with at most this many nodes
  * @see <a href="https://kubernetes.io/docs/concepts/architecture/nodes/#rate-limits-on-eviction">Rate limits on
  *     eviction</a>
  */
-public record EvictionRates(double primary, double secondary, double unhealthy, int large) {
+public record EvictionRates(
+        double primaryRate, double secondaryRate, double unhealthyZoneThreshold, int largeClusterThreshold) {
 
     public static final EvictionRates DEFAULT = new EvictionRates(0.1, 0.01, 0.55, 50);
 
@@ -22,9 +23,10 @@ public record EvictionRates(double primary, double secondary, double unhealthy, 
      * Returns a zone's eviction rate. The normal rate applies to a zone without any ready node, because that zone has
      * failed while others have not.
      */
-    double in(ZoneHealth.Zone zone) {
-        boolean partly =
-                zone.ready() > 0 && zone.bad() > MAX_TOLERATED_NOT_READY && zone.bad() >= unhealthy * zone.size();
-        return !partly ? primary : zone.size() > large ? secondary : 0;
+    double rateFor(ZoneHealth.Zone zone) {
+        boolean partly = zone.ready() > 0
+                && zone.notReady() > MAX_TOLERATED_NOT_READY
+                && zone.notReady() >= unhealthyZoneThreshold * zone.size();
+        return !partly ? primaryRate : zone.size() > largeClusterThreshold ? secondaryRate : 0;
     }
 }

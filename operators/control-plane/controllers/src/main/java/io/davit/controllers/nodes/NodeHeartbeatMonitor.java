@@ -25,14 +25,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeHeartbeatMonitor {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(50);
-    private static final Duration FIRST_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration MONITOR_GRACE_PERIOD = Duration.ofSeconds(50);
+    private static final Duration STARTUP_GRACE_PERIOD = Duration.ofSeconds(60);
     private static final Duration LEASE_GRACE_PERIOD = Duration.ofSeconds(10);
-    private static final Duration GRACE_PERIOD = Duration.ofSeconds(1);
-    private static final List<String> TYPES = List.of("MemoryPressure", "DiskPressure", "PIDPressure", "Ready");
+    private static final Duration OVERDUE_GRACE_PERIOD = Duration.ofSeconds(1);
+    private static final List<String> CONDITION_TYPES =
+            List.of("MemoryPressure", "DiskPressure", "PIDPressure", "Ready");
     private static final String UNKNOWN = "Unknown";
 
-    private final Map<String, Sign> signs = new ConcurrentHashMap<>();
+    private final Map<String, Heartbeat> heartbeats = new ConcurrentHashMap<>();
 
     private final LongSupplier nanoTime;
 
@@ -46,31 +47,36 @@ final class NodeHeartbeatMonitor {
     /**
      * The last observed heartbeat of a node.
      *
-     * @param overdue when the next one was found to be overdue, in nanoseconds; null if it is not
+     * @param overdueSinceNanos when the next one was found to be overdue, in nanoseconds; null if it is not
      */
-    private record Sign(
-            String text, Instant observedAt, @Nullable Long overdue) {}
+    private record Heartbeat(
+            String fingerprint,
+            Instant observedAt,
+            @Nullable Long overdueSinceNanos) {}
 
     /** Returns the time until the node counts as unreachable. */
     Duration remainingGracePeriod(Node node, Optional<Lease> lease, Instant now) {
         String renewed = lease.map(Lease::getSpec)
                 .map(spec -> String.valueOf(spec.getRenewTime()))
                 .orElse("");
-        String reported = find(node, "Ready")
+        String reported = findCondition(node, "Ready")
                 .filter(ready -> !UNKNOWN.equals(ready.getStatus()))
                 .map(NodeCondition::getLastHeartbeatTime)
                 .orElse("");
-        Duration timeout = renewed.isEmpty() && reported.isEmpty() ? FIRST_TIMEOUT : remainingGracePeriod(lease);
+        Duration timeout = renewed.isEmpty() && reported.isEmpty() ? STARTUP_GRACE_PERIOD : remainingGracePeriod(lease);
         String text = renewed + " " + reported;
-        Sign sign = Objects.requireNonNull(signs.compute(node.getMetadata().getName(), (name, before) -> {
-            Sign last = before != null && before.text().equals(text) ? before : new Sign(text, now, null);
-            boolean due =
-                    last.overdue() == null && !last.observedAt().plus(timeout).isAfter(now);
-            return due ? new Sign(text, last.observedAt(), nanoTime.getAsLong()) : last;
-        }));
-        return sign.overdue() == null
+        Heartbeat sign =
+                Objects.requireNonNull(heartbeats.compute(node.getMetadata().getName(), (name, before) -> {
+                    Heartbeat last = before != null && before.fingerprint().equals(text)
+                            ? before
+                            : new Heartbeat(text, now, null);
+                    boolean due = last.overdueSinceNanos() == null
+                            && !last.observedAt().plus(timeout).isAfter(now);
+                    return due ? new Heartbeat(text, last.observedAt(), nanoTime.getAsLong()) : last;
+                }));
+        return sign.overdueSinceNanos() == null
                 ? Duration.between(now, sign.observedAt().plus(timeout))
-                : GRACE_PERIOD.minusNanos(nanoTime.getAsLong() - sign.overdue());
+                : OVERDUE_GRACE_PERIOD.minusNanos(nanoTime.getAsLong() - sign.overdueSinceNanos());
     }
 
     /** Returns the grace period. A node that renews its Lease less often specifies a longer duration in it. */
@@ -78,27 +84,27 @@ final class NodeHeartbeatMonitor {
         return lease.map(Lease::getSpec)
                 .map(LeaseSpec::getLeaseDurationSeconds)
                 .map(seconds -> Duration.ofSeconds(seconds).plus(LEASE_GRACE_PERIOD))
-                .filter(longer -> longer.compareTo(TIMEOUT) > 0)
-                .orElse(TIMEOUT);
+                .filter(longer -> longer.compareTo(MONITOR_GRACE_PERIOD) > 0)
+                .orElse(MONITOR_GRACE_PERIOD);
     }
 
     void forget(String node) {
-        signs.remove(node);
+        heartbeats.remove(node);
     }
 
     static boolean isMarkedUnknown(Node node) {
-        return find(node, "Ready")
+        return findCondition(node, "Ready")
                 .filter(ready -> UNKNOWN.equals(ready.getStatus()))
                 .isPresent();
     }
 
     /** Returns the node's conditions with the status {@code Unknown}. */
-    static List<NodeCondition> conditions(Node node, Instant now) {
+    static List<NodeCondition> unknownConditions(Node node, Instant now) {
         String time = now.truncatedTo(ChronoUnit.SECONDS).toString();
         List<NodeCondition> conditions = new ArrayList<>(
                 node.getStatus() == null ? List.of() : node.getStatus().getConditions());
-        for (String type : TYPES) {
-            Optional<NodeCondition> before = find(node, type);
+        for (String type : CONDITION_TYPES) {
+            Optional<NodeCondition> before = findCondition(node, type);
             before.ifPresent(conditions::remove);
             conditions.add(new NodeConditionBuilder()
                     .withType(type)
@@ -116,7 +122,7 @@ final class NodeHeartbeatMonitor {
         return conditions;
     }
 
-    private static Optional<NodeCondition> find(Node node, String type) {
+    private static Optional<NodeCondition> findCondition(Node node, String type) {
         return node.getStatus() == null
                 ? Optional.empty()
                 : node.getStatus().getConditions().stream()

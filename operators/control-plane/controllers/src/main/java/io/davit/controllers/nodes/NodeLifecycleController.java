@@ -28,8 +28,8 @@ import java.util.stream.Stream;
  */
 public final class NodeLifecycleController implements Controller {
 
-    static final String SOURCE = "node-controller";
-    private static final String LEASES = "kube-node-lease";
+    static final String EVENT_SOURCE = "node-controller";
+    private static final String LEASE_NAMESPACE = "kube-node-lease";
 
     private final EvictionRates rates;
 
@@ -47,7 +47,7 @@ public final class NodeLifecycleController implements Controller {
         Cache<Node> nodes = cluster.watch(Node.class);
         Cache<Lease> leases = cluster.watch(
                 Lease.class,
-                lease -> LEASES.equals(lease.getMetadata().getNamespace())
+                lease -> LEASE_NAMESPACE.equals(lease.getMetadata().getNamespace())
                         ? new Key(null, lease.getMetadata().getName())
                         : null);
         Set<Key> bad = ConcurrentHashMap.newKeySet();
@@ -65,7 +65,8 @@ public final class NodeLifecycleController implements Controller {
                 return Result.done();
             }
             events.add(node);
-            Duration left = monitor.remainingGracePeriod(node, leases.get(new Key(LEASES, key.name())), cluster.now());
+            Duration left =
+                    monitor.remainingGracePeriod(node, leases.get(new Key(LEASE_NAMESPACE, key.name())), cluster.now());
             if (!left.isPositive() && !NodeHeartbeatMonitor.isMarkedUnknown(node)) {
                 markUnknown(cluster, node);
                 return Result.done();
@@ -95,16 +96,16 @@ public final class NodeLifecycleController implements Controller {
     /** Returns the time until the pods of a not-ready node are evicted; empty if only a change can trigger that. */
     private Optional<Duration> evictionDelay(
             Node node, ZoneHealth zoneHealth, ZoneEvictionLimiter limiter, Instant now) {
-        if (zoneHealth.isTotal()) {
+        if (zoneHealth.isFullDisruption()) {
             return Optional.empty();
         }
         if (NodeTaints.evictsPods(node)) {
             return Optional.of(Duration.ZERO);
         }
-        double rate = rates.in(zoneHealth.zoneOf(node));
+        double rate = rates.rateFor(zoneHealth.zoneOf(node));
         return rate > 0
-                ? Optional.of(
-                        limiter.wait(ZoneHealth.zone(node), node.getMetadata().getName(), rate, now))
+                ? Optional.of(limiter.delayFor(
+                        ZoneHealth.zoneKey(node), node.getMetadata().getName(), rate, now))
                 : Optional.empty();
     }
 
@@ -112,12 +113,12 @@ public final class NodeLifecycleController implements Controller {
         new ControllerClient(cluster.api())
                 .replaceStatus(new NodeBuilder(node)
                         .editOrNewStatus()
-                        .withConditions(NodeHeartbeatMonitor.conditions(node, cluster.now()))
+                        .withConditions(NodeHeartbeatMonitor.unknownConditions(node, cluster.now()))
                         .endStatus()
                         .build());
         String message = "Node %s status is now: NodeNotReady"
                 .formatted(node.getMetadata().getName());
-        cluster.events().from(SOURCE).normal(node, "NodeNotReady", message);
+        cluster.events().from(EVENT_SOURCE).normal(node, "NodeNotReady", message);
     }
 
     private static void taint(Cluster cluster, Node node, List<Taint> taints) {

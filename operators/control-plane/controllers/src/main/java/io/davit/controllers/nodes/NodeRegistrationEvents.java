@@ -42,6 +42,6 @@ final class NodeRegistrationEvents {
         String name = node.getMetadata().getName();
         String preposition = reason.equals("RemovingNode") ? "from" : "in";
         String message = "Node %s event: %s %s %s Controller".formatted(name, description, name, preposition);
-        cluster.events().from(NodeLifecycleController.SOURCE).normal(node, reason, message);
+        cluster.events().from(NodeLifecycleController.EVENT_SOURCE).normal(node, reason, message);
     }
 }

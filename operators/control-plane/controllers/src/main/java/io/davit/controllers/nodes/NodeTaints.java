@@ -28,7 +28,7 @@ final class NodeTaints {
     private static final String UNREACHABLE = PREFIX + "unreachable";
 
     /** The taint keys, by condition type and status. */
-    private static final Map<String, String> KEYS = Map.of(
+    private static final Map<String, String> KEYS_BY_CONDITION = Map.of(
             "Ready=False", NOT_READY,
             "Ready=Unknown", UNREACHABLE,
             "MemoryPressure=True", PREFIX + "memory-pressure",
@@ -47,7 +47,7 @@ final class NodeTaints {
         Map<String, Set<String>> desired = new TreeMap<>();
         if (node.getStatus() != null) {
             for (NodeCondition condition : node.getStatus().getConditions()) {
-                String key = KEYS.get(condition.getType() + "=" + condition.getStatus());
+                String key = KEYS_BY_CONDITION.get(condition.getType() + "=" + condition.getStatus());
                 if (key != null) {
                     desired.put(
                             key,
@@ -98,7 +98,8 @@ final class NodeTaints {
         boolean isReadinessTaint =
                 taint.getKey().equals(NOT_READY) || taint.getKey().equals(UNREACHABLE);
         return (taint.getEffect().equals(Taints.NO_SCHEDULE)
-                        && (KEYS.containsValue(taint.getKey()) || taint.getKey().equals(UNSCHEDULABLE)))
+                        && (KEYS_BY_CONDITION.containsValue(taint.getKey())
+                                || taint.getKey().equals(UNSCHEDULABLE)))
                 || (taint.getEffect().equals(Taints.NO_EXECUTE) && isReadinessTaint);
     }
 }

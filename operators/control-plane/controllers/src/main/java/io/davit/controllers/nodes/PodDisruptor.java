@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class PodDisruptor {
 
     private static final String JSON = "application/json";
-    private static final String PATCH = "application/strategic-merge-patch+json";
+    private static final String STRATEGIC_MERGE_PATCH = "application/strategic-merge-patch+json";
 
     private final Cluster cluster;
 
@@ -34,7 +34,7 @@ final class PodDisruptor {
     }
 
     /** Force-deletes the pod without waiting for a kubelet. A pod that has not terminated is marked as failed. */
-    void force(Pod pod, @Nullable Cause cause) {
+    void forceDelete(Pod pod, @Nullable Cause cause) {
         ObjectNode status = status(cause);
         remove(
                 pod,
@@ -69,7 +69,7 @@ final class PodDisruptor {
                 ObjectNode patch = JsonNodeFactory.instance.objectNode();
                 patch.putObject("metadata").put("uid", meta.getUid());
                 patch.set("status", status);
-                cluster.api().send("PATCH", path + "/status", PATCH, patch);
+                cluster.api().send("PATCH", path + "/status", STRATEGIC_MERGE_PATCH, patch);
             }
             cluster.api().send("DELETE", path, JSON, options);
         } catch (KubernetesClientException e) {

@@ -32,14 +32,14 @@ public final class PodGcController implements Controller {
     /** The default of {@code --terminated-pod-gc-threshold}, the number of terminated pods to keep. */
     public static final int DEFAULT_THRESHOLD = 12_500;
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(40);
+    private static final Duration QUARANTINE_TIME = Duration.ofSeconds(40);
     private static final Duration GC_PERIOD = Duration.ofSeconds(20);
-    private static final String TERMINATED = "ended";
+    private static final String TERMINATED_INDEX = "ended";
     private static final PodDisruptor.Cause ORPHANED =
             new PodDisruptor.Cause("DeletionByPodGC", "PodGC: node no longer exists");
 
     /** The single queue key for all terminated pods. */
-    private static final Key TERMINATED_PODS_KEY = new Key(null, TERMINATED);
+    private static final Key TERMINATED_PODS_KEY = new Key(null, TERMINATED_INDEX);
 
     private final int threshold;
 
@@ -76,7 +76,7 @@ public final class PodGcController implements Controller {
      */
     static Action decide(Pod pod, @Nullable Node node) {
         boolean deleted = pod.getMetadata().getDeletionTimestamp() != null;
-        if (PodReadinessMarker.nodes(pod).isEmpty()) {
+        if (PodReadinessMarker.nodeNames(pod).isEmpty()) {
             return deleted ? Action.GOES : Action.STAYS;
         }
         if (node == null) {
@@ -86,7 +86,7 @@ public final class PodGcController implements Controller {
     }
 
     /** Returns the terminated pods above the threshold: evicted ones first, then the oldest. */
-    static List<Pod> surplus(Collection<Pod> terminated, int threshold) {
+    static List<Pod> excessPods(Collection<Pod> terminated, int threshold) {
         return terminated.stream()
                 .sorted(Comparator.comparing(
                                 (Pod pod) -> !"Evicted".equals(pod.getStatus().getReason()))
@@ -104,7 +104,7 @@ public final class PodGcController implements Controller {
         private final Cache<Pod> pods;
 
         /** When each node was first found to be missing. */
-        private final Map<String, Instant> missing = new ConcurrentHashMap<>();
+        private final Map<String, Instant> nodeMissingSince = new ConcurrentHashMap<>();
 
         private Instant lastCollection = Instant.MIN;
 
@@ -112,17 +112,20 @@ public final class PodGcController implements Controller {
             this.cluster = cluster;
             this.podDisruptor = new PodDisruptor(cluster);
             this.nodes = cluster.watchAll(Node.class, node -> List.of());
-            cluster.indexed(Pod.class, TERMINATED, pod -> PodStates.isTerminal(pod) ? List.of(TERMINATED) : List.of());
-            this.pods = cluster.indexed(Pod.class, PodReadinessMarker.INDEX, PodReadinessMarker.NODES);
+            cluster.indexed(
+                    Pod.class,
+                    TERMINATED_INDEX,
+                    pod -> PodStates.isTerminal(pod) ? List.of(TERMINATED_INDEX) : List.of());
+            this.pods = cluster.indexed(Pod.class, PodReadinessMarker.NODE_INDEX, PodReadinessMarker.NODE_INDEXER);
             cluster.watchAll(Pod.class, this::affectedKeys);
             nodes.onChange(change -> {
                 Node node = change.object();
                 String name = node.getMetadata().getName();
                 if (change.after() != null) {
-                    missing.remove(name);
+                    nodeMissingSince.remove(name);
                 }
                 if (change.after() == null || NodeTaints.isOutOfService(node)) {
-                    pods.find(PodReadinessMarker.INDEX, name).forEach(pod -> cluster.enqueue(Key.of(pod)));
+                    pods.find(PodReadinessMarker.NODE_INDEX, name).forEach(pod -> cluster.enqueue(Key.of(pod)));
                 }
             });
         }
@@ -139,7 +142,7 @@ public final class PodGcController implements Controller {
         }
 
         private @Nullable Node nodeOf(Pod pod) {
-            return PodReadinessMarker.nodes(pod).stream()
+            return PodReadinessMarker.nodeNames(pod).stream()
                     .flatMap(name -> nodes.get(new Key(null, name)).stream())
                     .findFirst()
                     .orElse(null);
@@ -158,21 +161,22 @@ public final class PodGcController implements Controller {
         private Result deletePod(Pod pod) {
             Instant end =
                     Instant.parse(pod.getMetadata().getDeletionTimestamp()).plus(GC_PERIOD);
-            if (PodReadinessMarker.nodes(pod).isEmpty() && end.isAfter(cluster.now())) {
+            if (PodReadinessMarker.nodeNames(pod).isEmpty() && end.isAfter(cluster.now())) {
                 return Result.requeueAfter(Duration.between(cluster.now(), end));
             }
-            podDisruptor.force(pod, null);
+            podDisruptor.forceDelete(pod, null);
             return Result.done();
         }
 
         private Result collectOrphaned(Pod pod) {
             String node = Objects.requireNonNull(pod.getSpec().getNodeName());
-            Instant end = missing.computeIfAbsent(node, any -> cluster.now()).plus(TIMEOUT);
+            Instant end =
+                    nodeMissingSince.computeIfAbsent(node, any -> cluster.now()).plus(QUARANTINE_TIME);
             if (end.isAfter(cluster.now())) {
                 return Result.requeueAfter(Duration.between(cluster.now(), end));
             }
             if (cluster.api().get(Node.class, null, node).isEmpty()) {
-                podDisruptor.force(pod, ORPHANED);
+                podDisruptor.forceDelete(pod, ORPHANED);
             }
             return Result.done();
         }
@@ -184,7 +188,8 @@ public final class PodGcController implements Controller {
                 return Result.requeueAfter(Duration.between(cluster.now(), next));
             }
             lastCollection = cluster.now();
-            surplus(pods.find(TERMINATED, TERMINATED), threshold).forEach(pod -> podDisruptor.force(pod, null));
+            excessPods(pods.find(TERMINATED_INDEX, TERMINATED_INDEX), threshold)
+                    .forEach(pod -> podDisruptor.forceDelete(pod, null));
             return Result.done();
         }
     }

@@ -16,10 +16,10 @@ import java.util.function.Function;
 /** Marks the pods of a not-ready node as not ready, because its kubelet may be unable to. */
 final class PodReadinessMarker {
 
-    static final String INDEX = "node";
+    static final String NODE_INDEX = "node";
 
     /** One instance, so that the controllers share the index. */
-    static final Function<Pod, List<String>> NODES = PodReadinessMarker::nodes;
+    static final Function<Pod, List<String>> NODE_INDEXER = PodReadinessMarker::nodeNames;
 
     private final Cluster cluster;
     private final ControllerClient controllerClient;
@@ -28,24 +28,24 @@ final class PodReadinessMarker {
     PodReadinessMarker(Cluster cluster) {
         this.cluster = cluster;
         this.controllerClient = new ControllerClient(cluster.api());
-        this.pods = cluster.indexed(Pod.class, INDEX, NODES);
+        this.pods = cluster.indexed(Pod.class, NODE_INDEX, NODE_INDEXER);
     }
 
     /** Returns the node that a pod is bound to, if any. */
-    static List<String> nodes(Pod pod) {
+    static List<String> nodeNames(Pod pod) {
         String node = pod.getSpec().getNodeName();
         return node == null || node.isEmpty() ? List.of() : List.of(node);
     }
 
     void sync(Node node) {
         if (!ZoneHealth.isReady(node).orElse(true)) {
-            pods.find(INDEX, node.getMetadata().getName()).stream()
+            pods.find(NODE_INDEX, node.getMetadata().getName()).stream()
                     .filter(pod -> PodStates.isReady(pod) && !PodStates.isTerminal(pod))
-                    .forEach(this::mark);
+                    .forEach(this::markNotReady);
         }
     }
 
-    private void mark(Pod pod) {
+    private void markNotReady(Pod pod) {
         String time = cluster.now().truncatedTo(ChronoUnit.SECONDS).toString();
         List<PodCondition> conditions = pod.getStatus().getConditions().stream()
                 .map(each -> each.getType().equals("Ready")
@@ -60,6 +60,6 @@ final class PodReadinessMarker {
                 .withConditions(conditions)
                 .endStatus()
                 .build());
-        cluster.events().from(NodeLifecycleController.SOURCE).warning(pod, "NodeNotReady", "Node is not ready");
+        cluster.events().from(NodeLifecycleController.EVENT_SOURCE).warning(pod, "NodeNotReady", "Node is not ready");
     }
 }

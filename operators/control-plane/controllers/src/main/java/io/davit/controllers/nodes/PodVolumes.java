@@ -22,14 +22,14 @@ final class PodVolumes {
     private static final String BY_NODE = "node of pods with PVCs";
     private static final String BY_CLAIM = "PVCs of scheduled pods";
 
-    private final Cache<Pod> byNode;
-    private final Cache<Pod> byClaim;
+    private final Cache<Pod> podsByNode;
+    private final Cache<Pod> podsByClaim;
     private final Cache<PersistentVolumeClaim> claims;
     private final Cache<PersistentVolume> volumes;
 
     PodVolumes(Cluster cluster) {
-        byNode = cluster.indexed(Pod.class, BY_NODE, PodVolumes::nodes);
-        byClaim = cluster.indexed(Pod.class, BY_CLAIM, PodVolumes::claimKeys);
+        podsByNode = cluster.indexed(Pod.class, BY_NODE, PodVolumes::nodes);
+        podsByClaim = cluster.indexed(Pod.class, BY_CLAIM, PodVolumes::claimKeys);
         cluster.watchAll(Pod.class, PodVolumes::nodeKeys);
         claims = cluster.watchAll(PersistentVolumeClaim.class, claim -> nodesUsing(Key.of(claim)));
         volumes = cluster.watchAll(PersistentVolume.class, this::nodesUsing);
@@ -38,7 +38,7 @@ final class PodVolumes {
     /** Returns the pods on a node that have not terminated, by the names of their PersistentVolumes. */
     Map<String, List<Pod>> podsByVolume(String node) {
         Map<String, List<Pod>> used = new TreeMap<>();
-        for (Pod pod : byNode.find(BY_NODE, node)) {
+        for (Pod pod : podsByNode.find(BY_NODE, node)) {
             for (Volume volume : pod.getSpec().getVolumes()) {
                 claim(pod, volume)
                         .map(claim -> claim.getSpec().getVolumeName())
@@ -72,14 +72,14 @@ final class PodVolumes {
     }
 
     private List<Key> nodesUsing(Key claim) {
-        return byClaim.find(BY_CLAIM, claim.toString()).stream()
+        return podsByClaim.find(BY_CLAIM, claim.toString()).stream()
                 .flatMap(pod -> nodeKeys(pod).stream())
                 .toList();
     }
 
     /** The PVC of an ephemeral volume counts only if the pod owns it. */
     private Optional<PersistentVolumeClaim> claim(Pod pod, Volume volume) {
-        return PodStates.claim(pod, volume)
+        return PodStates.pvcName(pod, volume)
                 .flatMap(name -> claims.get(new Key(pod.getMetadata().getNamespace(), name)))
                 .filter(claim -> volume.getEphemeral() == null
                         || claim.getMetadata().getOwnerReferences().stream()
@@ -92,14 +92,14 @@ final class PodVolumes {
     }
 
     private static List<String> nodes(Pod pod) {
-        return claimKeys(pod).isEmpty() ? List.of() : PodReadinessMarker.nodes(pod);
+        return claimKeys(pod).isEmpty() ? List.of() : PodReadinessMarker.nodeNames(pod);
     }
 
     private static List<String> claimKeys(Pod pod) {
-        return PodStates.isTerminal(pod) || PodReadinessMarker.nodes(pod).isEmpty()
+        return PodStates.isTerminal(pod) || PodReadinessMarker.nodeNames(pod).isEmpty()
                 ? List.of()
                 : pod.getSpec().getVolumes().stream()
-                        .flatMap(volume -> PodStates.claim(pod, volume).stream())
+                        .flatMap(volume -> PodStates.pvcName(pod, volume).stream())
                         .map(name -> new Key(pod.getMetadata().getNamespace(), name).toString())
                         .distinct()
                         .toList();

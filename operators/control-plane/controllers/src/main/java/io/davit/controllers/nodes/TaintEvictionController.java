@@ -41,17 +41,21 @@ public final class TaintEvictionController implements Controller {
     @Override
     public Reconciler start(Cluster cluster) {
         Map<Key, Instant> since = new ConcurrentHashMap<>();
-        Cache<Pod> pods = cluster.indexed(Pod.class, PodReadinessMarker.INDEX, PodReadinessMarker.NODES);
+        Cache<Pod> pods = cluster.indexed(Pod.class, PodReadinessMarker.NODE_INDEX, PodReadinessMarker.NODE_INDEXER);
         Cache<Node> nodes = cluster.watchAll(
                 Node.class,
                 node -> taints(node).isEmpty()
                         ? List.of()
-                        : pods.find(PodReadinessMarker.INDEX, node.getMetadata().getName()).stream()
+                        : pods
+                                .find(
+                                        PodReadinessMarker.NODE_INDEX,
+                                        node.getMetadata().getName())
+                                .stream()
                                 .map(Key::of)
                                 .toList());
         cluster.watch(
                 Pod.class,
-                pod -> PodReadinessMarker.nodes(pod).stream()
+                pod -> PodReadinessMarker.nodeNames(pod).stream()
                                 .flatMap(name -> nodes.get(new Key(null, name)).stream())
                                 .allMatch(node -> taints(node).isEmpty())
                         ? null
@@ -61,7 +65,7 @@ public final class TaintEvictionController implements Controller {
             Optional<Pod> pod = pods.get(key)
                     .filter(each -> each.getMetadata().getDeletionTimestamp() == null && !PodStates.isTerminal(each));
             List<Taint> taints = pod.stream()
-                    .flatMap(each -> PodReadinessMarker.nodes(each).stream())
+                    .flatMap(each -> PodReadinessMarker.nodeNames(each).stream())
                     .flatMap(name -> nodes.get(new Key(null, name)).stream())
                     .flatMap(node -> taints(node).stream())
                     .toList();
@@ -70,7 +74,7 @@ public final class TaintEvictionController implements Controller {
                     : tolerationTime(taints, pod.get().getSpec().getTolerations());
             if (timeout.isEmpty()) {
                 if (since.remove(key) != null && pod.isPresent()) {
-                    record(cluster, pod.get(), "Cancelling deletion of Pod " + key);
+                    recordEvent(cluster, pod.get(), "Cancelling deletion of Pod " + key);
                 }
                 return Result.done();
             }
@@ -78,7 +82,7 @@ public final class TaintEvictionController implements Controller {
             if (end.isAfter(cluster.now())) {
                 return Result.requeueAfter(Duration.between(cluster.now(), end));
             }
-            record(cluster, pod.get(), "Marking for deletion Pod " + key);
+            recordEvent(cluster, pod.get(), "Marking for deletion Pod " + key);
             podDisruptor.evict(pod.get(), CAUSE);
             since.remove(key);
             return Result.done();
@@ -107,7 +111,7 @@ public final class TaintEvictionController implements Controller {
                         .toList();
     }
 
-    private static void record(Cluster cluster, Pod pod, String message) {
+    private static void recordEvent(Cluster cluster, Pod pod, String message) {
         cluster.events().from(NAME).normal(pod, "TaintManagerEviction", message);
     }
 }

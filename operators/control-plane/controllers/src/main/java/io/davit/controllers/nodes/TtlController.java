@@ -23,17 +23,17 @@ public final class TtlController implements Controller {
     private static final Duration STABILIZATION_PERIOD = Duration.ofSeconds(5);
 
     /**
-     * @param max the maximum number of nodes; above it the next step applies, until the count falls below that step's
+     * @param maxNodes the maximum number of nodes; above it the next step applies, until the count falls below that step's
      *     minimum
      */
-    private record Step(int min, int max, int seconds) {}
+    private record TtlBoundary(int minNodes, int maxNodes, int seconds) {}
 
-    private static final List<Step> STEPS = List.of(
-            new Step(0, 100, 0),
-            new Step(90, 500, 15),
-            new Step(450, 1000, 30),
-            new Step(900, 2000, 60),
-            new Step(1800, Integer.MAX_VALUE, 300));
+    private static final List<TtlBoundary> TTL_BOUNDARIES = List.of(
+            new TtlBoundary(0, 100, 0),
+            new TtlBoundary(90, 500, 15),
+            new TtlBoundary(450, 1000, 30),
+            new TtlBoundary(900, 2000, 60),
+            new TtlBoundary(1800, Integer.MAX_VALUE, 300));
 
     @Override
     public String name() {
@@ -41,25 +41,25 @@ public final class TtlController implements Controller {
     }
 
     /** Returns the index of the step that applies to a node count, given the current step. */
-    static int next(int step, int nodes) {
+    static int nextStep(int step, int nodes) {
         int next = step;
-        while (nodes > STEPS.get(next).max()) {
+        while (nodes > TTL_BOUNDARIES.get(next).maxNodes()) {
             next++;
         }
-        while (nodes < STEPS.get(next).min()) {
+        while (nodes < TTL_BOUNDARIES.get(next).minNodes()) {
             next--;
         }
         return next;
     }
 
     static int seconds(int step) {
-        return STEPS.get(step).seconds();
+        return TTL_BOUNDARIES.get(step).seconds();
     }
 
     @Override
     public Reconciler start(Cluster cluster) {
         Cache<Node> nodes = cluster.watch(Node.class);
-        Size size = new Size(cluster, nodes);
+        ClusterSize size = new ClusterSize(cluster, nodes);
         ControllerClient controllerClient = new ControllerClient(cluster.api());
         return ControllerClient.requeueOnConflict(key -> {
             Duration left = size.timeUntilStable();
@@ -82,15 +82,15 @@ public final class TtlController implements Controller {
     }
 
     /** Tracks the number of nodes and when it last changed. */
-    private static final class Size {
+    private static final class ClusterSize {
 
         private final Cluster cluster;
         private final Cache<Node> nodes;
         private int count = -1;
-        private Instant since = Instant.EPOCH;
+        private Instant lastChange = Instant.EPOCH;
         private volatile int step;
 
-        Size(Cluster cluster, Cache<Node> nodes) {
+        ClusterSize(Cluster cluster, Cache<Node> nodes) {
             this.cluster = cluster;
             this.nodes = nodes;
         }
@@ -99,11 +99,11 @@ public final class TtlController implements Controller {
         synchronized Duration timeUntilStable() {
             if (nodes.size() != count) {
                 count = nodes.size();
-                since = cluster.now();
+                lastChange = cluster.now();
             }
-            Duration left = Duration.between(cluster.now(), since.plus(STABILIZATION_PERIOD));
-            if (!left.isPositive() && next(step, count) != step) {
-                step = next(step, count);
+            Duration left = Duration.between(cluster.now(), lastChange.plus(STABILIZATION_PERIOD));
+            if (!left.isPositive() && nextStep(step, count) != step) {
+                step = nextStep(step, count);
                 nodes.all().forEach(node -> cluster.enqueue(Key.of(node)));
             }
             return left;

@@ -12,7 +12,7 @@ final class ZoneEvictionLimiter {
 
     private final Map<String, LastEviction> lastEvictions = new HashMap<>();
 
-    private record LastEviction(String node, Instant at) {}
+    private record LastEviction(String node, Instant time) {}
 
     /**
      * Returns how long a node must wait for its turn. If there is no wait, the node takes the turn and keeps it until
@@ -20,14 +20,14 @@ final class ZoneEvictionLimiter {
      *
      * @param rate the nodes per second, greater than 0
      */
-    synchronized Duration wait(String zone, String node, double rate, Instant now) {
+    synchronized Duration delayFor(String zone, String node, double rate, Instant now) {
         LastEviction before = lastEvictions.get(zone);
         if (before == null || before.node().equals(node)) {
-            lastEvictions.put(zone, new LastEviction(node, before == null ? now : before.at()));
+            lastEvictions.put(zone, new LastEviction(node, before == null ? now : before.time()));
             return Duration.ZERO;
         }
         Duration delay = Duration.ofMillis((long) Math.min(1000 / rate, MAX_DELAY.toMillis()));
-        Duration left = Duration.between(now, before.at().plus(delay));
+        Duration left = Duration.between(now, before.time().plus(delay));
         if (left.isPositive()) {
             return left;
         }

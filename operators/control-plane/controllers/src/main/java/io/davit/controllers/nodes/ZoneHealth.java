@@ -11,31 +11,31 @@ import java.util.Optional;
 /** The number of ready and not-ready nodes in each zone. */
 record ZoneHealth(Map<String, Zone> zones) {
 
-    private static final String REGION = "topology.kubernetes.io/region";
-    private static final String ZONE = "topology.kubernetes.io/zone";
-    private static final String UNCOUNTED = "node.kubernetes.io/exclude-disruption";
+    private static final String REGION_LABEL = "topology.kubernetes.io/region";
+    private static final String ZONE_LABEL = "topology.kubernetes.io/zone";
+    private static final String EXCLUDE_DISRUPTION_LABEL = "node.kubernetes.io/exclude-disruption";
 
     /**
-     * @param bad the number of nodes that are not ready
+     * @param notReady the number of nodes that are not ready
      */
-    record Zone(int ready, int bad) {
+    record Zone(int ready, int notReady) {
 
         int size() {
-            return ready + bad;
+            return ready + notReady;
         }
 
-        private Zone with(Zone more) {
-            return new Zone(ready + more.ready, bad + more.bad);
+        private Zone plus(Zone more) {
+            return new Zone(ready + more.ready, notReady + more.notReady);
         }
     }
 
     static ZoneHealth of(List<Node> nodes) {
         Map<String, Zone> zones = new HashMap<>();
         for (Node node : nodes) {
-            if (!labels(node).containsKey(UNCOUNTED)) {
+            if (!labels(node).containsKey(EXCLUDE_DISRUPTION_LABEL)) {
                 isReady(node)
-                        .ifPresent(
-                                ready -> zones.merge(zone(node), ready ? new Zone(1, 0) : new Zone(0, 1), Zone::with));
+                        .ifPresent(ready ->
+                                zones.merge(zoneKey(node), ready ? new Zone(1, 0) : new Zone(0, 1), Zone::plus));
             }
         }
         return new ZoneHealth(zones);
@@ -45,12 +45,12 @@ record ZoneHealth(Map<String, Zone> zones) {
      * Returns whether no node in any zone is ready. That suggests a network partition from the control plane, so no
      * pods should be evicted.
      */
-    boolean isTotal() {
+    boolean isFullDisruption() {
         return zones.values().stream().allMatch(zone -> zone.ready() == 0);
     }
 
     Zone zoneOf(Node node) {
-        return zones.getOrDefault(zone(node), new Zone(0, 0));
+        return zones.getOrDefault(zoneKey(node), new Zone(0, 0));
     }
 
     /** Returns whether the node is ready; empty if it has never reported that. */
@@ -64,8 +64,8 @@ record ZoneHealth(Map<String, Zone> zones) {
                         .findFirst();
     }
 
-    static String zone(Node node) {
-        return labels(node).getOrDefault(REGION, "") + "/" + labels(node).getOrDefault(ZONE, "");
+    static String zoneKey(Node node) {
+        return labels(node).getOrDefault(REGION_LABEL, "") + "/" + labels(node).getOrDefault(ZONE_LABEL, "");
     }
 
     private static Map<String, String> labels(Node node) {

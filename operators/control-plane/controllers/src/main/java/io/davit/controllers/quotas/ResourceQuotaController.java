@@ -36,15 +36,15 @@ public final class ResourceQuotaController implements Controller {
     private static final Duration MIN_SYNC_INTERVAL = Duration.ofMillis(500);
 
     /** Recalculation takes at most one part in this many of the elapsed time, regardless of churn. */
-    private static final int PART_OF_TIME = 10;
+    private static final int SYNC_DELAY_FACTOR = 10;
 
     /** The resources whose objects can use less quota after an update. */
-    private static final Set<String> SHRINKING = Set.of("services.", "pods.");
+    private static final Set<String> REPLENISH_ON_UPDATE = Set.of("services.", "pods.");
 
-    private final MetadataInformers objects;
+    private final MetadataInformers informers;
 
-    public ResourceQuotaController(MetadataInformers objects) {
-        this.objects = objects;
+    public ResourceQuotaController(MetadataInformers informers) {
+        this.informers = informers;
     }
 
     @Override
@@ -57,7 +57,8 @@ public final class ResourceQuotaController implements Controller {
         Cache<ResourceQuota> quotas = cluster.watch(
                 ResourceQuota.class, quota -> new Key(null, quota.getMetadata().getNamespace()));
         Map<String, Instant> limited = new ConcurrentHashMap<>();
-        MetadataInformers.Started started = objects.in(cluster, new Waking(cluster, limited.keySet()));
+        MetadataInformers.ClusterInformers started =
+                informers.register(cluster, new ReplenishmentListener(cluster, limited.keySet()));
         return started.wrap(key -> {
             String namespace = key.name();
             List<ResourceQuota> existing = quotas.all().stream()
@@ -72,8 +73,8 @@ public final class ResourceQuotaController implements Controller {
                 return Result.requeueAfter(rest);
             }
             long start = System.nanoTime();
-            boolean written = count(cluster, namespace, existing, started.servedResources());
-            Duration delay = Duration.ofNanos(System.nanoTime() - start).multipliedBy(PART_OF_TIME);
+            boolean written = syncUsage(cluster, namespace, existing, started.servedResources());
+            Duration delay = Duration.ofNanos(System.nanoTime() - start).multipliedBy(SYNC_DELAY_FACTOR);
             limited.put(
                     namespace, cluster.now().plus(delay.compareTo(MIN_SYNC_INTERVAL) < 0 ? MIN_SYNC_INTERVAL : delay));
             return Result.requeueAfter(written ? RESYNC_PERIOD : MIN_SYNC_INTERVAL);
@@ -81,7 +82,7 @@ public final class ResourceQuotaController implements Controller {
     }
 
     /** Updates the usage. Returns false if a quota changed concurrently, so that it must be recalculated. */
-    private static boolean count(
+    private static boolean syncUsage(
             Cluster cluster, String namespace, List<ResourceQuota> quotas, List<ServerResource> resources) {
         List<Quota> desired = quotas.stream()
                 .map(quota -> Quota.fromSpec(
@@ -90,14 +91,14 @@ public final class ResourceQuotaController implements Controller {
         List<ResourceList> used = new UsageCalculator(cluster.api(), namespace).of(desired, resources);
         boolean written = true;
         for (int i = 0; i < quotas.size(); i++) {
-            written &= report(cluster, quotas.get(i), used.get(i));
+            written &= updateStatus(cluster, quotas.get(i), used.get(i));
         }
         return written;
     }
 
-    private static boolean report(Cluster cluster, ResourceQuota quota, ResourceList used) {
+    private static boolean updateStatus(Cluster cluster, ResourceQuota quota, ResourceList used) {
         Map<String, Quantity> amounts = new TreeMap<>();
-        used.each((resource, amount) -> amounts.put(resource, Quantity.parse(amount.toString())));
+        used.forEach((resource, amount) -> amounts.put(resource, Quantity.parse(amount.toString())));
         ResourceQuotaStatus status = new ResourceQuotaStatus(quota.getSpec().getHard(), amounts);
         if (status.equals(quota.getStatus())) {
             return true;
@@ -116,18 +117,19 @@ public final class ResourceQuotaController implements Controller {
     }
 
     /** Enqueues a namespace that has quotas when its usage may have decreased. */
-    private record Waking(Cluster cluster, Set<String> limited) implements MetadataInformers.Listener {
+    private record ReplenishmentListener(Cluster cluster, Set<String> namespacesWithQuota)
+            implements MetadataInformers.Listener {
 
         @Override
         public void onUpsert(ServerResource resource, ObjectMeta object) {
-            if (SHRINKING.contains(resource.groupResource())) {
+            if (REPLENISH_ON_UPDATE.contains(resource.groupResource())) {
                 onDelete(resource, object);
             }
         }
 
         @Override
         public void onDelete(ServerResource resource, ObjectMeta object) {
-            if (object.getNamespace() != null && limited.contains(object.getNamespace())) {
+            if (object.getNamespace() != null && namespacesWithQuota.contains(object.getNamespace())) {
                 cluster.enqueue(new Key(null, object.getNamespace()));
             }
         }

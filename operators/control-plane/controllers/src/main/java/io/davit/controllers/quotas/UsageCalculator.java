@@ -20,8 +20,8 @@ import tools.jackson.databind.node.ObjectNode;
 final class UsageCalculator {
 
     private static final int PAGE_SIZE = 500;
-    private static final String FULL_OBJECTS = "application/json";
-    private static final String METADATA =
+    private static final String ACCEPT_FULL_OBJECTS = "application/json";
+    private static final String ACCEPT_METADATA =
             "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json";
 
     private final ClusterClient api;
@@ -34,10 +34,10 @@ final class UsageCalculator {
 
     /** Returns each quota's usage, with zero for unused resources. */
     List<ResourceList> of(List<Quota> quotas, List<ServerResource> resources) {
-        List<ResourceList> used = new ArrayList<>(Collections.nCopies(quotas.size(), ResourceList.none()));
+        List<ResourceList> used = new ArrayList<>(Collections.nCopies(quotas.size(), ResourceList.empty()));
         for (ServerResource resource : resources) {
             QuotaEvaluator quotaEvaluator = QuotaEvaluator.of(new GroupResource(resource.group(), resource.plural()));
-            if (!resource.namespaced() || !resource.can("list")) {
+            if (!resource.namespaced() || !resource.supports("list")) {
                 continue;
             }
             for (int i = 0; i < quotas.size(); i++) {
@@ -45,18 +45,19 @@ final class UsageCalculator {
             }
             if (quotas.stream()
                     .anyMatch(quota -> !quota.matchingResources(quotaEvaluator).isEmpty())) {
-                each(resource, quotaEvaluator.countsOnly() ? METADATA : FULL_OBJECTS, object -> {
-                    for (int i = 0; i < quotas.size(); i++) {
-                        if (quotas.get(i).appliesTo(quotaEvaluator, object)) {
-                            add(
-                                    used,
-                                    i,
-                                    quotaEvaluator
-                                            .usage(object)
-                                            .only(quotas.get(i).matchingResources(quotaEvaluator)));
-                        }
-                    }
-                });
+                forEachObject(
+                        resource, quotaEvaluator.isCountOnly() ? ACCEPT_METADATA : ACCEPT_FULL_OBJECTS, object -> {
+                            for (int i = 0; i < quotas.size(); i++) {
+                                if (quotas.get(i).appliesTo(quotaEvaluator, object)) {
+                                    add(
+                                            used,
+                                            i,
+                                            quotaEvaluator
+                                                    .usage(object)
+                                                    .mask(quotas.get(i).matchingResources(quotaEvaluator)));
+                                }
+                            }
+                        });
             }
         }
         return used;
@@ -66,7 +67,7 @@ final class UsageCalculator {
         used.set(quota, used.get(quota).plus(more));
     }
 
-    private void each(ServerResource resource, String accept, Consumer<ObjectNode> action) {
+    private void forEachObject(ServerResource resource, String accept, Consumer<ObjectNode> action) {
         String next = "";
         do {
             String path = resource.path(namespace) + "?limit=" + PAGE_SIZE

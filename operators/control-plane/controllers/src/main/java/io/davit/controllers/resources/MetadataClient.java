@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 /** A metadata-only client that reads, patches and deletes objects of any resource. */
 public final class MetadataClient {
 
-    private static final String ONE = "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1,application/json";
+    private static final String ACCEPT_METADATA =
+            "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1,application/json";
 
     private static final int PAGE_SIZE = 500;
 
@@ -34,7 +35,7 @@ public final class MetadataClient {
 
     public Optional<ObjectMeta> get(ServerResource resource, @Nullable String namespace, String name) {
         try {
-            return Optional.of(api.read(resource.path(namespace, name), ONE, PartialObjectMetadata.class)
+            return Optional.of(api.read(resource.path(namespace, name), ACCEPT_METADATA, PartialObjectMetadata.class)
                     .getMetadata());
         } catch (KubernetesClientException e) {
             if (e.getCode() == 404) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** An informer for one resource that caches only each object's identity, owners and deletion state. */
 final class MetadataInformer implements AutoCloseable {
 
-    private final Informer<PartialObjectMetadata> objects;
+    private final Informer<PartialObjectMetadata> informer;
     private final Consumer<ObjectMeta> onUpsert;
     private final Consumer<ObjectMeta> onDelete;
 
@@ -29,37 +29,37 @@ final class MetadataInformer implements AutoCloseable {
             ClusterClient api, ServerResource resource, Consumer<ObjectMeta> onUpsert, Consumer<ObjectMeta> onDelete) {
         this.onUpsert = onUpsert;
         this.onDelete = onDelete;
-        this.objects =
-                api.informer(resource.path(null), PartialObjectMetadata.class, ReducedMetadata::of, this::report);
+        this.informer =
+                api.informer(resource.path(null), PartialObjectMetadata.class, ReducedMetadata::of, this::dispatch);
     }
 
     /** Starts the watch. The result completes when all existing objects have been reported. */
     CompletableFuture<Void> start() {
-        return objects.start();
+        return informer.start();
     }
 
     /** Returns all cached objects. */
     Stream<ObjectMeta> cachedObjects() {
-        return objects.all().stream().map(PartialObjectMetadata::getMetadata);
+        return informer.all().stream().map(PartialObjectMetadata::getMetadata);
     }
 
     List<ObjectMeta> cachedIn(String namespace) {
-        return objects.all().stream()
+        return informer.all().stream()
                 .filter(object -> namespace.equals(ReducedMetadata.namespaceOf(object)))
                 .map(PartialObjectMetadata::getMetadata)
                 .toList();
     }
 
     Optional<ObjectMeta> cachedObjects(@Nullable String namespace, String name) {
-        return Optional.ofNullable(objects.get(new Key(namespace, name))).map(PartialObjectMetadata::getMetadata);
+        return Optional.ofNullable(informer.get(new Key(namespace, name))).map(PartialObjectMetadata::getMetadata);
     }
 
     @Override
     public void close() {
-        objects.close();
+        informer.close();
     }
 
-    private void report(ObjectChange<PartialObjectMetadata> change) {
+    private void dispatch(ObjectChange<PartialObjectMetadata> change) {
         ObjectMeta before = metadata(change.before());
         ObjectMeta after = metadata(change.after());
         if (before != null && (after == null || !before.getUid().equals(after.getUid()))) {

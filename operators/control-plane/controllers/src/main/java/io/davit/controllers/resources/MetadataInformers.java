@@ -32,16 +32,16 @@ import org.jspecify.annotations.Nullable;
 /** Shared metadata-only informers for all resources of a cluster. */
 public final class MetadataInformers {
 
-    private static final Set<String> NOT_WATCHED = Set.of("events.", "events.events.k8s.io");
-    private static final String DEFINITIONS = "customresourcedefinitions.apiextensions.k8s.io";
+    private static final Set<String> IGNORED_RESOURCES = Set.of("events.", "events.events.k8s.io");
+    private static final String CRDS = "customresourcedefinitions.apiextensions.k8s.io";
     private static final String NAMESPACES = "namespaces.";
-    private static final Key RESOURCES = new Key("", "resources");
+    private static final Key DISCOVERY_KEY = new Key("", "resources");
     private static final Duration DISCOVERY_PERIOD = Duration.ofMinutes(5);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
     private static final Duration SHORT_RETRY_DELAY = Duration.ofMillis(50);
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration SYNC_TIMEOUT = Duration.ofSeconds(10);
 
-    private final IdentityHashMap<KubernetesClient, Started> clusters = new IdentityHashMap<>();
+    private final IdentityHashMap<KubernetesClient, ClusterInformers> clusters = new IdentityHashMap<>();
 
     /** Receives events for all objects, including those that already exist. */
     public interface Listener {
@@ -56,10 +56,10 @@ public final class MetadataInformers {
      * Adds a listener before the watches start. The first controller to do so maintains the watches for all, so each
      * must wrap its reconcile function with {@link Started#beside}.
      */
-    public synchronized Started in(Cluster cluster, Listener listener) {
-        Started started =
+    public synchronized ClusterInformers register(Cluster cluster, Listener listener) {
+        ClusterInformers started =
                 clusters.computeIfAbsent(ControlPlaneCluster.of(cluster).commonClient(), client -> {
-                    Started begun = new Started(cluster);
+                    ClusterInformers begun = new ClusterInformers(cluster);
                     cluster.onStop(() -> stop(client, begun));
                     return begun;
                 });
@@ -67,30 +67,30 @@ public final class MetadataInformers {
         return started;
     }
 
-    private synchronized void stop(KubernetesClient client, Started started) {
+    private synchronized void stop(KubernetesClient client, ClusterInformers started) {
         clusters.remove(client);
         started.stop();
     }
 
     /** The watches of one cluster. */
-    public static final class Started {
+    public static final class ClusterInformers {
 
         private final Cluster cluster;
         private final ClusterClient api;
         private final List<Listener> listeners = new CopyOnWriteArrayList<>();
         private final Map<ServerResource, MetadataInformer> watches = new ConcurrentHashMap<>();
-        private Set<String> defined = Set.of();
+        private Set<String> crdNames = Set.of();
         private volatile Discovery discovery = new Discovery(List.of(), Map.of());
-        private volatile boolean known;
+        private volatile boolean synced;
 
         /** Held during I/O, where a monitor would pin a virtual thread on Java 21. */
         private final Lock lock = new ReentrantLock();
 
         /** Enqueues a discovery refresh in the controller that started the watches. */
-        private Started(Cluster cluster) {
+        private ClusterInformers(Cluster cluster) {
             this.cluster = cluster;
             this.api = cluster.api().through(ControlPlaneCluster.of(cluster).commonClient());
-            cluster.enqueue(RESOURCES);
+            cluster.enqueue(DISCOVERY_KEY);
         }
 
         /**
@@ -99,10 +99,10 @@ public final class MetadataInformers {
          */
         public Reconciler wrap(Reconciler delegate) {
             return key -> {
-                if (key.equals(RESOURCES)) {
+                if (key.equals(DISCOVERY_KEY)) {
                     return refresh();
                 }
-                return known ? delegate.reconcile(key) : Result.requeueAfter(SHORT_RETRY_DELAY);
+                return synced ? delegate.reconcile(key) : Result.requeueAfter(SHORT_RETRY_DELAY);
             };
         }
 
@@ -111,18 +111,18 @@ public final class MetadataInformers {
             lock.lock();
             try {
                 discovery = Discovery.read(cluster.api()::read);
-                List<ServerResource> desired = discovery.deletable().stream()
-                        .filter(resource -> !NOT_WATCHED.contains(resource.groupResource()))
+                List<ServerResource> desired = discovery.deletableResources().stream()
+                        .filter(resource -> !IGNORED_RESOURCES.contains(resource.groupResource()))
                         .toList();
-                Set<String> before = defined;
-                defined = all(DEFINITIONS).map(ObjectMeta::getName).collect(Collectors.toSet());
+                Set<String> before = crdNames;
+                crdNames = listCached(CRDS).map(ObjectMeta::getName).collect(Collectors.toSet());
                 watches.entrySet().removeIf(watch -> {
                     ServerResource resource = watch.getKey();
                     if (desired.contains(resource)) {
                         return false;
                     }
                     watch.getValue().close();
-                    if (before.contains(resource.groupResource()) && !defined.contains(resource.groupResource())) {
+                    if (before.contains(resource.groupResource()) && !crdNames.contains(resource.groupResource())) {
                         // Its objects were deleted with the CRD, and the watch may have ended before reporting that.
                         watch.getValue().cachedObjects().forEach(object -> onDelete(resource, object));
                     }
@@ -138,9 +138,9 @@ public final class MetadataInformers {
                 }
                 // A watch that cannot list yet keeps retrying, without blocking the others any longer.
                 CompletableFuture.allOf(starting.toArray(CompletableFuture[]::new))
-                        .completeOnTimeout(null, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                        .completeOnTimeout(null, SYNC_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                         .join();
-                known = true;
+                synced = true;
                 return Result.requeueAfter(discovery.failed().isEmpty() ? DISCOVERY_PERIOD : RETRY_DELAY);
             } finally {
                 lock.unlock();
@@ -164,20 +164,20 @@ public final class MetadataInformers {
 
         /** Returns when a namespace started terminating; empty if it is not terminating. */
         public Optional<Instant> terminatingSince(@Nullable String namespace) {
-            return all(NAMESPACES)
+            return listCached(NAMESPACES)
                     .filter(each -> each.getName().equals(namespace) && each.getDeletionTimestamp() != null)
                     .map(each -> Instant.parse(each.getDeletionTimestamp()))
                     .findFirst();
         }
 
-        private Stream<ObjectMeta> all(String groupResource) {
+        private Stream<ObjectMeta> listCached(String groupResource) {
             return watches.entrySet().stream()
                     .filter(watch -> watch.getKey().groupResource().equals(groupResource))
                     .flatMap(watch -> watch.getValue().cachedObjects());
         }
 
         /** Returns all cached objects in a namespace. */
-        public Map<ServerResource, List<ObjectMeta>> content(String namespace) {
+        public Map<ServerResource, List<ObjectMeta>> namespaceContent(String namespace) {
             Map<ServerResource, List<ObjectMeta>> content = new HashMap<>();
             watches.forEach((resource, watch) -> {
                 List<ObjectMeta> objects = resource.namespaced() ? watch.cachedIn(namespace) : List.of();
@@ -223,8 +223,8 @@ public final class MetadataInformers {
 
         /** Triggers a discovery refresh when a CRD changes. */
         private void refreshDiscovery(ServerResource changed) {
-            if (changed.groupResource().equals(DEFINITIONS)) {
-                cluster.enqueue(RESOURCES);
+            if (changed.groupResource().equals(CRDS)) {
+                cluster.enqueue(DISCOVERY_KEY);
             }
         }
 

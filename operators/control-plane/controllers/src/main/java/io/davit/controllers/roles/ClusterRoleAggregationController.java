@@ -27,7 +27,7 @@ import java.util.Set;
  */
 public final class ClusterRoleAggregationController implements Controller {
 
-    private static final Set<String> USER_FACING = Set.of("admin", "edit", "view");
+    private static final Set<String> USER_FACING_ROLES = Set.of("admin", "edit", "view");
 
     @Override
     public String name() {
@@ -43,17 +43,18 @@ public final class ClusterRoleAggregationController implements Controller {
                 changed -> roles.isEmpty()
                         ? List.of()
                         : roles.getFirst().all().stream()
-                                .filter(ClusterRoleAggregationController::aggregates)
+                                .filter(ClusterRoleAggregationController::hasAggregationRule)
                                 .map(Key::of)
                                 .toList()));
         ControlPlaneCluster.of(cluster)
-                .addStartupCheck(() -> incomplete(roles.getFirst().all()));
+                .addStartupCheck(() -> describeUnaggregatedRole(roles.getFirst().all()));
         return key -> {
             roles.getFirst()
                     .get(key)
-                    .filter(ClusterRoleAggregationController::aggregates)
+                    .filter(ClusterRoleAggregationController::hasAggregationRule)
                     .ifPresent(role -> {
-                        List<PolicyRule> rules = rules(role, roles.getFirst().all());
+                        List<PolicyRule> rules =
+                                aggregatedRules(role, roles.getFirst().all());
                         if (!rules.equals(role.getRules())) {
                             apply(cluster, role, rules);
                         }
@@ -63,21 +64,21 @@ public final class ClusterRoleAggregationController implements Controller {
     }
 
     /** Describes the first of the default user-facing roles whose rules are not aggregated yet. */
-    private static Optional<String> incomplete(List<ClusterRole> all) {
+    private static Optional<String> describeUnaggregatedRole(List<ClusterRole> all) {
         return all.stream()
-                .filter(role -> USER_FACING.contains(role.getMetadata().getName()) && aggregates(role))
-                .filter(role -> !rules(role, all).equals(role.getRules()))
+                .filter(role -> USER_FACING_ROLES.contains(role.getMetadata().getName()) && hasAggregationRule(role))
+                .filter(role -> !aggregatedRules(role, all).equals(role.getRules()))
                 .map(role -> "the aggregated rules of ClusterRole "
                         + role.getMetadata().getName())
                 .findFirst();
     }
 
-    private static boolean aggregates(ClusterRole role) {
+    private static boolean hasAggregationRule(ClusterRole role) {
         return role.getAggregationRule() != null;
     }
 
     /** Returns the distinct rules of the matching roles, ordered by selector and then by role name. */
-    static List<PolicyRule> rules(ClusterRole role, List<ClusterRole> all) {
+    static List<PolicyRule> aggregatedRules(ClusterRole role, List<ClusterRole> all) {
         Set<PolicyRule> rules = new LinkedHashSet<>();
         for (LabelSelector selector : role.getAggregationRule().getClusterRoleSelectors()) {
             all.stream()

@@ -40,20 +40,20 @@ public final class EphemeralVolumeController implements Controller {
                     .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
                     .ifPresent(pod -> pod.getSpec().getVolumes().stream()
                             .filter(volume -> volume.getEphemeral() != null)
-                            .map(volume -> claim(pod, volume))
+                            .map(volume -> buildPvc(pod, volume))
                             .filter(claim -> claims.get(Key.of(claim)).isEmpty())
                             .forEach(controllerClient::create));
             return Result.done();
         });
     }
 
-    private static PersistentVolumeClaim claim(Pod pod, Volume volume) {
+    private static PersistentVolumeClaim buildPvc(Pod pod, Volume volume) {
         PersistentVolumeClaimTemplate template = volume.getEphemeral().getVolumeClaimTemplate();
         PersistentVolumeClaimBuilder claim = new PersistentVolumeClaimBuilder()
                 .withNewMetadata()
                 .withNamespace(pod.getMetadata().getNamespace())
-                .withName(PodStates.claim(pod, volume).orElseThrow())
-                .withOwnerReferences(ControllerRefs.reference(pod))
+                .withName(PodStates.pvcName(pod, volume).orElseThrow())
+                .withOwnerReferences(ControllerRefs.newControllerRef(pod))
                 .endMetadata()
                 .withSpec(template.getSpec());
         if (template.getMetadata() != null) {

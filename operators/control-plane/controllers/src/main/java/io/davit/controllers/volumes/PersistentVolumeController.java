@@ -29,17 +29,17 @@ import java.util.stream.Stream;
 public final class PersistentVolumeController implements Controller {
 
     private static final String NAME = "persistentvolume-binder-controller";
-    private static final String SOURCE = "persistentvolume-controller";
+    private static final String EVENT_SOURCE = "persistentvolume-controller";
     private static final String BOUND_BY_CONTROLLER = "pv.kubernetes.io/bound-by-controller";
-    private static final String COMPLETED = "pv.kubernetes.io/bind-completed";
-    private static final String PROVISIONER = "volume.kubernetes.io/storage-provisioner";
-    private static final String OLD_PROVISIONER = "volume.beta.kubernetes.io/storage-provisioner";
+    private static final String BIND_COMPLETED = "pv.kubernetes.io/bind-completed";
+    private static final String PROVISIONER_ANNOTATION = "volume.kubernetes.io/storage-provisioner";
+    private static final String BETA_PROVISIONER_ANNOTATION = "volume.beta.kubernetes.io/storage-provisioner";
     private static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
     private static final String DEFAULT_CLASS = "storageclass.kubernetes.io/is-default-class";
     private static final String YES = "yes";
 
     /** The index of the pods that are waiting for a PVC. */
-    private static final String CLAIMS = "waits-for-claims";
+    private static final String PVC_INDEX = "waits-for-claims";
 
     @Override
     public String name() {
@@ -51,9 +51,9 @@ public final class PersistentVolumeController implements Controller {
         Binder binder = new Binder(cluster);
         return ControllerClient.requeueOnConflict(key -> {
             if (key.namespace() == null) {
-                binder.volumes.get(key).ifPresent(binder::report);
+                binder.volumes.get(key).ifPresent(binder::syncVolume);
             } else {
-                binder.claims.get(key).ifPresent(binder::serve);
+                binder.claims.get(key).ifPresent(binder::syncClaim);
             }
             return Result.done();
         });
@@ -65,7 +65,7 @@ public final class PersistentVolumeController implements Controller {
         private final ControllerClient controllerClient;
         private final Cache<PersistentVolumeClaim> claims;
         private final Cache<PersistentVolume> volumes;
-        private final Cache<StorageClass> classes;
+        private final Cache<StorageClass> storageClasses;
         private final Cache<Pod> pods;
 
         Binder(Cluster cluster) {
@@ -78,17 +78,17 @@ public final class PersistentVolumeController implements Controller {
                         : List.of(Key.of(claim), new Key(null, volume));
             });
             this.volumes = cluster.watch(PersistentVolume.class);
-            cluster.watchAll(PersistentVolume.class, volume -> unbound());
-            this.classes = cluster.watchAll(StorageClass.class, any -> unbound());
+            cluster.watchAll(PersistentVolume.class, volume -> unboundClaims());
+            this.storageClasses = cluster.watchAll(StorageClass.class, any -> unboundClaims());
             this.pods = cluster.indexed(
                     Pod.class,
-                    CLAIMS,
+                    PVC_INDEX,
                     pod -> pendingClaims(pod).map(Key::toString).toList());
             cluster.watchAll(Pod.class, pod -> pendingClaims(pod).toList());
         }
 
         /** Returns the unbound PVCs, which a change to a PV or StorageClass may allow to bind. */
-        private List<Key> unbound() {
+        private List<Key> unboundClaims() {
             return claims.all().stream()
                     .filter(claim -> !isBound(claim))
                     .map(Key::of)
@@ -100,7 +100,7 @@ public final class PersistentVolumeController implements Controller {
             return !VolumeMatcher.isEmpty(pod.getSpec().getNodeName())
                     ? Stream.empty()
                     : pod.getSpec().getVolumes().stream()
-                            .flatMap(volume -> PodStates.claim(pod, volume).stream())
+                            .flatMap(volume -> PodStates.pvcName(pod, volume).stream())
                             .map(name -> new Key(pod.getMetadata().getNamespace(), name));
         }
 
@@ -109,18 +109,18 @@ public final class PersistentVolumeController implements Controller {
         }
 
         /** Returns whether the PVC has completed binding to the PV that it names. */
-        private static boolean isCompleted(PersistentVolumeClaim claim) {
+        private static boolean isBindCompleted(PersistentVolumeClaim claim) {
             return claim.getMetadata().getAnnotations() != null
-                    && claim.getMetadata().getAnnotations().containsKey(COMPLETED);
+                    && claim.getMetadata().getAnnotations().containsKey(BIND_COMPLETED);
         }
 
         /** Updates the PV's phase: available, bound or released. */
-        private void report(PersistentVolume volume) {
+        private void syncVolume(PersistentVolume volume) {
             ObjectReference reference = volume.getSpec().getClaimRef();
             String phase = "Available";
             if (reference != null && !VolumeMatcher.isEmpty(reference.getUid())) {
                 boolean present = claims.get(new Key(reference.getNamespace(), reference.getName()))
-                        .filter(claim -> VolumeMatcher.isFor(volume, claim))
+                        .filter(claim -> VolumeMatcher.isBoundTo(volume, claim))
                         .isPresent();
                 phase = present ? "Bound" : "Released";
             }
@@ -133,7 +133,7 @@ public final class PersistentVolumeController implements Controller {
             }
         }
 
-        private void serve(PersistentVolumeClaim claim) {
+        private void syncClaim(PersistentVolumeClaim claim) {
             if (claim.getMetadata().getDeletionTimestamp() != null) {
                 return;
             }
@@ -142,19 +142,25 @@ public final class PersistentVolumeController implements Controller {
                     VolumeMatcher.isEmpty(name) ? volumeFor(claim) : volumes.get(new Key(null, name));
             if (volume.isEmpty()) {
                 if (isBound(claim)) {
-                    lose(claim, "ClaimLost", "Bound claim has lost its PersistentVolume. Data on the volume is lost!");
+                    markLost(
+                            claim,
+                            "ClaimLost",
+                            "Bound claim has lost its PersistentVolume. Data on the volume is lost!");
                 } else if (VolumeMatcher.isEmpty(name)) {
-                    explain(claim);
+                    recordPendingReason(claim);
                 }
                 return;
             }
-            Optional<String> mismatch = VolumeMatcher.isFor(volume.get(), claim)
+            Optional<String> mismatch = VolumeMatcher.isBoundTo(volume.get(), claim)
                     ? Optional.empty()
                     : VolumeMatcher.mismatch(claim, volume.get());
             boolean isBoundElsewhere =
-                    volume.get().getSpec().getClaimRef() != null && !VolumeMatcher.isFor(volume.get(), claim);
-            if (isBoundElsewhere && isCompleted(claim)) {
-                lose(claim, "ClaimMisbound", "Two claims are bound to the same volume, this one is bound incorrectly");
+                    volume.get().getSpec().getClaimRef() != null && !VolumeMatcher.isBoundTo(volume.get(), claim);
+            if (isBoundElsewhere && isBindCompleted(claim)) {
+                markLost(
+                        claim,
+                        "ClaimMisbound",
+                        "Two claims are bound to the same volume, this one is bound incorrectly");
             } else if (isBoundElsewhere) {
                 warn(claim, "FailedBinding", "volume \"%s\" already bound to a different claim.".formatted(name));
             } else if (mismatch.isPresent()) {
@@ -172,12 +178,12 @@ public final class PersistentVolumeController implements Controller {
          * reserved for it.
          */
         private Optional<PersistentVolume> volumeFor(PersistentVolumeClaim claim) {
-            return waitsForNode(claim)
+            return waitsForFirstConsumer(claim)
                     ? VolumeMatcher.findPrebound(claim, volumes.all())
                     : VolumeMatcher.of(claim, volumes.all());
         }
 
-        private boolean waitsForNode(PersistentVolumeClaim claim) {
+        private boolean waitsForFirstConsumer(PersistentVolumeClaim claim) {
             Map<String, String> annotations = claim.getMetadata().getAnnotations();
             return (annotations == null || !annotations.containsKey(SELECTED_NODE))
                     && classOf(claim)
@@ -187,7 +193,7 @@ public final class PersistentVolumeController implements Controller {
 
         private Optional<StorageClass> classOf(PersistentVolumeClaim claim) {
             String name = claim.getSpec().getStorageClassName();
-            return VolumeMatcher.isEmpty(name) ? Optional.empty() : classes.get(new Key(null, name));
+            return VolumeMatcher.isEmpty(name) ? Optional.empty() : storageClasses.get(new Key(null, name));
         }
 
         /** Binds both objects, in an order that is safe to interrupt at any point. */
@@ -222,14 +228,14 @@ public final class PersistentVolumeController implements Controller {
                         .endStatus()
                         .build());
             }
-            complete(claim, reserved);
+            completeBinding(claim, reserved);
         }
 
-        private void complete(PersistentVolumeClaim claim, PersistentVolume volume) {
+        private void completeBinding(PersistentVolumeClaim claim, PersistentVolume volume) {
             boolean boundByController = VolumeMatcher.isEmpty(claim.getSpec().getVolumeName());
             PersistentVolumeClaimBuilder change = new PersistentVolumeClaimBuilder(claim)
                     .editMetadata()
-                    .addToAnnotations(COMPLETED, YES)
+                    .addToAnnotations(BIND_COMPLETED, YES)
                     .endMetadata()
                     .editSpec()
                     .withVolumeName(volume.getMetadata().getName())
@@ -253,7 +259,7 @@ public final class PersistentVolumeController implements Controller {
             }
         }
 
-        private void lose(PersistentVolumeClaim claim, String reason, String message) {
+        private void markLost(PersistentVolumeClaim claim, String reason, String message) {
             if ("Lost".equals(claim.getStatus().getPhase())) {
                 return;
             }
@@ -266,10 +272,10 @@ public final class PersistentVolumeController implements Controller {
         }
 
         /** Records what an unbound PVC is waiting for. */
-        private void explain(PersistentVolumeClaim claim) {
+        private void recordPendingReason(PersistentVolumeClaim claim) {
             String name = claim.getSpec().getStorageClassName();
             if (name == null) {
-                Optional<StorageClass> defaultClass = classes.all().stream()
+                Optional<StorageClass> defaultClass = storageClasses.all().stream()
                         .filter(PersistentVolumeController::isDefault)
                         .max(Comparator.comparing(each -> each.getMetadata().getCreationTimestamp()));
                 if (defaultClass.isPresent()) {
@@ -290,7 +296,7 @@ public final class PersistentVolumeController implements Controller {
                         claim,
                         "FailedBinding",
                         "no persistent volumes available for this claim and no storage class is set");
-            } else if (waitsForNode(claim)) {
+            } else if (waitsForFirstConsumer(claim)) {
                 reportMissingProvisioner(claim);
             } else {
                 provision(claim, storage.get().getProvisioner());
@@ -298,7 +304,7 @@ public final class PersistentVolumeController implements Controller {
         }
 
         private void reportMissingProvisioner(PersistentVolumeClaim claim) {
-            List<String> waiting = pods.find(CLAIMS, Key.of(claim).toString()).stream()
+            List<String> waiting = pods.find(PVC_INDEX, Key.of(claim).toString()).stream()
                     .map(pod -> pod.getMetadata().getName())
                     .sorted()
                     .toList();
@@ -319,12 +325,12 @@ public final class PersistentVolumeController implements Controller {
 
         private void provision(PersistentVolumeClaim claim, String provisioner) {
             boolean requested = claim.getMetadata().getAnnotations() != null
-                    && provisioner.equals(claim.getMetadata().getAnnotations().get(PROVISIONER));
+                    && provisioner.equals(claim.getMetadata().getAnnotations().get(PROVISIONER_ANNOTATION));
             if (!requested) {
                 controllerClient.replace(new PersistentVolumeClaimBuilder(claim)
                         .editMetadata()
-                        .addToAnnotations(PROVISIONER, provisioner)
-                        .addToAnnotations(OLD_PROVISIONER, provisioner)
+                        .addToAnnotations(PROVISIONER_ANNOTATION, provisioner)
+                        .addToAnnotations(BETA_PROVISIONER_ANNOTATION, provisioner)
                         .endMetadata()
                         .build());
             }
@@ -336,11 +342,11 @@ public final class PersistentVolumeController implements Controller {
         }
 
         private void recordEvent(PersistentVolumeClaim claim, String reason, String message) {
-            cluster.events().from(SOURCE).normal(claim, reason, message);
+            cluster.events().from(EVENT_SOURCE).normal(claim, reason, message);
         }
 
         private void warn(PersistentVolumeClaim claim, String reason, String message) {
-            cluster.events().from(SOURCE).warning(claim, reason, message);
+            cluster.events().from(EVENT_SOURCE).warning(claim, reason, message);
         }
     }
 

@@ -20,17 +20,17 @@ public final class PvProtectionController implements Controller {
     @Override
     public Reconciler start(Cluster cluster) {
         Cache<PersistentVolume> volumes =
-                cluster.watch(PersistentVolume.class, volume -> isFree(volume) ? Key.of(volume) : null);
+                cluster.watch(PersistentVolume.class, volume -> canRemoveFinalizer(volume) ? Key.of(volume) : null);
         return ControllerClient.requeueOnConflict(key -> {
             volumes.get(key)
-                    .filter(PvProtectionController::isFree)
+                    .filter(PvProtectionController::canRemoveFinalizer)
                     .ifPresent(volume -> Finalizers.remove(cluster, volume, FINALIZER));
             return Result.done();
         });
     }
 
-    private static boolean isFree(PersistentVolume volume) {
-        return Finalizers.blocks(volume, FINALIZER)
+    private static boolean canRemoveFinalizer(PersistentVolume volume) {
+        return Finalizers.isBlockedBy(volume, FINALIZER)
                 && (volume.getStatus() == null
                         || !"Bound".equals(volume.getStatus().getPhase()));
     }

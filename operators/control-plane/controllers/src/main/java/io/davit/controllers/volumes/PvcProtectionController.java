@@ -22,12 +22,12 @@ import java.util.Optional;
 public final class PvcProtectionController implements Controller {
 
     private static final String FINALIZER = "kubernetes.io/pvc-protection";
-    private static final String WAITING = "namespace of waiting claims";
+    private static final String TERMINATING_PVC_INDEX = "namespace of waiting claims";
 
-    private final MetadataInformers objects;
+    private final MetadataInformers informers;
 
-    public PvcProtectionController(MetadataInformers objects) {
-        this.objects = objects;
+    public PvcProtectionController(MetadataInformers informers) {
+        this.informers = informers;
     }
 
     @Override
@@ -38,14 +38,14 @@ public final class PvcProtectionController implements Controller {
     @Override
     public Reconciler start(Cluster cluster) {
         Cache<PersistentVolumeClaim> claims = cluster.watch(
-                PersistentVolumeClaim.class, claim -> Finalizers.blocks(claim, FINALIZER) ? Key.of(claim) : null);
+                PersistentVolumeClaim.class, claim -> Finalizers.isBlockedBy(claim, FINALIZER) ? Key.of(claim) : null);
         Cache<PersistentVolumeClaim> waiting = cluster.indexed(
                 PersistentVolumeClaim.class,
-                WAITING,
-                claim -> Finalizers.blocks(claim, FINALIZER)
+                TERMINATING_PVC_INDEX,
+                claim -> Finalizers.isBlockedBy(claim, FINALIZER)
                         ? List.of(claim.getMetadata().getNamespace())
                         : List.of());
-        MetadataInformers.Started started = objects.in(cluster, new MetadataInformers.Listener() {
+        MetadataInformers.ClusterInformers started = informers.register(cluster, new MetadataInformers.Listener() {
             @Override
             public void onUpsert(ServerResource resource, ObjectMeta object) {
                 if (object.getDeletionTimestamp() != null) { // The pod may have shut down.
@@ -56,15 +56,16 @@ public final class PvcProtectionController implements Controller {
             @Override
             public void onDelete(ServerResource resource, ObjectMeta object) {
                 if (resource.groupResource().equals("pods.")) {
-                    waiting.find(WAITING, object.getNamespace()).forEach(claim -> cluster.enqueue(Key.of(claim)));
+                    waiting.find(TERMINATING_PVC_INDEX, object.getNamespace())
+                            .forEach(claim -> cluster.enqueue(Key.of(claim)));
                 }
             }
         });
         PvcsInUse used = new PvcsInUse(cluster);
         return started.wrap(ControllerClient.requeueOnConflict(key -> {
             Optional<PersistentVolumeClaim> deleted =
-                    claims.get(key).filter(claim -> Finalizers.blocks(claim, FINALIZER));
-            if (deleted.isPresent() && !used.contain(key)) {
+                    claims.get(key).filter(claim -> Finalizers.isBlockedBy(claim, FINALIZER));
+            if (deleted.isPresent() && !used.contains(key)) {
                 Finalizers.remove(cluster, deleted.get(), FINALIZER);
             }
             return Result.done();

@@ -27,13 +27,13 @@ final class PvcsInUse {
         this.cluster = cluster;
     }
 
-    boolean contain(Key claim) {
-        return in(Objects.requireNonNullElse(claim.namespace(), ""), System.nanoTime())
+    boolean contains(Key claim) {
+        return inNamespace(Objects.requireNonNullElse(claim.namespace(), ""), System.nanoTime())
                 .contains(claim.name());
     }
 
     /** Returns the PVCs in use in a namespace, as of this {@link System#nanoTime()} or later. */
-    private synchronized Set<String> in(String desired, long since) {
+    private synchronized Set<String> inNamespace(String desired, long since) {
         if (!desired.equals(namespace) || requestedAt - since < 0) {
             long now = System.nanoTime();
             claims = cluster.client().pods().inNamespace(desired).list().getItems().stream()
@@ -57,7 +57,7 @@ final class PvcsInUse {
     private static Stream<String> claims(Pod pod) {
         return pod.getSpec().getVolumes().stream()
                 .filter(volume -> volume.getEphemeral() == null || !isShutDown(pod))
-                .flatMap(volume -> PodStates.claim(pod, volume).stream());
+                .flatMap(volume -> PodStates.pvcName(pod, volume).stream());
     }
 
     /** Returns whether the pod is deleted and has no running containers, although a finalizer may still retain it. */

@@ -39,7 +39,7 @@ public final class VacProtectionController implements Controller {
         cluster.watchAll(PersistentVolumeClaim.class, each -> keys(classes(each)));
         return ControllerClient.requeueOnConflict(key -> {
             classes.get(key)
-                    .filter(found -> Finalizers.blocks(found, FINALIZER))
+                    .filter(found -> Finalizers.isBlockedBy(found, FINALIZER))
                     .filter(found -> volumes.find(INDEX, key.name()).isEmpty()
                             && claims.find(INDEX, key.name()).isEmpty())
                     .ifPresent(found -> Finalizers.remove(cluster, found, FINALIZER));

@@ -38,11 +38,11 @@ final class VolumeMatcher {
 
     /** Returns the PV whose {@code claimRef} refers to the PVC. */
     static Optional<PersistentVolume> findPrebound(PersistentVolumeClaim claim, Collection<PersistentVolume> volumes) {
-        return volumes.stream().filter(volume -> isFor(volume, claim)).findFirst();
+        return volumes.stream().filter(volume -> isBoundTo(volume, claim)).findFirst();
     }
 
     /** Returns whether the PV's {@code claimRef} refers to the PVC. */
-    static boolean isFor(PersistentVolume volume, PersistentVolumeClaim claim) {
+    static boolean isBoundTo(PersistentVolume volume, PersistentVolumeClaim claim) {
         ObjectReference reference = volume.getSpec().getClaimRef();
         return reference != null
                 && claim.getMetadata().getName().equals(reference.getName())
@@ -58,11 +58,12 @@ final class VolumeMatcher {
                 < 0) {
             return Optional.of("requested PV is too small");
         }
-        if (!text(claim.getSpec().getStorageClassName())
-                .equals(text(volume.getSpec().getStorageClassName()))) {
+        if (!nullToEmpty(claim.getSpec().getStorageClassName())
+                .equals(nullToEmpty(volume.getSpec().getStorageClassName()))) {
             return Optional.of("storageClassName does not match");
         }
-        if (!mode(claim.getSpec().getVolumeMode()).equals(mode(volume.getSpec().getVolumeMode()))) {
+        if (!volumeMode(claim.getSpec().getVolumeMode())
+                .equals(volumeMode(volume.getSpec().getVolumeMode()))) {
             return Optional.of("incompatible volumeMode");
         }
         if (!volume.getSpec().getAccessModes().containsAll(claim.getSpec().getAccessModes())) {
@@ -79,11 +80,11 @@ final class VolumeMatcher {
         return size == null ? BigDecimal.ZERO : size.getNumericalAmount();
     }
 
-    private static String mode(@Nullable String mode) {
-        return isEmpty(mode) ? "Filesystem" : text(mode);
+    private static String volumeMode(@Nullable String mode) {
+        return isEmpty(mode) ? "Filesystem" : nullToEmpty(mode);
     }
 
-    private static String text(@Nullable String text) {
+    private static String nullToEmpty(@Nullable String text) {
         return Objects.requireNonNullElse(text, "");
     }
 

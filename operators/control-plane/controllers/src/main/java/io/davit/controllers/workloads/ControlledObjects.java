@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ControlledObjects<O extends HasMetadata, T extends HasMetadata> {
 
-    private static final String CONTROLLER = "controller";
-    private static final String SELECTOR = "selector";
-    private static final String FREE = "free in ";
+    private static final String CONTROLLER_INDEX = "controller";
+    private static final String SELECTOR_INDEX = "selector";
+    private static final String ORPHAN_KEY_PREFIX = "free in ";
 
     private final Cluster cluster;
     private final ControllerClient controllerClient;
@@ -41,7 +41,7 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
     private final Cache<O> owners;
     private final Cache<T> objects;
     private final Function<O, @Nullable LabelSelector> selector;
-    private final BiPredicate<O, T> fits;
+    private final BiPredicate<O, T> ownershipFilter;
 
     public ControlledObjects(
             Cluster cluster, Class<O> owner, Class<T> kind, Function<O, @Nullable LabelSelector> selector) {
@@ -49,20 +49,20 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
     }
 
     /**
-     * @param fits an additional condition for the objects that an owner's selector matches
+     * @param ownershipFilter an additional condition for the objects that an owner's selector matches
      */
     public ControlledObjects(
             Cluster cluster,
             Class<O> owner,
             Class<T> kind,
             Function<O, @Nullable LabelSelector> selector,
-            BiPredicate<O, T> fits) {
+            BiPredicate<O, T> ownershipFilter) {
         this.cluster = cluster;
         this.controllerClient = new ControllerClient(cluster.api());
         this.ownerKind = Kind.of(owner);
         this.selector = selector;
-        this.fits = fits;
-        this.owners = cluster.indexed(owner, SELECTOR, each -> List.of(selectorKey(each)));
+        this.ownershipFilter = ownershipFilter;
+        this.owners = cluster.indexed(owner, SELECTOR_INDEX, each -> List.of(selectorKey(each)));
         this.objects = byController(cluster, kind);
         cluster.watchAll(kind, this::affectedOwners);
     }
@@ -71,17 +71,17 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
     public static <T extends HasMetadata> Cache<T> byController(Cluster cluster, Class<T> kind) {
         return cluster.indexed(
                 kind,
-                CONTROLLER,
+                CONTROLLER_INDEX,
                 each -> ControllerRefs.controllerOf(each)
                         .map(reference -> List.of(reference.getUid()))
                         .orElseGet(() -> SelectorKeys.ofObject(each).stream()
-                                .map(FREE::concat)
+                                .map(ORPHAN_KEY_PREFIX::concat)
                                 .toList()));
     }
 
     /** Returns the objects that the owner with this UID controls. */
     public static <T extends HasMetadata> List<T> controlledBy(Cache<T> objects, String uid) {
-        return objects.find(CONTROLLER, uid);
+        return objects.find(CONTROLLER_INDEX, uid);
     }
 
     private String selectorKey(O owner) {
@@ -129,7 +129,7 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
     public boolean delete(O owner, T object) {
         List<JsonNode> responses = new ArrayList<>(1);
         objects.delete(
-                object, () -> controllerClient.request(object, "Background").ifPresent(responses::add));
+                object, () -> controllerClient.sendDelete(object, "Background").ifPresent(responses::add));
         responses.stream()
                 .filter(response -> response.at("/metadata/deletionTimestamp").isTextual())
                 .map(response -> cluster.api().fromTree(response, objects.type()))
@@ -149,7 +149,7 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
     }
 
     private void adopt(O owner, List<T> all) {
-        List<T> free = objects.find(CONTROLLER, FREE + selectorKey(owner)).stream()
+        List<T> free = objects.find(CONTROLLER_INDEX, ORPHAN_KEY_PREFIX + selectorKey(owner)).stream()
                 .filter(each -> selects(owner, each) && !isDeleted(each))
                 .toList();
         if (free.isEmpty() || !stillExists(owner)) {
@@ -157,16 +157,16 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
         }
         for (T each : free) {
             ArrayNode references = JsonNodeFactory.instance.arrayNode();
-            ControllerRefs.references(each)
+            ControllerRefs.ownerReferences(each)
                     .forEach(reference -> references.add(cluster.api().toTree(reference)));
-            references.add(cluster.api().toTree(ControllerRefs.reference(owner)));
+            references.add(cluster.api().toTree(ControllerRefs.newControllerRef(owner)));
             all.add(controllerClient.patchMetadata(each, ownerPatch(each, references)));
         }
     }
 
     private void release(O owner, T object) {
         ArrayNode references = JsonNodeFactory.instance.arrayNode();
-        ControllerRefs.references(object).stream()
+        ControllerRefs.ownerReferences(object).stream()
                 .filter(reference ->
                         !reference.getUid().equals(owner.getMetadata().getUid()))
                 .forEach(reference -> references.add(cluster.api().toTree(reference)));
@@ -196,7 +196,7 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
     private boolean selects(O owner, T object) {
         return LabelSelectors.matches(
                         selector.apply(owner), object.getMetadata().getLabels())
-                && fits.test(owner, object);
+                && ownershipFilter.test(owner, object);
     }
 
     private Collection<Key> affectedOwners(T object) {
@@ -205,7 +205,7 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
                 .map(reference ->
                         isOwnerKind(reference) ? List.of(new Key(namespace, reference.getName())) : List.<Key>of())
                 .orElseGet(() -> SelectorKeys.ofObject(object).stream()
-                        .flatMap(key -> owners.find(SELECTOR, key).stream())
+                        .flatMap(key -> owners.find(SELECTOR_INDEX, key).stream())
                         .filter(owner -> selects(owner, object))
                         .map(Key::of)
                         .toList());

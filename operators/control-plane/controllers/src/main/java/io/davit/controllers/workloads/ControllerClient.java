@@ -21,8 +21,8 @@ import java.util.Optional;
  */
 public final class ControllerClient {
 
-    private static final String MANAGER = "kube-controller-manager";
-    private static final String QUERY = "?fieldManager=" + MANAGER;
+    private static final String FIELD_MANAGER = "kube-controller-manager";
+    private static final String FIELD_MANAGER_QUERY = "?fieldManager=" + FIELD_MANAGER;
     private static final String JSON = "application/json";
     private static final Duration CONFLICT_RETRY_DELAY = Duration.ofMillis(50);
 
@@ -84,7 +84,12 @@ public final class ControllerClient {
     }
 
     private <T extends HasMetadata> T send(String method, String path, T object) {
-        return api.send(method, path + QUERY, JSON, object, Kind.of(object).type());
+        return api.send(
+                method,
+                path + FIELD_MANAGER_QUERY,
+                JSON,
+                object,
+                Kind.of(object).type());
     }
 
     /** Patches the object's metadata if its UID still matches. */
@@ -92,7 +97,7 @@ public final class ControllerClient {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         metadata.put("uid", object.getMetadata().getUid());
         patch.set("metadata", metadata);
-        return api.merge(Kind.of(object).type(), object.getMetadata(), patch, MANAGER);
+        return api.merge(Kind.of(object).type(), object.getMetadata(), patch, FIELD_MANAGER);
     }
 
     /** Deletes the object if its UID still matches. Returns false if it was already deleted. */
@@ -104,14 +109,14 @@ public final class ControllerClient {
      * @param propagation the propagation policy: {@code Background}, {@code Foreground} or {@code Orphan}
      */
     public boolean delete(HasMetadata object, String propagation) {
-        return request(object, propagation).isPresent();
+        return sendDelete(object, propagation).isPresent();
     }
 
     /**
      * Deletes the object and returns the response, which is the object while it is still terminating; empty if it was
      * already deleted.
      */
-    Optional<JsonNode> request(HasMetadata object, String propagation) {
+    Optional<JsonNode> sendDelete(HasMetadata object, String propagation) {
         DeleteOptions options = new DeleteOptions();
         options.setPropagationPolicy(propagation);
         options.setPreconditions(new Preconditions(null, object.getMetadata().getUid()));

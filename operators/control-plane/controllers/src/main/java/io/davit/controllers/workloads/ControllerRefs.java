@@ -26,7 +26,7 @@ public final class ControllerRefs {
     }
 
     public static Optional<OwnerReference> controllerOf(HasMetadata object) {
-        return references(object).stream()
+        return ownerReferences(object).stream()
                 .filter(reference -> Boolean.TRUE.equals(reference.getController()))
                 .findFirst();
     }
@@ -40,7 +40,7 @@ public final class ControllerRefs {
     }
 
     /** Returns the controller reference for objects that the owner creates or adopts. */
-    public static OwnerReference reference(HasMetadata owner) {
+    public static OwnerReference newControllerRef(HasMetadata owner) {
         return new OwnerReferenceBuilder()
                 .withApiVersion(owner.getApiVersion())
                 .withKind(owner.getKind())
@@ -51,7 +51,7 @@ public final class ControllerRefs {
                 .build();
     }
 
-    static List<OwnerReference> references(HasMetadata object) {
+    static List<OwnerReference> ownerReferences(HasMetadata object) {
         return Objects.requireNonNullElse(object.getMetadata().getOwnerReferences(), List.of());
     }
 }

@@ -21,21 +21,21 @@ public final class PodControl<O extends HasMetadata> {
 
     private final Cluster cluster;
     private final ControllerClient controllerClient;
-    private final String source;
+    private final String eventSource;
     private final ControlledObjects<O, Pod> pods;
 
     /**
-     * @param source the controller's name in Events
+     * @param eventSource the controller's name in Events
      */
-    public PodControl(Cluster cluster, String source, ControlledObjects<O, Pod> pods) {
+    public PodControl(Cluster cluster, String eventSource, ControlledObjects<O, Pod> pods) {
         this.cluster = cluster;
         this.controllerClient = new ControllerClient(cluster.api());
-        this.source = source;
+        this.eventSource = eventSource;
         this.pods = pods;
     }
 
     /** Builds a pod from the template, with a {@code generateName}. */
-    public static Pod pod(HasMetadata owner, PodTemplateSpec template) {
+    public static Pod podFromTemplate(HasMetadata owner, PodTemplateSpec template) {
         return new PodBuilder()
                 .withNewMetadata()
                 .withNamespace(owner.getMetadata().getNamespace())
@@ -43,7 +43,7 @@ public final class PodControl<O extends HasMetadata> {
                 .withLabels(template.getMetadata().getLabels())
                 .withAnnotations(template.getMetadata().getAnnotations())
                 .withFinalizers(template.getMetadata().getFinalizers())
-                .withOwnerReferences(ControllerRefs.reference(owner))
+                .withOwnerReferences(ControllerRefs.newControllerRef(owner))
                 .endMetadata()
                 .withSpec(template.getSpec())
                 .build();
@@ -57,7 +57,7 @@ public final class PodControl<O extends HasMetadata> {
         int size = 1;
         for (int done = 0; done < desired.size(); ) {
             List<Pod> batch = desired.subList(done, Math.min(desired.size(), done + size));
-            inParallel(batch, pod -> create(owner, pod));
+            runInParallel(batch, pod -> create(owner, pod));
             done += batch.size();
             size = Math.min(MAX_BATCH_SIZE, size * 2);
         }
@@ -66,44 +66,44 @@ public final class PodControl<O extends HasMetadata> {
     private void create(O owner, Pod desired) {
         try {
             Pod pod = pods.recordWrite(owner, controllerClient.create(desired));
-            record(
+            recordEvent(
                     owner,
                     Events.Type.NORMAL,
                     "SuccessfulCreate",
                     "Created pod: " + pod.getMetadata().getName());
         } catch (KubernetesClientException e) {
             if (!ControllerClient.isNamespaceTerminating(e)) {
-                record(owner, Events.Type.WARNING, "FailedCreate", "Error creating: " + e.getMessage());
+                recordEvent(owner, Events.Type.WARNING, "FailedCreate", "Error creating: " + e.getMessage());
             }
             throw e;
         }
     }
 
     public void delete(O owner, List<Pod> unwanted) {
-        inParallel(unwanted, pod -> delete(owner, pod));
+        runInParallel(unwanted, pod -> delete(owner, pod));
     }
 
     private void delete(O owner, Pod pod) {
         try {
             if (pods.delete(owner, pod)) {
-                record(
+                recordEvent(
                         owner,
                         Events.Type.NORMAL,
                         "SuccessfulDelete",
                         "Deleted pod: " + pod.getMetadata().getName());
             }
         } catch (KubernetesClientException e) {
-            record(owner, Events.Type.WARNING, "FailedDelete", "Error deleting: " + e.getMessage());
+            recordEvent(owner, Events.Type.WARNING, "FailedDelete", "Error deleting: " + e.getMessage());
             throw e;
         }
     }
 
-    private void record(O owner, Events.Type type, String reason, String message) {
-        cluster.events().from(source).record(owner, type, reason, message);
+    private void recordEvent(O owner, Events.Type type, String reason, String message) {
+        cluster.events().from(eventSource).record(owner, type, reason, message);
     }
 
     /** Applies the action to all pods concurrently, waits for all of them, and throws the first failure. */
-    private static void inParallel(List<Pod> pods, Consumer<Pod> action) {
+    private static void runInParallel(List<Pod> pods, Consumer<Pod> action) {
         if (pods.size() <= 1) {
             pods.forEach(action);
             return;

@@ -29,23 +29,25 @@ public final class PodStates {
     }
 
     public static boolean isReady(Pod pod) {
-        return ready(pod).isPresent();
+        return readyCondition(pod).isPresent();
     }
 
     /** Returns when the pod became ready; empty if it is not ready. */
     public static Optional<Instant> readySince(Pod pod) {
-        return ready(pod).map(PodCondition::getLastTransitionTime).map(Instant::parse);
+        return readyCondition(pod).map(PodCondition::getLastTransitionTime).map(Instant::parse);
     }
 
     /** Since when the pod is not ready; empty if it is, or if its kubelet has not said so. */
     public static Optional<Instant> unreadySince(Pod pod) {
-        return readiness(pod, "False").map(PodCondition::getLastTransitionTime).map(Instant::parse);
+        return findReadyCondition(pod, "False")
+                .map(PodCondition::getLastTransitionTime)
+                .map(Instant::parse);
     }
 
     /** Returns when the pod counts as available; empty if it is not ready. */
     public static Optional<Instant> availableFrom(Pod pod, int minReadySeconds) {
         return minReadySeconds == 0
-                ? ready(pod).map(any -> Instant.MIN)
+                ? readyCondition(pod).map(any -> Instant.MIN)
                 : readySince(pod).map(since -> since.plusSeconds(minReadySeconds));
     }
 
@@ -53,7 +55,7 @@ public final class PodStates {
      * Returns the name of the PVC that a pod's volume uses, if any. For an ephemeral volume, it consists of the pod's
      * name and the volume's.
      */
-    public static Optional<String> claim(Pod pod, Volume volume) {
+    public static Optional<String> pvcName(Pod pod, Volume volume) {
         if (volume.getPersistentVolumeClaim() != null) {
             return Optional.of(volume.getPersistentVolumeClaim().getClaimName());
         }
@@ -62,11 +64,11 @@ public final class PodStates {
                 : Optional.of(pod.getMetadata().getName() + "-" + volume.getName());
     }
 
-    private static Optional<PodCondition> ready(Pod pod) {
-        return readiness(pod, "True");
+    private static Optional<PodCondition> readyCondition(Pod pod) {
+        return findReadyCondition(pod, "True");
     }
 
-    private static Optional<PodCondition> readiness(Pod pod, String status) {
+    private static Optional<PodCondition> findReadyCondition(Pod pod, String status) {
         return pod.getStatus() == null
                 ? Optional.empty()
                 : pod.getStatus().getConditions().stream()

@@ -9,7 +9,7 @@ public final class ReplicaCounts {
     private ReplicaCounts() {}
 
     /** Resolves a number or a percentage of the total, rounding up or down. */
-    public static int share(@Nullable IntOrString amount, int all, boolean up) {
+    public static int resolveIntOrPercent(@Nullable IntOrString amount, int all, boolean up) {
         if (amount == null) {
             return 0;
         }
@@ -25,7 +25,7 @@ public final class ReplicaCounts {
     }
 
     /** Returns null for zero, which statuses omit. */
-    public static @Nullable Integer orNull(int number) {
+    public static @Nullable Integer nullIfZero(int number) {
         return number == 0 ? null : number;
     }
 }

@@ -46,14 +46,14 @@ class BootstrapTokensTest {
                 metadata: {name: cluster-info, namespace: kube-public}
                 data: {kubeconfig: content, jws-kubeconfig-stale0: stale}
                 """).create();
-        token(
+        createToken(
                 "kube-system",
                 "abcdef",
                 true,
                 clock.now().plus(Duration.ofHours(1)).toString());
-        token("kube-system", "nosign", false, "");
-        token("kube-system", "broken", true, "tomorrow");
-        HasMetadata elsewhere = token("default", "others", true, "2020-01-01T00:00:00Z");
+        createToken("kube-system", "nosign", false, "");
+        createToken("kube-system", "broken", true, "tomorrow");
+        HasMetadata elsewhere = createToken("default", "others", true, "2020-01-01T00:00:00Z");
 
         eventually().untilAsserted(() -> {
             assertThat(clusterInfo())
@@ -74,7 +74,7 @@ class BootstrapTokensTest {
         assertThat(client.resource(elsewhere).get()).isNotNull();
     }
 
-    private HasMetadata token(String namespace, String id, boolean signing, String expiration) {
+    private HasMetadata createToken(String namespace, String id, boolean signing, String expiration) {
         return client.resource("""
                 apiVersion: v1
                 kind: Secret

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 class CertificatesTest {
 
-    private static final List<String> KUBELET = List.of("digital signature", "client auth");
+    private static final List<String> KUBELET_USAGES = List.of("digital signature", "client auth");
 
     @RegisterExtension
     static final DavitExtension DAVIT =
@@ -75,7 +75,7 @@ class CertificatesTest {
     @Test
     void anApprovedCsrYieldsAWorkingCertificate() throws Exception {
         CertificateSigningRequest request =
-                createCsr(client, "mary", "CN=mary,O=devs", SignerRules.CLIENT, List.of("client auth"));
+                createCsr(client, "mary", "CN=mary,O=devs", SignerRules.API_SERVER_CLIENT, List.of("client auth"));
         approve("mary");
 
         String certificate = await(request, Csrs::isIssued).getStatus().getCertificate();
@@ -123,8 +123,9 @@ class CertificatesTest {
                 .create();
         String node = "CN=system:node:one,O=system:nodes";
         CertificateSigningRequest janes =
-                createCsr(davit.client("jane"), "janes", node, SignerRules.KUBELET_CLIENT, KUBELET);
-        CertificateSigningRequest admins = createCsr(client, "admins", node, SignerRules.KUBELET_CLIENT, KUBELET);
+                createCsr(davit.client("jane"), "janes", node, SignerRules.KUBELET_CLIENT, KUBELET_USAGES);
+        CertificateSigningRequest admins =
+                createCsr(client, "admins", node, SignerRules.KUBELET_CLIENT, KUBELET_USAGES);
 
         CertificateSigningRequestCondition approved =
                 Csrs.conditions(await(admins, Csrs::isIssued)).getFirst();
@@ -178,7 +179,7 @@ class CertificatesTest {
                         .build())
                 .create();
         createCsr(client, "ours", "CN=one", "example.com/ours", List.of("client auth"));
-        createCsr(client, "theirs", "CN=one", SignerRules.CLIENT, List.of("client auth"));
+        createCsr(client, "theirs", "CN=one", SignerRules.API_SERVER_CLIENT, List.of("client auth"));
 
         approve(davit.client("jane"), "ours");
 
@@ -198,20 +199,22 @@ class CertificatesTest {
                 .build();
 
         assertThat(CsrCleanerController.expiry(open)).contains(created.plus(Duration.ofDays(1)));
-        assertThat(CsrCleanerController.expiry(decided(open, "Denied", "")))
+        assertThat(CsrCleanerController.expiry(withCondition(open, "Denied", "")))
                 .contains(created.plus(Duration.ofHours(3)));
-        assertThat(CsrCleanerController.expiry(decided(open, "Approved", ""))).isEmpty();
+        assertThat(CsrCleanerController.expiry(withCondition(open, "Approved", "")))
+                .isEmpty();
         String old = Pem.certificates(List.of(davit.signer()
                 .sign(
                         SigningRequest.fromPem(request("CN=one")),
                         List.of("client auth"),
                         Duration.ofMinutes(10),
                         created)));
-        assertThat(CsrCleanerController.expiry(decided(open, "Approved", old)))
+        assertThat(CsrCleanerController.expiry(withCondition(open, "Approved", old)))
                 .contains(created.plus(Duration.ofMinutes(10)));
     }
 
-    private static CertificateSigningRequest decided(CertificateSigningRequest open, String type, String certificate) {
+    private static CertificateSigningRequest withCondition(
+            CertificateSigningRequest open, String type, String certificate) {
         String at = Instant.parse(open.getMetadata().getCreationTimestamp())
                 .plus(Duration.ofHours(2))
                 .toString();

@@ -25,7 +25,8 @@ class BudgetCountsTest {
         spec.setMinAvailable(amount(min));
         spec.setMaxUnavailable(amount(max));
 
-        assertThat(BudgetCounts.of(spec, pods, replicas).allowed(healthy)).isEqualTo(allowed);
+        assertThat(BudgetCounts.of(spec, pods, replicas).disruptionsAllowed(healthy))
+                .isEqualTo(allowed);
     }
 
     private static @Nullable IntOrString amount(@Nullable String text) {

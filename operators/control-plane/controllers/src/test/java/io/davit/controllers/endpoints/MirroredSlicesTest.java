@@ -38,7 +38,7 @@ class MirroredSlicesTest {
     }
 
     @Test
-    void eachFamilyHasASlice() {
+    void createsOneSlicePerIpFamily() {
         MirroredSlices mirror = MirroredSlices.of(endpoints("192.0.2.1", "2001:db8::1", "192.0.2.2"));
 
         assertThat(mirror.warnings()).isEmpty();

@@ -34,24 +34,24 @@ class ServiceEndpointsTest {
 
     private static final String NAMED_PORTS = "{name: a, port: 80, targetPort: http}";
 
-    private HasMetadata service(String ports) {
+    private HasMetadata createService(String ports) {
         return cluster.create(
                 "{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {clusterIP: None, selector: {app: web}, ports: [%s]}}"
                         .formatted(ports));
     }
 
-    private void pod(String portName, String address) {
+    private void createPod(String portName, String address) {
         Pod pod = (Pod) cluster.create("""
                 {apiVersion: v1, kind: Pod, metadata: {name: %s, labels: {app: web}},
                  spec: {nodeName: node, containers: [{name: app, image: app, ports: [{name: %s, containerPort: 8080}]}]}}
                 """.formatted(portName, portName));
-        cluster.status(pod, "Running", "True", ", podIP: " + address);
+        cluster.patchStatus(pod, "Running", "True", ", podIP: " + address);
     }
 
     private void assertSubsets(String ports, String... expected) {
-        service(ports);
-        pod("http", "192.0.2.1");
-        pod("other", "192.0.2.2");
+        createService(ports);
+        createPod("http", "192.0.2.1");
+        createPod("other", "192.0.2.2");
         cluster.start(new EndpointsController());
         cluster.eventually(() -> assertThat(cluster.list(Endpoints.class))
                 .flatExtracting(Endpoints::getSubsets)
@@ -82,16 +82,16 @@ class ServiceEndpointsTest {
     }
 
     @Test
-    void anOrphanedSliceGetsItsServiceAsOwner() {
-        HasMetadata service = service(NAMED_PORTS);
+    void adoptsAnOrphanedEndpointSlice() {
+        HasMetadata service = createService(NAMED_PORTS);
         cluster.start(new EndpointSliceController());
         cluster.eventually(() -> assertThat(cluster.list(EndpointSlice.class)).isNotEmpty());
 
-        cluster.patch(cluster.only(EndpointSlice.class), "{metadata: {ownerReferences: []}}");
+        cluster.patch(cluster.getSingle(EndpointSlice.class), "{metadata: {ownerReferences: []}}");
 
-        cluster.eventually(
-                () -> assertThat(cluster.only(EndpointSlice.class).getMetadata().getOwnerReferences())
-                        .extracting(OwnerReference::getUid)
-                        .containsExactly(service.getMetadata().getUid()));
+        cluster.eventually(() -> assertThat(
+                        cluster.getSingle(EndpointSlice.class).getMetadata().getOwnerReferences())
+                .extracting(OwnerReference::getUid)
+                .containsExactly(service.getMetadata().getUid()));
     }
 }

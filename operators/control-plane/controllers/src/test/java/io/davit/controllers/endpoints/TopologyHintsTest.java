@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class TopologyHintsTest {
 
-    private static final ZoneCpuRatios HALVES = new ZoneCpuRatios(Map.of("a", 0.5, "b", 0.5));
+    private static final ZoneCpuRatios EQUAL_ZONES = new ZoneCpuRatios(Map.of("a", 0.5, "b", 0.5));
 
     private static Endpoint endpoint(String zone, boolean ready) {
         return new EndpointBuilder()
@@ -42,7 +42,7 @@ class TopologyHintsTest {
                 .build();
     }
 
-    private static String text(Endpoint endpoint) {
+    private static String formatHints(Endpoint endpoint) {
         return endpoint.getHints() == null
                 ? "-"
                 : Stream.concat(
@@ -53,29 +53,29 @@ class TopologyHintsTest {
 
     @ParameterizedTest
     @CsvSource({"PreferClose, a, -", "PreferSameZone, a, -", "PreferSameNode, a+node-a, -", ", -, -"})
-    void hintsReadyEndpointsForTheirOwnTopology(String distribution, String ready, String other) {
+    void trafficDistributionSetsHintsOnReadyEndpoints(String distribution, String ready, String other) {
         List<Endpoint> endpoints = List.of(endpoint("a", true), endpoint("b", false));
 
-        assertThat(TopologyHints.add(service(distribution, Map.of()), "IPv4", endpoints, () -> HALVES, false))
+        assertThat(TopologyHints.add(service(distribution, Map.of()), "IPv4", endpoints, () -> EQUAL_ZONES, false))
                 .isEmpty();
 
-        assertThat(endpoints).extracting(TopologyHintsTest::text).containsExactly(ready, other);
+        assertThat(endpoints).extracting(TopologyHintsTest::formatHints).containsExactly(ready, other);
     }
 
     @Test
-    void theTopologyModeWins() {
+    void topologyModeOverridesTrafficDistribution() {
         Service service = service("PreferSameNode", Map.of("service.kubernetes.io/topology-mode", "Auto"));
         List<Endpoint> endpoints = List.of(endpoint("a", true), endpoint("a", true));
 
-        assertThat(TopologyHints.add(service, "IPv4", endpoints, () -> HALVES, false))
+        assertThat(TopologyHints.add(service, "IPv4", endpoints, () -> EQUAL_ZONES, false))
                 .get()
                 .extracting(TopologyHints.HintEvent::message)
                 .isEqualTo("Topology Aware Hints has been enabled, addressType: IPv4");
-        assertThat(endpoints).extracting(TopologyHintsTest::text).containsExactly("b", "a");
-        assertThat(TopologyHints.add(service, "IPv4", endpoints, () -> HALVES, true))
+        assertThat(endpoints).extracting(TopologyHintsTest::formatHints).containsExactly("b", "a");
+        assertThat(TopologyHints.add(service, "IPv4", endpoints, () -> EQUAL_ZONES, true))
                 .as("said once")
                 .isEmpty();
-        assertThat(TopologyHints.add(service, "IPv6", List.of(endpoint("a", true)), () -> HALVES, true))
+        assertThat(TopologyHints.add(service, "IPv6", List.of(endpoint("a", true)), () -> EQUAL_ZONES, true))
                 .get()
                 .extracting(TopologyHints.HintEvent::message)
                 .isEqualTo("Insufficient number of endpoints (1 endpoints, 2 zones), addressType: IPv6");

@@ -57,21 +57,21 @@ class CascadeTest {
     }
 
     /** A Deployment with its ReplicaSet and its pod, as its controllers leave them. */
-    private record Family(Deployment deployment, ReplicaSet set, Pod pod) {
+    private record OwnerChain(Deployment deployment, ReplicaSet set, Pod pod) {
 
-        static Family createFamily(String name) {
-            Deployment deployment = create(deploymentLike("Deployment", name), null);
-            ReplicaSet set = create(deploymentLike("ReplicaSet", name), deployment);
+        static OwnerChain createOwnerChain(String name) {
+            Deployment deployment = create(workloadManifest("Deployment", name), null);
+            ReplicaSet set = create(workloadManifest("ReplicaSet", name), deployment);
             Pod pod = create("""
                 apiVersion: v1
                 kind: Pod
                 metadata: {name: %s, namespace: default}
                 spec: {containers: [{name: one, image: none}]}
                 """.formatted(name), set);
-            return new Family(deployment, set, pod);
+            return new OwnerChain(deployment, set, pod);
         }
 
-        private static String deploymentLike(String kind, String name) {
+        private static String workloadManifest(String kind, String name) {
             return """
                 apiVersion: apps/v1
                 kind: %s
@@ -115,12 +115,12 @@ class CascadeTest {
                                 .withAllowWatchBookmarks(true)
                                 .withTimeoutSeconds(491L)
                                 .build(),
-                        new End(deleted))) {
+                        new DeletionWatcher(deleted))) {
             assertThat(deleted.await(30, TimeUnit.SECONDS)).isTrue();
         }
     }
 
-    private record End(CountDownLatch deleted) implements Watcher<Deployment> {
+    private record DeletionWatcher(CountDownLatch deleted) implements Watcher<Deployment> {
 
         @Override
         public void eventReceived(Action action, Deployment deployment) {
@@ -137,7 +137,7 @@ class CascadeTest {
 
     @Test
     void foregroundDeletionRemovesDependentsFirst() throws Exception {
-        Family family = Family.createFamily("foreground");
+        OwnerChain family = OwnerChain.createOwnerChain("foreground");
 
         delete("foreground", "Foreground");
 
@@ -147,7 +147,7 @@ class CascadeTest {
 
     @Test
     void backgroundDeletionRemovesTheOwnerFirst() throws Exception {
-        Family family = Family.createFamily("background");
+        OwnerChain family = OwnerChain.createOwnerChain("background");
 
         delete("background", "Background");
 
@@ -156,8 +156,8 @@ class CascadeTest {
     }
 
     @Test
-    void orphansStayWithTheirOwnDependents() throws Exception {
-        Family family = Family.createFamily("orphan");
+    void orphanDeletionKeepsAllDescendants() throws Exception {
+        OwnerChain family = OwnerChain.createOwnerChain("orphan");
 
         delete("orphan", "Orphan");
 

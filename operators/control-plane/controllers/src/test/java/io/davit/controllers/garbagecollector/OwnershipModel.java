@@ -25,11 +25,11 @@ final class OwnershipModel {
         if (orphan) {
             owners.values().forEach(each -> each.remove(name));
         }
-        settle();
+        collectGarbage();
     }
 
     /** Removes references to what does not exist, and whatever loses its last owner by that. */
-    void settle() {
+    void collectGarbage() {
         Predicate<Set<String>> loses = each -> !each.isEmpty() && !each.stream().anyMatch(owners::containsKey);
         while (owners.values().removeIf(loses)) {
             // others may have lost their owner now
@@ -38,7 +38,7 @@ final class OwnershipModel {
     }
 
     /** Every object that is left, with its owners. */
-    Map<String, Set<String>> left() {
+    Map<String, Set<String>> remaining() {
         return owners;
     }
 }

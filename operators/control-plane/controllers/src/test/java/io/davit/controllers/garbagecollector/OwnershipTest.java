@@ -43,8 +43,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ExtendWith(DavitExtension.class)
 class OwnershipTest {
 
-    private static final int OBJECTS = 12;
-    private static final int DELETIONS = 4;
+    private static final int OBJECT_COUNT = 12;
+    private static final int DELETION_COUNT = 4;
 
     private static KubernetesClient client;
     private static ControlPlane controllers;
@@ -85,10 +85,10 @@ class OwnershipTest {
                         .build())
                 .create();
         createGraph(random);
-        agrees("after all were made");
+        assertMatchesModel("after all were made");
 
-        for (int i = 0; i < DELETIONS && !model.left().isEmpty(); i++) {
-            List<String> existing = List.copyOf(model.left().keySet());
+        for (int i = 0; i < DELETION_COUNT && !model.remaining().isEmpty(); i++) {
+            List<String> existing = List.copyOf(model.remaining().keySet());
             String name = existing.get(random.nextInt(existing.size()));
             DeletionPropagation policy = DeletionPropagation.values()[random.nextInt(3)];
             client.configMaps()
@@ -97,15 +97,15 @@ class OwnershipTest {
                     .withPropagationPolicy(policy)
                     .delete();
             model.delete(name, policy == DeletionPropagation.ORPHAN);
-            agrees("after " + name + " was deleted, " + policy);
+            assertMatchesModel("after " + name + " was deleted, " + policy);
         }
     }
 
     /** Owners are made first; then some references are added that close circles. */
     private void createGraph(Random random) {
-        for (int i = 0; i < OBJECTS; i++) {
+        for (int i = 0; i < OBJECT_COUNT; i++) {
             Set<String> owners = new TreeSet<>();
-            for (String other : List.copyOf(model.left().keySet())) {
+            for (String other : List.copyOf(model.remaining().keySet())) {
                 if (random.nextInt(4) == 0) {
                     owners.add(other);
                 }
@@ -128,13 +128,13 @@ class OwnershipTest {
             uids.put(name, client.resource(map).create().getMetadata().getUid());
             model.add(name, owners);
         }
-        model.settle();
-        List<String> left = List.copyOf(model.left().keySet());
+        model.collectGarbage();
+        List<String> left = List.copyOf(model.remaining().keySet());
         for (int i = 0; i < 2 && !left.isEmpty(); i++) {
             String owner = left.get(random.nextInt(left.size()));
             String dependent = left.get(random.nextInt(left.size()));
             // Without owners an object would become a dependent; that is another graph, not a circle.
-            Set<String> owners = model.left().getOrDefault(dependent, Set.of());
+            Set<String> owners = model.remaining().getOrDefault(dependent, Set.of());
             if (!owners.isEmpty() && !owner.equals(dependent) && !owners.contains(owner)) {
                 addOwner(dependent, reference(owner, random.nextBoolean()));
                 model.addOwner(owner, dependent);
@@ -170,14 +170,14 @@ class OwnershipTest {
     }
 
     /** Waits until the cluster is as the model, and looks again when the collector has nothing to do any more. */
-    private void agrees(String when) {
+    private void assertMatchesModel(String when) {
         AtomicInteger idlePolls = new AtomicInteger();
         Await.atMost(Duration.ofMinutes(1))
                 .pollInterval(Duration.ofMillis(5))
                 .alias(when)
                 .untilAsserted(() -> {
                     int before = idlePolls.getAndSet(0);
-                    assertThat(liveGraph()).isEqualTo(model.left());
+                    assertThat(liveGraph()).isEqualTo(model.remaining());
                     idlePolls.set(controllers.isIdle() ? before + 1 : 0);
                     assertThat(idlePolls)
                             .as("consecutive polls with idle controllers")

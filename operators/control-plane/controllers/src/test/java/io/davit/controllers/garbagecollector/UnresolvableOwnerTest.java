@@ -105,7 +105,7 @@ class UnresolvableOwnerTest {
     }
 
     @Test
-    void onlyAServedVersionResolves() {
+    void resolvesOwnersOnlyInServedApiVersions() {
         HasMetadata owner = create("""
                 apiVersion: autoscaling/v2
                 kind: HorizontalPodAutoscaler

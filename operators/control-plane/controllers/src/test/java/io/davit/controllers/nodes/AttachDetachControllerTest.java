@@ -42,48 +42,48 @@ class AttachDetachControllerTest {
     }
 
     @Test
-    void attachesReportsAndDetachesAfterTheUnmount() {
-        HasMetadata node = node("a");
-        volume("data", "disks.example.com", "ReadWriteOnce");
-        HasMetadata pod = pod("first", "a", "data");
+    void attachesAVolumeAndDetachesItAfterUnmount() {
+        HasMetadata node = createNode("a");
+        createVolume("data", "disks.example.com", "ReadWriteOnce");
+        HasMetadata pod = createPod("first", "a", "data");
 
         VolumeAttachment attachment = awaitAttachment("data");
         assertThat(attachment.getMetadata().getName())
                 .isEqualTo("csi-6e18a8c67b546264106884be0ab1c5c960f6f63329c9a9b2e6436411033461c0");
         assertThat(attachedTo("a")).isEmpty();
-        status(attachment, "{'attachError': {'message': 'quota exceeded'}}");
+        patchStatus(attachment, "{'attachError': {'message': 'quota exceeded'}}");
         awaitEvent("first", "AttachVolume.Attach failed for volume \"data\" : quota exceeded");
-        status(attachment, "{'attached': true, 'attachError': null}");
+        patchStatus(attachment, "{'attached': true, 'attachError': null}");
         awaitEvent("first", "AttachVolume.Attach succeeded");
         assertThat(attachedTo("a")).containsExactly("kubernetes.io/csi/disks.example.com^data");
 
-        status(node, "{'volumesInUse': ['kubernetes.io/csi/disks.example.com^data']}");
-        node("b");
-        pod("second", "b", "data");
+        patchStatus(node, "{'volumesInUse': ['kubernetes.io/csi/disks.example.com^data']}");
+        createNode("b");
+        createPod("second", "b", "data");
         awaitEvent("second", "Multi-Attach error");
-        status(pod, "{'phase': 'Succeeded'}");
-        settle();
+        patchStatus(pod, "{'phase': 'Succeeded'}");
+        awaitIdle();
         clock.advance(Duration.ofHours(1));
-        settle();
+        awaitIdle();
         assertThat(nodesOf("data")).as("a ready node is never forced").containsExactly("a");
 
-        status(node, "{'volumesInUse': null}");
+        patchStatus(node, "{'volumesInUse': null}");
         eventually().untilAsserted(() -> assertThat(nodesOf("data")).containsExactly("b"));
         assertThat(attachedTo("a")).isEmpty();
     }
 
     @Test
     void forcesTheDetachFromANodeThatIsNotReadyAfterSixMinutes() {
-        HasMetadata node = node("c");
-        volume("stuck", "disks.example.com", "ReadWriteOnce");
-        HasMetadata pod = pod("stuck", "c", "stuck");
+        HasMetadata node = createNode("c");
+        createVolume("stuck", "disks.example.com", "ReadWriteOnce");
+        HasMetadata pod = createPod("stuck", "c", "stuck");
         awaitAttachment("stuck");
-        status(
+        patchStatus(
                 node,
                 "{'volumesInUse': ['kubernetes.io/csi/disks.example.com^stuck'], 'conditions': [{'type': 'Ready', 'status': 'Unknown'}]}");
-        settle();
-        status(pod, "{'phase': 'Failed'}");
-        settle();
+        awaitIdle();
+        patchStatus(pod, "{'phase': 'Failed'}");
+        awaitIdle();
         assertThat(nodesOf("stuck")).containsExactly("c");
 
         eventually().untilAsserted(() -> {
@@ -97,13 +97,13 @@ class AttachDetachControllerTest {
         client.resource(
                         "apiVersion: storage.k8s.io/v1\nkind: CSIDriver\nmetadata: {name: nfs}\nspec: {attachRequired: false}")
                 .create();
-        volume("plain", "nfs", "ReadWriteMany");
-        volume("shared", "disks.example.com", "ReadWriteMany");
-        settle();
+        createVolume("plain", "nfs", "ReadWriteMany");
+        createVolume("shared", "disks.example.com", "ReadWriteMany");
+        awaitIdle();
         for (String name : List.of("d", "e")) {
-            node(name);
-            pod("plain-" + name, name, "plain");
-            pod("shared-" + name, name, "shared");
+            createNode(name);
+            createPod("plain-" + name, name, "plain");
+            createPod("shared-" + name, name, "shared");
         }
 
         eventually().untilAsserted(() -> assertThat(nodesOf("shared")).containsExactlyInAnyOrder("d", "e"));
@@ -112,20 +112,20 @@ class AttachDetachControllerTest {
 
     @Test
     void aDeletedNodeKeepsVolumesUntilTheirPodsHaveTerminated() {
-        HasMetadata node = node("lost");
-        volume("orphan", "disks.example.com", "ReadWriteOnce");
-        HasMetadata pod = pod("orphan", "lost", "orphan");
+        HasMetadata node = createNode("lost");
+        createVolume("orphan", "disks.example.com", "ReadWriteOnce");
+        HasMetadata pod = createPod("orphan", "lost", "orphan");
         awaitAttachment("orphan");
         client.resource(node).delete();
-        settle();
+        awaitIdle();
         assertThat(nodesOf("orphan")).containsExactly("lost");
 
-        status(pod, "{'phase': 'Succeeded'}");
+        patchStatus(pod, "{'phase': 'Succeeded'}");
 
         eventually().untilAsserted(() -> assertThat(nodesOf("orphan")).isEmpty());
     }
 
-    private HasMetadata node(String name) {
+    private HasMetadata createNode(String name) {
         return client.resource("""
                 apiVersion: v1
                 kind: Node
@@ -134,7 +134,7 @@ class AttachDetachControllerTest {
                 """.formatted(name)).create();
     }
 
-    private void volume(String name, String driver, String mode) {
+    private void createVolume(String name, String driver, String mode) {
         HasMetadata claim = client.resource("""
                 apiVersion: v1
                 kind: PersistentVolumeClaim
@@ -154,7 +154,7 @@ class AttachDetachControllerTest {
                 .create();
     }
 
-    private HasMetadata pod(String name, String node, String claim) {
+    private HasMetadata createPod(String name, String node, String claim) {
         return client.resource("""
                 apiVersion: v1
                 kind: Pod
@@ -166,7 +166,7 @@ class AttachDetachControllerTest {
                 """.formatted(name, node, claim)).create();
     }
 
-    private void status(HasMetadata object, String json) {
+    private void patchStatus(HasMetadata object, String json) {
         client.resource(object)
                 .subresource("status")
                 .patch(PatchContext.of(PatchType.JSON_MERGE), ("{'status': " + json + "}").replace('\'', '"'));
@@ -207,7 +207,7 @@ class AttachDetachControllerTest {
                         .anyMatch(each -> each.startsWith(message)));
     }
 
-    private void settle() {
+    private void awaitIdle() {
         eventually().during(Duration.ofMillis(200)).until(controllers::isIdle);
     }
 

@@ -38,9 +38,9 @@ class DeviceTaintEvictionControllerTest {
 
     @Test
     void evictsPodsWhenTheirTolerationHasExpired() {
-        consumer("intolerant", "");
-        consumer("limited", "{key: broken, operator: Exists, effect: NoExecute, tolerationSeconds: 3600}");
-        consumer("tolerant", "{key: broken, operator: Exists, effect: NoExecute}");
+        createPodWithClaim("intolerant", "");
+        createPodWithClaim("limited", "{key: broken, operator: Exists, effect: NoExecute, tolerationSeconds: 3600}");
+        createPodWithClaim("tolerant", "{key: broken, operator: Exists, effect: NoExecute}");
         client.resource("""
                 apiVersion: resource.k8s.io/v1
                 kind: ResourceSlice
@@ -58,7 +58,7 @@ class DeviceTaintEvictionControllerTest {
         awaitEvicted("intolerant", "limited");
     }
 
-    private void consumer(String name, String tolerations) {
+    private void createPodWithClaim(String name, String tolerations) {
         HasMetadata pod = client.resource("""
                 apiVersion: v1
                 kind: Pod

@@ -41,26 +41,27 @@ class EvictionRatesTest {
         "0, 60, 0.1"
     })
     void evictionSlowsAsMoreOfAZoneFails(int ready, int bad, double rate) {
-        assertThat(EvictionRates.DEFAULT.in(new ZoneHealth.Zone(ready, bad))).isEqualTo(rate);
+        assertThat(EvictionRates.DEFAULT.rateFor(new ZoneHealth.Zone(ready, bad)))
+                .isEqualTo(rate);
     }
 
     @Test
     void flagsSetThresholdsAndRates() {
         EvictionRates rates = new EvictionRates(2, 1, 0.3, 5);
 
-        assertThat(rates.in(new ZoneHealth.Zone(8, 2))).isEqualTo(2);
-        assertThat(rates.in(new ZoneHealth.Zone(7, 3))).isEqualTo(1);
-        assertThat(rates.in(new ZoneHealth.Zone(2, 3))).isZero();
+        assertThat(rates.rateFor(new ZoneHealth.Zone(8, 2))).isEqualTo(2);
+        assertThat(rates.rateFor(new ZoneHealth.Zone(7, 3))).isEqualTo(1);
+        assertThat(rates.rateFor(new ZoneHealth.Zone(2, 3))).isZero();
     }
 
     @Test
-    void anOutageIsTotalIfNoZoneHasAReadyNode() {
+    void detectsFullDisruptionIfNoZoneHasAReadyNode() {
         ZoneHealth zoneHealth = ZoneHealth.of(List.of(node("a", "Unknown"), node("b", "True"), node("b", "False")));
 
-        assertThat(zoneHealth.isTotal()).isFalse();
+        assertThat(zoneHealth.isFullDisruption()).isFalse();
         assertThat(zoneHealth.zoneOf(node("b", "True"))).isEqualTo(new ZoneHealth.Zone(1, 1));
         assertThat(ZoneHealth.of(List.of(node("a", "Unknown"), node("b", "False")))
-                        .isTotal())
+                        .isFullDisruption())
                 .isTrue();
     }
 
@@ -68,10 +69,10 @@ class EvictionRatesTest {
     void rateLimitsEvictionsPerZone() {
         ZoneEvictionLimiter limiter = new ZoneEvictionLimiter();
 
-        assertThat(limiter.wait("a", "node1", 0.1, START)).isZero();
-        assertThat(limiter.wait("a", "node2", 0.1, START.plusSeconds(4))).isEqualTo(Duration.ofSeconds(6));
-        assertThat(limiter.wait("a", "node1", 0.1, START.plusSeconds(4))).isZero();
-        assertThat(limiter.wait("b", "node3", 0.1, START.plusSeconds(4))).isZero();
-        assertThat(limiter.wait("a", "node2", 0.1, START.plusSeconds(10))).isZero();
+        assertThat(limiter.delayFor("a", "node1", 0.1, START)).isZero();
+        assertThat(limiter.delayFor("a", "node2", 0.1, START.plusSeconds(4))).isEqualTo(Duration.ofSeconds(6));
+        assertThat(limiter.delayFor("a", "node1", 0.1, START.plusSeconds(4))).isZero();
+        assertThat(limiter.delayFor("b", "node3", 0.1, START.plusSeconds(4))).isZero();
+        assertThat(limiter.delayFor("a", "node2", 0.1, START.plusSeconds(10))).isZero();
     }
 }

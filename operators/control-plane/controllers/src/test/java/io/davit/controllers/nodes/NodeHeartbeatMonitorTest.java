@@ -18,10 +18,10 @@ class NodeHeartbeatMonitorTest {
     private static final Node NODE =
             new NodeBuilder().withNewMetadata().withName("node1").endMetadata().build();
 
-    private Duration passed = Duration.ZERO;
-    private final NodeHeartbeatMonitor monitor = new NodeHeartbeatMonitor(() -> passed.toNanos());
+    private Duration elapsed = Duration.ZERO;
+    private final NodeHeartbeatMonitor monitor = new NodeHeartbeatMonitor(() -> elapsed.toNanos());
 
-    private static Optional<Lease> renewed(Instant time) {
+    private static Optional<Lease> leaseRenewedAt(Instant time) {
         return Optional.of(new LeaseBuilder()
                 .withNewSpec()
                 .withRenewTime(time.atZone(ZoneOffset.UTC))
@@ -30,7 +30,7 @@ class NodeHeartbeatMonitorTest {
     }
 
     private Duration timeout(Instant renewed, int seconds) {
-        return monitor.remainingGracePeriod(NODE, renewed(renewed), START.plusSeconds(seconds));
+        return monitor.remainingGracePeriod(NODE, leaseRenewedAt(renewed), START.plusSeconds(seconds));
     }
 
     @Test
@@ -38,7 +38,7 @@ class NodeHeartbeatMonitorTest {
         assertThat(timeout(START, 0)).isEqualTo(Duration.ofSeconds(50));
         assertThat(timeout(START, 20)).isEqualTo(Duration.ofSeconds(30));
         assertThat(timeout(START, 50)).isEqualTo(Duration.ofSeconds(1));
-        passed = Duration.ofSeconds(1);
+        elapsed = Duration.ofSeconds(1);
         assertThat(timeout(START, 51)).isZero();
     }
 
@@ -51,7 +51,7 @@ class NodeHeartbeatMonitorTest {
 
     @Test
     void aLongerLeaseExtendsTheGracePeriod() {
-        Optional<Lease> lease = renewed(START);
+        Optional<Lease> lease = leaseRenewedAt(START);
         lease.orElseThrow().getSpec().setLeaseDurationSeconds(40);
         assertThat(monitor.remainingGracePeriod(NODE, lease, START)).isEqualTo(Duration.ofSeconds(50));
         lease.orElseThrow().getSpec().setLeaseDurationSeconds(400);

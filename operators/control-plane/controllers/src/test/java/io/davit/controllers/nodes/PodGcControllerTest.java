@@ -76,8 +76,8 @@ class PodGcControllerTest {
         List<Pod> ended =
                 List.of(pod("new", 9, null), pod("old", 1, null), pod("evicted", 5, "Evicted"), pod("b", 2, null));
 
-        assertThat(names(PodGcController.surplus(ended, 1))).containsExactly("evicted", "old", "b");
-        assertThat(names(PodGcController.surplus(ended, 4))).isEmpty();
+        assertThat(names(PodGcController.excessPods(ended, 1))).containsExactly("evicted", "old", "b");
+        assertThat(names(PodGcController.excessPods(ended, 4))).isEmpty();
     }
 
     private static Stream<String> names(List<Pod> pods) {

@@ -18,9 +18,9 @@ class TtlControllerTest {
         "2001, 300, 5, 0"
     })
     void theTtlGrowsWithClusterSize(int many, int seconds, int fewer, int then) {
-        int step = TtlController.next(0, many);
+        int step = TtlController.nextStep(0, many);
 
         assertThat(TtlController.seconds(step)).isEqualTo(seconds);
-        assertThat(TtlController.seconds(TtlController.next(step, fewer))).isEqualTo(then);
+        assertThat(TtlController.seconds(TtlController.nextStep(step, fewer))).isEqualTo(then);
     }
 }

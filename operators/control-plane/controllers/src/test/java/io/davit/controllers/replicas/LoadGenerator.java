@@ -8,12 +8,12 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Makes, changes and deletes lamps until it is stopped. */
 final class LoadGenerator {
 
-    private static final int NAMES = 40;
+    private static final int NAME_COUNT = 40;
     private static final long INTERVAL_MILLIS = 50;
 
     private final KubernetesClient client;
     private final Random random = new Random(4);
-    private final Map<String, String> colours = new ConcurrentHashMap<>();
+    private final Map<String, String> colors = new ConcurrentHashMap<>();
     private final Thread thread = Thread.ofPlatform().name("traffic").unstarted(this::run);
     private volatile boolean stopped;
 
@@ -29,21 +29,21 @@ final class LoadGenerator {
     Map<String, String> stop() throws InterruptedException {
         stopped = true;
         thread.join();
-        return colours;
+        return colors;
     }
 
     private void run() {
         for (int i = 0; !stopped; i++) {
             Lamp lamp = new Lamp();
             lamp.getMetadata().setNamespace("default");
-            lamp.getMetadata().setName("lamp-" + random.nextInt(NAMES));
+            lamp.getMetadata().setName("lamp-" + random.nextInt(NAME_COUNT));
             if (random.nextInt(5) == 0) {
                 client.resource(lamp).delete();
-                colours.remove(lamp.getMetadata().getName());
+                colors.remove(lamp.getMetadata().getName());
             } else {
                 lamp.setSpec(new Lamp.Spec("colour-" + i));
                 client.resource(lamp).serverSideApply();
-                colours.put(lamp.getMetadata().getName(), lamp.getSpec().colour());
+                colors.put(lamp.getMetadata().getName(), lamp.getSpec().colour());
             }
             pause();
         }

@@ -11,42 +11,42 @@ import java.util.concurrent.ConcurrentHashMap;
 /** A way to a server on this machine that can be cut: then nothing passes, and nobody is told. */
 final class PartitionableProxy implements AutoCloseable {
 
-    private final int server;
-    private final ServerSocket entrance;
-    private final Set<Socket> open = ConcurrentHashMap.newKeySet();
-    private volatile boolean cut;
+    private final int serverPort;
+    private final ServerSocket listener;
+    private final Set<Socket> openSockets = ConcurrentHashMap.newKeySet();
+    private volatile boolean partitioned;
 
-    PartitionableProxy(int server) throws IOException {
-        this.server = server;
-        this.entrance = new ServerSocket(0, 200, InetAddress.getLoopbackAddress());
+    PartitionableProxy(int serverPort) throws IOException {
+        this.serverPort = serverPort;
+        this.listener = new ServerSocket(0, 200, InetAddress.getLoopbackAddress());
         Thread.ofVirtual().start(this::accept);
     }
 
     int port() {
-        return entrance.getLocalPort();
+        return listener.getLocalPort();
     }
 
-    void cut() {
-        cut = true;
+    void partition() {
+        partitioned = true;
     }
 
     /** New connections pass again; what was on its way is lost. */
-    void mend() {
-        open.forEach(PartitionableProxy::close);
-        open.clear();
-        cut = false;
+    void heal() {
+        openSockets.forEach(PartitionableProxy::close);
+        openSockets.clear();
+        partitioned = false;
     }
 
     private void accept() {
-        while (!entrance.isClosed()) {
+        while (!listener.isClosed()) {
             try {
-                Socket client = entrance.accept();
-                open.add(client);
-                if (!cut) {
-                    Socket onward = new Socket(InetAddress.getLoopbackAddress(), server);
-                    open.add(onward);
-                    Thread.ofVirtual().start(() -> carry(client, onward));
-                    Thread.ofVirtual().start(() -> carry(onward, client));
+                Socket client = listener.accept();
+                openSockets.add(client);
+                if (!partitioned) {
+                    Socket onward = new Socket(InetAddress.getLoopbackAddress(), serverPort);
+                    openSockets.add(onward);
+                    Thread.ofVirtual().start(() -> relay(client, onward));
+                    Thread.ofVirtual().start(() -> relay(onward, client));
                 }
             } catch (IOException e) {
                 // Closed, or the server is away: the client tries again.
@@ -54,18 +54,18 @@ final class PartitionableProxy implements AutoCloseable {
         }
     }
 
-    private void carry(Socket from, Socket to) {
+    private void relay(Socket from, Socket to) {
         byte[] bytes = new byte[16 * 1024];
         try {
             int count = from.getInputStream().read(bytes);
-            while (count >= 0 && !cut) {
+            while (count >= 0 && !partitioned) {
                 to.getOutputStream().write(bytes, 0, count);
                 count = from.getInputStream().read(bytes);
             }
         } catch (IOException e) {
             // One end is closed: so is the other.
         }
-        if (!cut) {
+        if (!partitioned) {
             close(from);
             close(to);
         }
@@ -81,7 +81,7 @@ final class PartitionableProxy implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        entrance.close();
-        mend();
+        listener.close();
+        heal();
     }
 }

@@ -18,7 +18,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.support.GenericApplicationContext;
 
 /** One replica: an annotated operator and a controller. */
-record Replica(Process process, PartitionableProxy route) {
+record Replica(Process process, PartitionableProxy proxy) {
 
     static final String LEASE = "lamps";
 

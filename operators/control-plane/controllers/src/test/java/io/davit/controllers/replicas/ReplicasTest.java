@@ -60,7 +60,7 @@ class ReplicasTest {
         writeHistory.close();
         for (Replica each : replicas.values()) {
             each.process().destroyForcibly().waitFor();
-            each.route().close();
+            each.proxy().close();
         }
     }
 
@@ -72,18 +72,18 @@ class ReplicasTest {
 
         String killed = writeHistory.holder();
         replica(killed).process().destroyForcibly();
-        awaitOtherThan(killed);
+        awaitFailoverFrom(killed);
         start("fourth");
 
         String stopped = writeHistory.holder();
         replica(stopped).signal("STOP");
-        awaitOtherThan(stopped);
+        awaitFailoverFrom(stopped);
         replica(stopped).signal("CONT");
 
         String cutOff = writeHistory.holder();
-        replica(cutOff).route().cut();
-        awaitOtherThan(cutOff);
-        replica(cutOff).route().mend();
+        replica(cutOff).proxy().partition();
+        awaitFailoverFrom(cutOff);
+        replica(cutOff).proxy().heal();
 
         Map<String, String> colours = loadGenerator.stop();
         Await.atMost(TIMEOUT)
@@ -92,7 +92,7 @@ class ReplicasTest {
                         .as("the lights of all lamps that are left")
                         .containsAllEntriesOf(colours));
         // What a process had already sent when it was stopped arrives once it goes on; the new leader corrects it.
-        assertThat(writeHistory.intruders()).isSubsetOf(stopped);
+        assertThat(writeHistory.nonLeaderWriters()).isSubsetOf(stopped);
     }
 
     private Map<String, String> lights() {
@@ -128,7 +128,7 @@ class ReplicasTest {
                 """.formatted(port, config.getCaCertData(), config.getOauthToken()));
     }
 
-    private void awaitOtherThan(String replica) throws Exception {
+    private void awaitFailoverFrom(String replica) throws Exception {
         await("another leader than " + replica, () -> !writeHistory.holder().equals(replica));
         await("a write by the new leader", () -> writeHistory.lastWriter().equals(writeHistory.holder()));
     }

@@ -25,8 +25,11 @@ final class WriteHistory implements AutoCloseable {
 
     WriteHistory(KubernetesClient client) {
         watches = List.of(
-                client.leases().inNamespace("default").withName(Replica.LEASE).watch(new Each<Lease>(this::hold)),
-                client.configMaps().inNamespace("default").watch(new Each<ConfigMap>(this::write)));
+                client.leases()
+                        .inNamespace("default")
+                        .withName(Replica.LEASE)
+                        .watch(new CallbackWatcher<Lease>(this::recordHolder)),
+                client.configMaps().inNamespace("default").watch(new CallbackWatcher<ConfigMap>(this::recordWrite)));
     }
 
     /** The replica that holds the Lease; empty before the first one does. */
@@ -42,7 +45,7 @@ final class WriteHistory implements AutoCloseable {
     }
 
     /** The replicas that wrote while another one held the Lease. */
-    Set<String> intruders() {
+    Set<String> nonLeaderWriters() {
         return writers.entrySet().stream()
                 .filter(write -> !write.getValue()
                         .equals(holders.floorEntry(write.getKey()).getValue()))
@@ -50,12 +53,12 @@ final class WriteHistory implements AutoCloseable {
                 .collect(Collectors.toSet());
     }
 
-    private void hold(Lease lease) {
+    private void recordHolder(Lease lease) {
         String identity = Objects.requireNonNullElse(lease.getSpec().getHolderIdentity(), "");
         holders.put(version(lease), identity.replaceFirst("_.*", ""));
     }
 
-    private void write(ConfigMap light) {
+    private void recordWrite(ConfigMap light) {
         String writer = light.getData() == null ? null : light.getData().get("writer");
         if (writer != null) {
             writers.put(version(light), writer);
@@ -71,12 +74,12 @@ final class WriteHistory implements AutoCloseable {
         watches.forEach(Watch::close);
     }
 
-    private record Each<T>(Consumer<T> change) implements Watcher<T> {
+    private record CallbackWatcher<T>(Consumer<T> callback) implements Watcher<T> {
 
         @Override
         public void eventReceived(Action action, T object) {
             if (action == Action.ADDED || action == Action.MODIFIED) {
-                change.accept(object);
+                callback.accept(object);
             }
         }
 

@@ -26,7 +26,7 @@ class ReducedMetadataTest {
         UID + ","
     })
     void keepsTheIdentityExactly(String uid, String version) {
-        PartialObjectMetadata retained = reduced(cart().withUid(uid).withResourceVersion(version));
+        PartialObjectMetadata retained = reduced(sampleMetadata().withUid(uid).withResourceVersion(version));
 
         assertThat(ReducedMetadata.namespaceOf(retained)).isEqualTo("shop");
         assertThat(retained.getMetadata())
@@ -40,21 +40,21 @@ class ReducedMetadataTest {
     @Test
     void keepsOwnersFinalizersAndDeletion() {
         ObjectMetaBuilder owned =
-                cart().addNewOwnerReference().withName("owner").endOwnerReference();
+                sampleMetadata().addNewOwnerReference().withName("owner").endOwnerReference();
         assertThat(reduced(owned).getMetadata().getOwnerReferences())
                 .extracting(OwnerReference::getName)
                 .containsExactly("owner");
-        assertThat(reduced(cart().withFinalizers("example.com/keep"))
+        assertThat(reduced(sampleMetadata().withFinalizers("example.com/keep"))
                         .getMetadata()
                         .getFinalizers())
                 .containsExactly("example.com/keep");
-        assertThat(reduced(cart().withDeletionTimestamp("2026-01-01T00:00:00Z"))
+        assertThat(reduced(sampleMetadata().withDeletionTimestamp("2026-01-01T00:00:00Z"))
                         .getMetadata()
                         .getDeletionTimestamp())
                 .isEqualTo("2026-01-01T00:00:00Z");
     }
 
-    private static ObjectMetaBuilder cart() {
+    private static ObjectMetaBuilder sampleMetadata() {
         return new ObjectMetaBuilder()
                 .withNamespace("shop")
                 .withName("cart")

@@ -38,8 +38,8 @@ class ServiceCidrControllerTest {
     }
 
     @Test
-    void aRangeServesUntilAnotherContainsItsAddresses() {
-        HasMetadata extra = range("extra", "10.1.0.0/28");
+    void keepsADeletedServiceCidrUntilAnotherCoversItsIps() {
+        HasMetadata extra = createServiceCidr("extra", "10.1.0.0/28");
         awaitReady("extra", "True");
         client.resource("""
                 apiVersion: v1
@@ -54,13 +54,13 @@ class ServiceCidrControllerTest {
         eventually().until(controllers::isIdle);
         assertThat(get("extra")).isNotNull();
 
-        range("wider", "10.1.0.0/24");
+        createServiceCidr("wider", "10.1.0.0/24");
         eventually().until(() -> get("extra") == null);
     }
 
     @Test
-    void anUnusedRangeIsDeletedAfterTheGracePeriod() {
-        HasMetadata unused = range("unused", "10.2.0.0/28");
+    void deletesAnUnusedServiceCidrAfterTheGracePeriod() {
+        HasMetadata unused = createServiceCidr("unused", "10.2.0.0/28");
         awaitReady("unused", "True");
         assertThat(get("unused").getFinalizers()).containsExactly("networking.k8s.io/service-cidr-finalizer");
 
@@ -70,7 +70,7 @@ class ServiceCidrControllerTest {
         eventually().until(() -> get("unused") == null);
     }
 
-    private HasMetadata range(String name, String cidr) {
+    private HasMetadata createServiceCidr(String name, String cidr) {
         return client.resource(
                         "apiVersion: networking.k8s.io/v1\nkind: ServiceCIDR\nmetadata: {name: %s}\nspec: {cidrs: [%s]}"
                                 .formatted(name, cidr))

@@ -53,8 +53,8 @@ class VolumeControllersTest {
                   csi: {driver: disks.example.com, volumeHandle: disk}
                   volumeAttributesClassName: gold
                 """).create();
-        HasMetadata claim = claim("modified");
-        status(claim, "{'currentVolumeAttributesClassName': 'silver'}");
+        HasMetadata claim = createPvc("modified");
+        patchStatus(claim, "{'currentVolumeAttributesClassName': 'silver'}");
         eventually().during(Duration.ofMillis(200)).until(controllers::isIdle);
         for (String name : List.of("gold", "silver", "unused")) {
             client.resource(client.resource("""
@@ -67,7 +67,7 @@ class VolumeControllersTest {
         }
         awaitClasses("gold", "silver");
 
-        status(claim, "{'currentVolumeAttributesClassName': null}");
+        patchStatus(claim, "{'currentVolumeAttributesClassName': null}");
         awaitClasses("gold");
 
         client.resource(volume)
@@ -77,8 +77,8 @@ class VolumeControllersTest {
 
     @Test
     void aPvcThatRequestsMoreThanItsCapacityWaitsForAnExternalResizer() {
-        status(claim("enough"), "{'phase': 'Bound', 'capacity': {'storage': '2048Mi'}}");
-        status(claim("small"), "{'phase': 'Bound', 'capacity': {'storage': '1Gi'}}");
+        patchStatus(createPvc("enough"), "{'phase': 'Bound', 'capacity': {'storage': '2048Mi'}}");
+        patchStatus(createPvc("small"), "{'phase': 'Bound', 'capacity': {'storage': '1Gi'}}");
 
         eventually()
                 .untilAsserted(() -> assertThat(client.v1()
@@ -90,7 +90,7 @@ class VolumeControllersTest {
                         .containsExactly("small"));
     }
 
-    private HasMetadata claim(String name) {
+    private HasMetadata createPvc(String name) {
         return client.resource("""
                 apiVersion: v1
                 kind: PersistentVolumeClaim
@@ -99,7 +99,7 @@ class VolumeControllersTest {
                 """.formatted(name)).create();
     }
 
-    private void status(HasMetadata object, String json) {
+    private void patchStatus(HasMetadata object, String json) {
         client.resource(object)
                 .subresource("status")
                 .patch(PatchContext.of(PatchType.JSON_MERGE), ("{'status': " + json + "}").replace('\'', '"'));

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class ControllerClientTest {
 
-    private static KubernetesClientException rejected(String reason) {
+    private static KubernetesClientException conflictException(String reason) {
         return new KubernetesClientException(
                 new StatusBuilder().withCode(409).withReason(reason).build());
     }
@@ -16,8 +16,10 @@ class ControllerClientTest {
     /** A quota that somebody else has just changed answers 409, too. */
     @Test
     void distinguishesAlreadyExistsFromOtherConflicts() {
-        assertThat(ControllerClient.isAlreadyExists(rejected("AlreadyExists"))).isTrue();
-        assertThat(ControllerClient.isAlreadyExists(rejected("Conflict"))).isFalse();
+        assertThat(ControllerClient.isAlreadyExists(conflictException("AlreadyExists")))
+                .isTrue();
+        assertThat(ControllerClient.isAlreadyExists(conflictException("Conflict")))
+                .isFalse();
         assertThat(ControllerClient.isAlreadyExists(new KubernetesClientException("no answer")))
                 .isFalse();
     }

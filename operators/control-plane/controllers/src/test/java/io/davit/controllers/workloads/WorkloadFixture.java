@@ -22,12 +22,12 @@ import org.jspecify.annotations.Nullable;
 /** A new namespace with controllers but no kubelet: the test reports the status of pods. Manifests and patches are YAML. */
 public final class WorkloadFixture implements AutoCloseable {
 
-    private static final AtomicInteger NUMBERS = new AtomicInteger();
+    private static final AtomicInteger NAMESPACE_COUNTER = new AtomicInteger();
     private static final String LONG_AGO = "2020-01-01T00:00:00Z";
 
     private final RunningDavit davit;
     private final KubernetesClient client;
-    private final String namespace = "test-" + NUMBERS.incrementAndGet();
+    private final String namespace = "test-" + NAMESPACE_COUNTER.incrementAndGet();
     private @Nullable ControlPlane controllers;
 
     public WorkloadFixture(RunningDavit davit) {
@@ -70,7 +70,7 @@ public final class WorkloadFixture implements AutoCloseable {
                 .toList();
     }
 
-    public <T extends HasMetadata> T only(Class<T> kind) {
+    public <T extends HasMetadata> T getSingle(Class<T> kind) {
         return list(kind).getFirst();
     }
 
@@ -95,24 +95,24 @@ public final class WorkloadFixture implements AutoCloseable {
         });
     }
 
-    public void ready(Pod pod) {
-        status(pod, "Running", "True", "");
+    public void markReady(Pod pod) {
+        patchStatus(pod, "Running", "True", "");
     }
 
-    public void exit(Pod pod, int code) {
-        status(pod, code == 0 ? "Succeeded" : "Failed", "False", """
+    public void markExited(Pod pod, int code) {
+        patchStatus(pod, code == 0 ? "Succeeded" : "Failed", "False", """
                 , containerStatuses: [{name: app, image: app, imageID: '', ready: false, restartCount: 0,
                   state: {terminated: {exitCode: %d, finishedAt: '%s'}}}]""".formatted(code, LONG_AGO));
     }
 
-    public void status(Pod pod, String phase, String ready, String more) {
+    public void patchStatus(Pod pod, String phase, String ready, String more) {
         String patch = "{status: {phase: %s, conditions: [{type: Ready, status: '%s', lastTransitionTime: '%s'}]%s}}"
                 .formatted(phase, ready, LONG_AGO, more);
         client.resource(pod).subresource("status").patch(PatchContext.of(PatchType.JSON_MERGE), json(patch));
     }
 
     /** Completes the termination of a pod. */
-    public void remove(Pod pod) {
+    public void forceDelete(Pod pod) {
         client.resource(pod).withGracePeriod(0).delete();
     }
 

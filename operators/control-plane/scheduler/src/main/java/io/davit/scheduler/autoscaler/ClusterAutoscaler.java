@@ -31,23 +31,23 @@ public final class ClusterAutoscaler implements Controller {
 
     static final String COMPONENT = "cluster-autoscaler";
     private static final Logger LOG = LoggerFactory.getLogger(ClusterAutoscaler.class);
-    private static final Key ALL = new Key(null, "node-groups");
-    private static final Duration INTERVAL = Duration.ofSeconds(10);
+    private static final Key QUEUE_KEY = new Key(null, "node-groups");
+    private static final Duration SCAN_INTERVAL = Duration.ofSeconds(10);
     private static final String NOT_READY = "node.kubernetes.io/not-ready";
 
     /** The maximum time for a new machine to join. */
     private static final Duration MAX_PROVISION_TIME = Duration.ofMinutes(15);
 
     /** The maximum number of empty nodes removed at once. Other nodes are drained one at a time. */
-    private static final int MAX_AT_ONCE = 10;
+    private static final int MAX_SCALE_DOWN_PARALLELISM = 10;
 
     private final List<NodeGroup> groups;
-    private final CloudProvider machines;
+    private final CloudProvider cloudProvider;
     private final ScaleDownTimes times;
 
-    public ClusterAutoscaler(List<NodeGroup> groups, CloudProvider machines, ScaleDownTimes times) {
+    public ClusterAutoscaler(List<NodeGroup> groups, CloudProvider cloudProvider, ScaleDownTimes times) {
         this.groups = List.copyOf(groups);
-        this.machines = machines;
+        this.cloudProvider = cloudProvider;
         this.times = times;
     }
 
@@ -58,35 +58,35 @@ public final class ClusterAutoscaler implements Controller {
 
     @Override
     public Reconciler start(Cluster cluster) {
-        Scan scan = new Scan(cluster);
-        cluster.enqueue(ALL);
+        Scanner scan = new Scanner(cluster);
+        cluster.enqueue(QUEUE_KEY);
         return key -> {
             scan.run();
-            return Result.requeueAfter(INTERVAL);
+            return Result.requeueAfter(SCAN_INTERVAL);
         };
     }
 
     /** The autoscaler's state for one cluster, kept between scans. */
-    private final class Scan {
+    private final class Scanner {
 
         private final Cluster cluster;
         private final Cache<Node> nodes;
         private final Cache<Pod> pods;
         private final Listers listers;
-        private final List<FilterPlugin.Named> filters =
-                Profile.defaults(Scheduler.DEFAULT).filters();
-        private final NodeRemoval drain;
-        private final Map<String, Instant> provisioning = new HashMap<>();
-        private final Map<String, String> rejected = new HashMap<>();
-        private Map<String, Instant> idle = Map.of();
-        private Instant added = Instant.MIN;
+        private final List<FilterPlugin.NamedFilter> filters =
+                Profile.defaults(Scheduler.DEFAULT_SCHEDULER_NAME).filters();
+        private final NodeRemoval nodeRemoval;
+        private final Map<String, Instant> provisioningNodes = new HashMap<>();
+        private final Map<String, String> noScaleUpReasons = new HashMap<>();
+        private Map<String, Instant> unneededSince = Map.of();
+        private Instant lastScaleUpTime = Instant.MIN;
 
-        Scan(Cluster cluster) {
+        Scanner(Cluster cluster) {
             this.cluster = cluster;
             this.nodes = cluster.cache(Node.class);
             this.pods = cluster.cache(Pod.class);
             this.listers = Listers.of(cluster);
-            this.drain = new NodeRemoval(cluster, machines);
+            this.nodeRemoval = new NodeRemoval(cluster, cloudProvider);
         }
 
         void run() {
@@ -99,18 +99,18 @@ public final class ClusterAutoscaler implements Controller {
                     .filter(ClusterAutoscaler::isReady)
                     .map(node -> node.getMetadata().getName())
                     .collect(toSet());
-            provisioning
+            provisioningNodes
                     .entrySet()
                     .removeIf(each -> ready.contains(each.getKey())
                             || each.getValue().plus(MAX_PROVISION_TIME).isBefore(now));
-            names.addAll(provisioning.keySet());
+            names.addAll(provisioningNodes.keySet());
             List<Node> remaining = existing.stream()
-                    .filter(node -> !NodeRemoval.isLeaving(node))
+                    .filter(node -> !NodeRemoval.isBeingRemoved(node))
                     .toList();
-            boolean grows = grow(withUpcomingNodes(remaining), all, names, now);
-            existing.stream().filter(NodeRemoval::isLeaving).forEach(node -> drain.proceed(node, all));
-            if (!grows && added.plus(times.delayAfterAdd()).isBefore(now)) {
-                shrink(remaining, all, now, remaining.size() < existing.size());
+            boolean grows = scaleUp(withUpcomingNodes(remaining), all, names, now);
+            existing.stream().filter(NodeRemoval::isBeingRemoved).forEach(node -> nodeRemoval.proceed(node, all));
+            if (!grows && lastScaleUpTime.plus(times.delayAfterAdd()).isBefore(now)) {
+                scaleDown(remaining, all, now, remaining.size() < existing.size());
             }
         }
 
@@ -121,16 +121,18 @@ public final class ClusterAutoscaler implements Controller {
                     group.nodes().forEach(node -> fresh.put(node.getMetadata().getName(), node)));
             List<Node> upcoming = new ArrayList<>();
             remaining.stream()
-                    .filter(node -> !provisioning.containsKey(node.getMetadata().getName()))
+                    .filter(node ->
+                            !provisioningNodes.containsKey(node.getMetadata().getName()))
                     .forEach(upcoming::add);
-            provisioning.keySet().forEach(name -> upcoming.add(fresh.get(name)));
+            provisioningNodes.keySet().forEach(name -> upcoming.add(fresh.get(name)));
             return upcoming;
         }
 
-        private boolean grow(List<Node> upcoming, List<Pod> all, Set<String> names, Instant now) {
+        private boolean scaleUp(List<Node> upcoming, List<Pod> all, Set<String> names, Instant now) {
             List<Pod> waiting =
                     all.stream().filter(ClusterAutoscaler::isUnschedulable).toList();
-            rejected.keySet()
+            noScaleUpReasons
+                    .keySet()
                     .retainAll(waiting.stream()
                             .map(pod -> pod.getMetadata().getUid())
                             .toList());
@@ -139,43 +141,43 @@ public final class ClusterAutoscaler implements Controller {
             }
             ScaleUp growth =
                     ScaleUp.of(waiting, names, groups, () -> new SchedulingSimulation(upcoming, all, listers, filters));
-            growth.added().ifPresent(more -> {
+            growth.expansion().ifPresent(more -> {
                 LOG.info("node group {} grows: {}", more.group().name(), more);
-                added = now;
+                lastScaleUpTime = now;
                 more.nodes().forEach(node -> {
                     String name = node.getMetadata().getName();
-                    provisioning.put(name, now);
-                    machines.start(name);
+                    provisioningNodes.put(name, now);
+                    cloudProvider.start(name);
                 });
                 growth.triggeringPods()
                         .forEach(pod ->
                                 recordEvent(pod, "TriggeredScaleUp", "pod triggered scale-up: [{" + more + "}]"));
             });
-            growth.rejected().forEach((pod, reasons) -> {
-                if (!reasons.equals(rejected.put(pod.getMetadata().getUid(), reasons))) {
+            growth.rejectionReasons().forEach((pod, reasons) -> {
+                if (!reasons.equals(noScaleUpReasons.put(pod.getMetadata().getUid(), reasons))) {
                     recordEvent(pod, "NotTriggerScaleUp", "pod didn't trigger scale-up: " + reasons);
                 }
             });
-            return growth.added().isPresent();
+            return growth.expansion().isPresent();
         }
 
         private void recordEvent(Pod pod, String reason, String message) {
             cluster.events().from(COMPONENT).normal(pod, reason, message);
         }
 
-        private void shrink(List<Node> remaining, List<Pod> all, Instant now, boolean busy) {
+        private void scaleDown(List<Node> remaining, List<Pod> all, Instant now, boolean busy) {
             List<Node> ready =
                     remaining.stream().filter(ClusterAutoscaler::isReady).toList();
             UnneededNodes nodes = UnneededNodes.of(
                     ready,
                     all,
                     groups,
-                    listers.budgets().all(),
+                    listers.disruptionBudgets().all(),
                     new SchedulingSimulation(ready, all, listers, filters));
-            LOG.debug("idle nodes: {}, others: {}", nodes.idle().keySet(), nodes.unremovable());
+            LOG.debug("idle nodes: {}, others: {}", nodes.unneeded().keySet(), nodes.unremovable());
             Map<String, Instant> since = new HashMap<>();
-            nodes.idle().keySet().forEach(name -> since.put(name, idle.getOrDefault(name, now)));
-            idle = since;
+            nodes.unneeded().keySet().forEach(name -> since.put(name, unneededSince.getOrDefault(name, now)));
+            unneededSince = since;
             if (busy) {
                 return;
             }
@@ -186,14 +188,14 @@ public final class ClusterAutoscaler implements Controller {
                     })
                     .toList();
             List<Node> empty = removable.stream()
-                    .filter(node -> nodes.idle()
+                    .filter(node -> nodes.unneeded()
                             .getOrDefault(node.getMetadata().getName(), List.of())
                             .isEmpty())
-                    .limit(MAX_AT_ONCE)
+                    .limit(MAX_SCALE_DOWN_PARALLELISM)
                     .toList();
             (empty.isEmpty() ? removable.stream().limit(1).toList() : empty).forEach(node -> {
                 LOG.info("node {} is unneeded", node.getMetadata().getName());
-                drain.begin(node);
+                nodeRemoval.begin(node);
             });
         }
     }

@@ -19,9 +19,9 @@ import java.util.Optional;
 final class EvictionRules {
 
     private static final String PREFIX = "cluster-autoscaler.kubernetes.io/";
-    private static final String SAFE = PREFIX + "safe-to-evict";
-    private static final String SAFE_VOLUMES = PREFIX + "safe-to-evict-local-volumes";
-    private static final String MIRROR = "kubernetes.io/config.mirror";
+    private static final String SAFE_TO_EVICT = PREFIX + "safe-to-evict";
+    private static final String SAFE_TO_EVICT_LOCAL_VOLUMES = PREFIX + "safe-to-evict-local-volumes";
+    private static final String MIRROR_ANNOTATION = "kubernetes.io/config.mirror";
 
     /** Pods below this priority neither block a scale-down nor trigger a scale-up. */
     private static final int EXPENDABLE_PRIORITY_CUTOFF = -10;
@@ -35,15 +35,15 @@ final class EvictionRules {
     /**
      * Returns whether the pod must be rescheduled when its node is removed. Per-node and terminated pods need not be.
      */
-    static boolean isMoved(Pod pod) {
+    static boolean needsRescheduling(Pod pod) {
         return SchedulerCache.consumesResources(pod)
-                && !isOfEachNode(pod)
+                && !isDaemonSetOrMirrorPod(pod)
                 && !isExpendable(pod)
                 && pod.getMetadata().getDeletionTimestamp() == null;
     }
 
-    static boolean isOfEachNode(Pod pod) {
-        return annotations(pod).containsKey(MIRROR)
+    static boolean isDaemonSetOrMirrorPod(Pod pod) {
+        return annotations(pod).containsKey(MIRROR_ANNOTATION)
                 || controller(pod).filter("DaemonSet"::equals).isPresent();
     }
 
@@ -52,13 +52,13 @@ final class EvictionRules {
      *
      * @param budgeted whether a PodDisruptionBudget selects it
      */
-    static Optional<String> blocker(Pod pod, boolean budgeted) {
-        String safe = annotations(pod).getOrDefault(SAFE, "");
+    static Optional<String> blockingReason(Pod pod, boolean budgeted) {
+        String safe = annotations(pod).getOrDefault(SAFE_TO_EVICT, "");
         if (safe.equals("true")) {
             return Optional.empty();
         }
         if (safe.equals("false")) {
-            return Optional.of("has the annotation " + SAFE + "=false");
+            return Optional.of("has the annotation " + SAFE_TO_EVICT + "=false");
         }
         if (controller(pod).isEmpty()) {
             return Optional.of("is not replicated");
@@ -66,8 +66,10 @@ final class EvictionRules {
         if ("kube-system".equals(pod.getMetadata().getNamespace()) && !budgeted) {
             return Optional.of("is in kube-system and has no disruption budget");
         }
-        List<String> allowed =
-                List.of(annotations(pod).getOrDefault(SAFE_VOLUMES, "").strip().split("\\s*,\\s*"));
+        List<String> allowed = List.of(annotations(pod)
+                .getOrDefault(SAFE_TO_EVICT_LOCAL_VOLUMES, "")
+                .strip()
+                .split("\\s*,\\s*"));
         return Objects.requireNonNullElse(pod.getSpec().getVolumes(), List.<Volume>of()).stream()
                 .filter(volume -> isLocal(volume) && !allowed.contains(volume.getName()))
                 .findFirst()

@@ -19,24 +19,24 @@ import java.util.Optional;
 final class NodeRemoval {
 
     private static final String TAINT = "ToBeDeletedByClusterAutoscaler";
-    private static final String REASON = "ScaleDown";
+    private static final String EVENT_REASON = "ScaleDown";
 
     /** The timeout for evicting a node's pods. */
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration DRAIN_TIMEOUT = Duration.ofMinutes(2);
 
     private final Cluster cluster;
-    private final CloudProvider machines;
+    private final CloudProvider cloudProvider;
 
-    NodeRemoval(Cluster cluster, CloudProvider machines) {
+    NodeRemoval(Cluster cluster, CloudProvider cloudProvider) {
         this.cluster = cluster;
-        this.machines = machines;
+        this.cloudProvider = cloudProvider;
     }
 
-    static boolean isLeaving(Node node) {
-        return taint(node).isPresent();
+    static boolean isBeingRemoved(Node node) {
+        return findTaint(node).isPresent();
     }
 
-    private static Optional<Taint> taint(Node node) {
+    private static Optional<Taint> findTaint(Node node) {
         return node.getSpec().getTaints().stream()
                 .filter(taint -> TAINT.equals(taint.getKey()))
                 .findFirst();
@@ -55,19 +55,19 @@ final class NodeRemoval {
                                 .build())
                         .endSpec()
                         .build());
-        recordEvent(node, Type.NORMAL, REASON, "marked the node as toBeDeleted/unschedulable");
+        recordEvent(node, Type.NORMAL, EVENT_REASON, "marked the node as toBeDeleted/unschedulable");
     }
 
     /** Performs the next step of a node's removal. */
     void proceed(Node node, Collection<Pod> pods) {
         String name = node.getMetadata().getName();
         List<Pod> left = pods.stream()
-                .filter(pod -> name.equals(pod.getSpec().getNodeName()) && !EvictionRules.isOfEachNode(pod))
+                .filter(pod -> name.equals(pod.getSpec().getNodeName()) && !EvictionRules.isDaemonSetOrMirrorPod(pod))
                 .toList();
         if (left.isEmpty()) {
             cluster.api().delete(node);
-            machines.stop(name);
-            recordEvent(node, Type.NORMAL, REASON, "node removed by cluster autoscaler");
+            cloudProvider.stop(name);
+            recordEvent(node, Type.NORMAL, EVENT_REASON, "node removed by cluster autoscaler");
             return;
         }
         List<Pod> remaining = left.stream()
@@ -76,18 +76,18 @@ final class NodeRemoval {
         boolean rejected = false;
         for (Pod pod : remaining) {
             if (cluster.client().pods().resource(pod).evict()) {
-                recordEvent(pod, Type.NORMAL, REASON, "deleting pod for node scale down");
+                recordEvent(pod, Type.NORMAL, EVENT_REASON, "deleting pod for node scale down");
             } else {
                 rejected = true;
             }
         }
-        if (rejected && startTime(node).plus(TIMEOUT).isBefore(cluster.now())) {
+        if (rejected && startTime(node).plus(DRAIN_TIMEOUT).isBefore(cluster.now())) {
             cancel(node);
         }
     }
 
     private static Instant startTime(Node node) {
-        return taint(node)
+        return findTaint(node)
                 .map(Taint::getValue)
                 .filter(value -> value.matches("[0-9]{1,12}"))
                 .map(value -> Instant.ofEpochSecond(Long.parseLong(value)))

@@ -22,31 +22,32 @@ import java.util.stream.Collectors;
  * A scale-up plan for unschedulable pods: one node group grows by as many nodes as its pods need. Of several suitable
  * groups, the one with the least waste is chosen.
  *
- * @param added the nodes to add, if any
+ * @param expansion the nodes to add, if any
  * @param triggeringPods the pods that triggered the scale-up
- * @param rejected the other pods, with the reasons why they fit no group
+ * @param rejectionReasons the other pods, with the reasons why they fit no group
  * @see <a
  *     href="https://github.com/kubernetes/autoscaler/blob/master/cluster-autoscaler/FAQ.md#how-does-scale-up-work">How
  *     scale-up works</a>
  */
-record ScaleUp(Optional<Added> added, List<Pod> triggeringPods, Map<Pod, String> rejected) {
+record ScaleUp(Optional<Expansion> expansion, List<Pod> triggeringPods, Map<Pod, String> rejectionReasons) {
 
-    private static final String FULL = "max node group size reached";
+    private static final String MAX_SIZE_REACHED = "max node group size reached";
 
     /**
-     * @param before the group's current size
+     * @param currentSize the group's current size
      */
-    record Added(NodeGroup group, int before, List<Node> nodes) {
+    record Expansion(NodeGroup group, int currentSize, List<Node> nodes) {
 
         /** Returns a summary such as {@code worker 1->3 (max: 5)}. */
         @Override
         public String toString() {
-            return "%s %d->%d (max: %d)".formatted(group.name(), before, before + nodes.size(), group.maxSize());
+            return "%s %d->%d (max: %d)"
+                    .formatted(group.name(), currentSize, currentSize + nodes.size(), group.maxSize());
         }
     }
 
     /** A candidate expansion of one node group. */
-    private record Option(Added added, List<Pod> triggeringPods, double idle) {}
+    private record Option(Expansion expansion, List<Pod> triggeringPods, double waste) {}
 
     /**
      * Computes the plan.
@@ -72,8 +73,8 @@ record ScaleUp(Optional<Added> added, List<Pod> triggeringPods, Map<Pod, String>
             option(group, spare, unschedulable, simulation.get(), missing).ifPresent(options::add);
         }
         Optional<Option> best = options.stream()
-                .min(Comparator.comparingDouble(Option::idle)
-                        .thenComparing(option -> option.added().group().name()));
+                .min(Comparator.comparingDouble(Option::waste)
+                        .thenComparing(option -> option.expansion().group().name()));
         List<Pod> triggeringPods = best.map(Option::triggeringPods).orElse(List.of());
         Set<Pod> schedulable = options.stream()
                 .flatMap(option -> option.triggeringPods().stream())
@@ -81,11 +82,11 @@ record ScaleUp(Optional<Added> added, List<Pod> triggeringPods, Map<Pod, String>
         Map<Pod, String> rejected = new LinkedHashMap<>();
         unschedulable.stream()
                 .filter(pod -> !schedulable.contains(pod)) // the others are considered once these nodes have joined
-                .forEach(pod -> rejected.put(pod, text(missing.getOrDefault(pod, Map.of()))));
-        return new ScaleUp(best.map(Option::added), triggeringPods, rejected);
+                .forEach(pod -> rejected.put(pod, formatReasons(missing.getOrDefault(pod, Map.of()))));
+        return new ScaleUp(best.map(Option::expansion), triggeringPods, rejected);
     }
 
-    private static String text(Map<String, Integer> missing) {
+    private static String formatReasons(Map<String, Integer> missing) {
         return missing.entrySet().stream()
                 .map(each -> each.getValue() + " " + each.getKey())
                 .collect(Collectors.joining(", "));
@@ -105,12 +106,12 @@ record ScaleUp(Optional<Added> added, List<Pod> triggeringPods, Map<Pod, String>
                 triggeringPods.add(pod);
                 continue;
             }
-            List<String> reasons = List.of(FULL);
+            List<String> reasons = List.of(MAX_SIZE_REACHED);
             if (added.size() < spare.size()) {
                 Node next = spare.get(added.size());
                 String name = next.getMetadata().getName();
                 simulation.add(next);
-                reasons = simulation.reasons(pod, name);
+                reasons = simulation.rejectionReasons(pod, name);
                 if (reasons.isEmpty() && simulation.schedule(pod).isPresent()) {
                     added.add(next);
                     triggeringPods.add(pod);
@@ -126,13 +127,14 @@ record ScaleUp(Optional<Added> added, List<Pod> triggeringPods, Map<Pod, String>
         }
         double idle = added.stream()
                 .map(node -> simulation.node(node.getMetadata().getName()))
-                .mapToDouble(ScaleUp::idle)
+                .mapToDouble(ScaleUp::wasteOf)
                 .average()
                 .orElse(1);
-        return Optional.of(new Option(new Added(group, group.maxSize() - spare.size(), added), triggeringPods, idle));
+        return Optional.of(
+                new Option(new Expansion(group, group.maxSize() - spare.size(), added), triggeringPods, idle));
     }
 
-    private static double idle(NodeInfo node) {
+    private static double wasteOf(NodeInfo node) {
         long cpu = Math.max(1, node.allocatable(PodRequests.CPU));
         long memory = Math.max(1, node.allocatable(PodRequests.MEMORY));
         // Memory breaks ties in CPU.

@@ -21,10 +21,10 @@ final class SchedulingSimulation {
 
     private final SchedulerCache schedulerCache = new SchedulerCache();
     private final Listers listers;
-    private final List<FilterPlugin.Named> filters;
+    private final List<FilterPlugin.NamedFilter> filters;
 
     SchedulingSimulation(
-            Collection<Node> nodes, Collection<Pod> pods, Listers listers, List<FilterPlugin.Named> filters) {
+            Collection<Node> nodes, Collection<Pod> pods, Listers listers, List<FilterPlugin.NamedFilter> filters) {
         this.listers = listers;
         this.filters = filters;
         nodes.forEach(schedulerCache::put);
@@ -41,8 +41,8 @@ final class SchedulingSimulation {
 
     /** Places the pod on a node that fits it, if any, and returns the node's name. */
     Optional<String> schedule(Pod pod) {
-        PodInfo demand = demand(pod);
-        ClusterSnapshot cluster = schedulerCache.state(listers);
+        PodInfo demand = unassignedPodInfo(pod);
+        ClusterSnapshot cluster = schedulerCache.snapshot(listers);
         FilterRunner filterRunner = FilterRunner.of(demand, cluster, filters);
         if (filterRunner.rejection().isPresent()) {
             return Optional.empty();
@@ -62,7 +62,7 @@ final class SchedulingSimulation {
      * @param to receives the names of the destination nodes
      * @return whether the node was removed
      */
-    boolean empty(Node node, Collection<Pod> pods, Collection<String> to) {
+    boolean tryDrain(Node node, Collection<Pod> pods, Collection<String> to) {
         schedulerCache.removeNode(node.getMetadata().getName());
         List<Pod> moved = new ArrayList<>();
         List<String> targets = new ArrayList<>();
@@ -82,9 +82,9 @@ final class SchedulingSimulation {
     }
 
     /** Returns why the pod does not fit the node, or an empty list if it does. */
-    List<String> reasons(Pod pod, String node) {
-        ClusterSnapshot cluster = schedulerCache.state(listers);
-        FilterRunner filterRunner = FilterRunner.of(demand(pod), cluster, filters);
+    List<String> rejectionReasons(Pod pod, String node) {
+        ClusterSnapshot cluster = schedulerCache.snapshot(listers);
+        FilterRunner filterRunner = FilterRunner.of(unassignedPodInfo(pod), cluster, filters);
         return filterRunner
                 .rejection()
                 .map(List::of)
@@ -103,7 +103,7 @@ final class SchedulingSimulation {
     }
 
     /** Returns the pod's requirements, ignoring its current node. */
-    private static PodInfo demand(Pod pod) {
+    private static PodInfo unassignedPodInfo(Pod pod) {
         return PodInfo.of(
                 new PodBuilder(pod).editSpec().withNodeName(null).endSpec().build());
     }

@@ -24,16 +24,16 @@ import java.util.stream.Collectors;
 /**
  * The scale-down candidates: nodes that are less than half requested and whose pods fit on other nodes.
  *
- * @param idle the unneeded nodes, with the pods to reschedule
+ * @param unneeded the unneeded nodes, with the pods to reschedule
  * @param unremovable the groups' other nodes, with the reason to keep each
  * @see <a
  *     href="https://github.com/kubernetes/autoscaler/blob/master/cluster-autoscaler/FAQ.md#how-does-scale-down-work">How
  *     scale-down works</a>
  */
-record UnneededNodes(Map<String, List<Pod>> idle, Map<String, String> unremovable) {
+record UnneededNodes(Map<String, List<Pod>> unneeded, Map<String, String> unremovable) {
 
-    static final String DISABLED = "cluster-autoscaler.kubernetes.io/scale-down-disabled";
-    private static final double BUSY = 0.5;
+    static final String SCALE_DOWN_DISABLED_ANNOTATION = "cluster-autoscaler.kubernetes.io/scale-down-disabled";
+    private static final double UTILIZATION_THRESHOLD = 0.5;
 
     /**
      * @param simulation a simulation that contains these nodes and pods
@@ -50,7 +50,7 @@ record UnneededNodes(Map<String, List<Pod>> idle, Map<String, String> unremovabl
         nodes.forEach(node -> group(node, groups).ifPresent(group -> sizes.merge(group.name(), 1, Integer::sum)));
         Set<String> targets = new HashSet<>();
         Map<String, List<Pod>> moving = pods.stream()
-                .filter(EvictionRules::isMoved)
+                .filter(EvictionRules::needsRescheduling)
                 .collect(Collectors.groupingBy(pod -> pod.getSpec().getNodeName()));
         for (Node node : nodes) {
             NodeGroup group = group(node, groups).orElse(null);
@@ -67,7 +67,7 @@ record UnneededNodes(Map<String, List<Pod>> idle, Map<String, String> unremovabl
                             ? Optional.of("its node group is at its minimum size")
                             : Optional.empty())
                     .or(() -> reason(node, simulation.node(name), moved, budgets));
-            if (reason.isEmpty() && !simulation.empty(node, moved, targets)) {
+            if (reason.isEmpty() && !simulation.tryDrain(node, moved, targets)) {
                 reason = Optional.of("its pods fit on no other node");
             }
             reason.ifPresentOrElse(explanation -> unremovable.put(name, explanation), () -> {
@@ -80,7 +80,7 @@ record UnneededNodes(Map<String, List<Pod>> idle, Map<String, String> unremovabl
 
     private static Optional<NodeGroup> group(Node node, List<NodeGroup> groups) {
         return groups.stream()
-                .filter(group -> group.has(node.getMetadata().getName()))
+                .filter(group -> group.contains(node.getMetadata().getName()))
                 .findFirst();
     }
 
@@ -89,16 +89,16 @@ record UnneededNodes(Map<String, List<Pod>> idle, Map<String, String> unremovabl
             Node node, NodeInfo state, List<Pod> moved, Collection<PodDisruptionBudget> budgets) {
         Map<String, String> annotations =
                 Objects.requireNonNullElse(node.getMetadata().getAnnotations(), Map.of());
-        if ("true".equals(annotations.get(DISABLED))) {
-            return Optional.of("has the annotation " + DISABLED);
+        if ("true".equals(annotations.get(SCALE_DOWN_DISABLED_ANNOTATION))) {
+            return Optional.of("has the annotation " + SCALE_DOWN_DISABLED_ANNOTATION);
         }
-        double used = Math.max(used(state, PodRequests.CPU), used(state, PodRequests.MEMORY));
-        if (used >= BUSY) {
+        double used = Math.max(utilization(state, PodRequests.CPU), utilization(state, PodRequests.MEMORY));
+        if (used >= UTILIZATION_THRESHOLD) {
             return Optional.of("%.0f%% of its resources are requested".formatted(100 * used));
         }
         List<PodInfo> demands = new ArrayList<>();
         for (Pod pod : moved) {
-            Optional<String> blocker = EvictionRules.blocker(pod, isBudgeted(pod, budgets));
+            Optional<String> blocker = EvictionRules.blockingReason(pod, hasDisruptionBudget(pod, budgets));
             if (blocker.isPresent()) {
                 return Optional.of("pod " + Key.of(pod) + " " + blocker.get());
             }
@@ -109,11 +109,11 @@ record UnneededNodes(Map<String, List<Pod>> idle, Map<String, String> unremovabl
                 .map(pod -> "pod " + Key.of(pod.pod()) + " has a disruption budget that allows no disruption");
     }
 
-    private static double used(NodeInfo node, String resource) {
+    private static double utilization(NodeInfo node, String resource) {
         return (double) node.requested(resource) / Math.max(1, node.allocatable(resource));
     }
 
-    private static boolean isBudgeted(Pod pod, Collection<PodDisruptionBudget> budgets) {
+    private static boolean hasDisruptionBudget(Pod pod, Collection<PodDisruptionBudget> budgets) {
         return budgets.stream()
                 .anyMatch(budget -> budget.getMetadata()
                                 .getNamespace()

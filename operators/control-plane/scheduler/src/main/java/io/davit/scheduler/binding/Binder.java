@@ -15,21 +15,22 @@ import java.util.Optional;
 /** Writes scheduling decisions to the API server and records their Events. */
 public final class Binder {
 
-    private static final String SCHEDULED = "PodScheduled";
+    private static final String POD_SCHEDULED = "PodScheduled";
 
     private final Cluster cluster;
-    private final PodStatusPatch status;
+    private final PodStatusPatch statusPatch;
 
-    public Binder(Cluster cluster, PodStatusPatch status) {
+    public Binder(Cluster cluster, PodStatusPatch statusPatch) {
         this.cluster = cluster;
-        this.status = status;
+        this.statusPatch = statusPatch;
     }
 
     /** Binds the pod to the node. Returns false if the pod was deleted or is already bound. */
     public boolean bind(Pod pod, Profile profile, String node) {
         PodInfo demand = PodInfo.of(pod);
-        Optional<Extender> other =
-                profile.extenders().stream().filter(each -> each.binds(demand)).findFirst();
+        Optional<Extender> other = profile.extenders().stream()
+                .filter(each -> each.isBinderFor(demand))
+                .findFirst();
         if (other.isPresent()) {
             other.get().bind(pod, node);
         } else if (!bind(pod, node)) {
@@ -75,11 +76,11 @@ public final class Binder {
      * @param reason {@code Unschedulable}, or {@code SchedulerError} if scheduling failed with an error
      * @param nominated the nominated node, or an empty string
      */
-    public void report(Pod pod, String reason, String message, String nominated) {
+    public void reportFailure(Pod pod, String reason, String message, String nominated) {
         cluster.events().from(pod.getSpec().getSchedulerName()).warning(pod, "FailedScheduling", message);
-        PodCondition before = PodStatusPatch.condition(pod, SCHEDULED);
+        PodCondition before = PodStatusPatch.condition(pod, POD_SCHEDULED);
         if (before == null || !message.equals(before.getMessage()) || !nominated.equals(PodInfo.nominatedNode(pod))) {
-            status.condition(pod, SCHEDULED, "False", reason, message, nominated);
+            statusPatch.setCondition(pod, POD_SCHEDULED, "False", reason, message, nominated);
         }
     }
 }

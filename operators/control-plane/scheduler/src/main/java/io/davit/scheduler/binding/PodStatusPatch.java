@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /** Patches individual fields of a pod's status, leaving those that the kubelet writes unchanged. */
 public final class PodStatusPatch {
 
-    private static final String TYPE = "application/strategic-merge-patch+json";
-    private static final String NOMINATED = "nominatedNodeName";
+    private static final String CONTENT_TYPE = "application/strategic-merge-patch+json";
+    private static final String NOMINATED_NODE_NAME = "nominatedNodeName";
 
     private final Cluster cluster;
 
@@ -24,24 +24,24 @@ public final class PodStatusPatch {
     }
 
     /** Sets a condition. */
-    void condition(Pod pod, String type, String value, String reason, String message) {
+    void setCondition(Pod pod, String type, String value, String reason, String message) {
         send(pod, withCondition(pod, type, value, reason, message));
     }
 
     /** Sets a condition and {@code nominatedNodeName}, which an empty string clears. */
-    void condition(Pod pod, String type, String value, String reason, String message, String nominated) {
+    void setCondition(Pod pod, String type, String value, String reason, String message, String nominated) {
         ObjectNode status = withCondition(pod, type, value, reason, message);
         if (nominated.isEmpty()) {
-            status.putNull(NOMINATED);
+            status.putNull(NOMINATED_NODE_NAME);
         } else {
-            status.put(NOMINATED, nominated);
+            status.put(NOMINATED_NODE_NAME, nominated);
         }
         send(pod, status);
     }
 
     /** Sets {@code nominatedNodeName}, or clears it if the name is empty. */
     public void nominate(Pod pod, String node) {
-        send(pod, JsonNodeFactory.instance.objectNode().put(NOMINATED, node.isEmpty() ? null : node));
+        send(pod, JsonNodeFactory.instance.objectNode().put(NOMINATED_NODE_NAME, node.isEmpty() ? null : node));
     }
 
     private ObjectNode withCondition(Pod pod, String type, String value, String reason, String message) {
@@ -76,7 +76,7 @@ public final class PodStatusPatch {
         String path = Kind.of(Pod.class)
                 .path(pod.getMetadata().getNamespace(), pod.getMetadata().getName());
         try {
-            cluster.api().send("PATCH", path + "/status", TYPE, patch, JsonNode.class);
+            cluster.api().send("PATCH", path + "/status", CONTENT_TYPE, patch, JsonNode.class);
         } catch (KubernetesClientException e) {
             if (!cluster.api().isGone(pod, e)) {
                 throw e;

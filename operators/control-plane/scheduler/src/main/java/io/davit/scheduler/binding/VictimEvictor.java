@@ -14,18 +14,18 @@ import java.util.List;
 public final class VictimEvictor {
 
     private final Cluster cluster;
-    private final PodStatusPatch status;
+    private final PodStatusPatch statusPatch;
 
-    public VictimEvictor(Cluster cluster, PodStatusPatch status) {
+    public VictimEvictor(Cluster cluster, PodStatusPatch statusPatch) {
         this.cluster = cluster;
-        this.status = status;
+        this.statusPatch = statusPatch;
     }
 
-    public void remove(List<PodInfo> victims, Pod by, String node) {
+    public void evict(List<PodInfo> victims, Pod by, String node) {
         String scheduler = by.getSpec().getSchedulerName();
         for (PodInfo victim : victims) {
             if (!victim.isLeaving()) {
-                remove(victim.pod(), scheduler);
+                evict(victim.pod(), scheduler);
                 cluster.events()
                         .from(scheduler)
                         .normal(
@@ -37,12 +37,12 @@ public final class VictimEvictor {
         }
     }
 
-    private void remove(Pod victim, String scheduler) {
-        status.condition(
+    private void evict(Pod victim, String scheduler) {
+        statusPatch.setCondition(
                 victim,
-                PodInfo.DISRUPTED,
+                PodInfo.DISRUPTION_TARGET,
                 "True",
-                PodInfo.PREEMPTED,
+                PodInfo.PREEMPTION_BY_SCHEDULER,
                 scheduler + ": preempting to accommodate a higher priority pod");
         DeleteOptions options = new DeleteOptions();
         options.setPreconditions(new Preconditions(null, victim.getMetadata().getUid()));

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 public record AffinityTerms(
         List<PodAffinityTerm> affinity,
         List<PodAffinityTerm> antiAffinity,
-        List<WeightedPodAffinityTerm> ratherNear,
-        List<WeightedPodAffinityTerm> ratherApart) {
+        List<WeightedPodAffinityTerm> preferredAffinity,
+        List<WeightedPodAffinityTerm> preferredAntiAffinity) {
 
     private static final AffinityTerms NONE = new AffinityTerms(List.of(), List.of(), List.of(), List.of());
 
@@ -39,16 +39,16 @@ public record AffinityTerms(
     }
 
     boolean isEmpty() {
-        return affinity.isEmpty() && antiAffinity.isEmpty() && !prefer();
+        return affinity.isEmpty() && antiAffinity.isEmpty() && !hasPreferredTerms();
     }
 
-    public boolean prefer() {
-        return !ratherNear.isEmpty() || !ratherApart.isEmpty();
+    public boolean hasPreferredTerms() {
+        return !preferredAffinity.isEmpty() || !preferredAntiAffinity.isEmpty();
     }
 
     /** Returns all preferred terms. */
-    public List<PodAffinityTerm> rather() {
-        return Stream.concat(ratherNear.stream(), ratherApart.stream())
+    public List<PodAffinityTerm> preferredTerms() {
+        return Stream.concat(preferredAffinity.stream(), preferredAntiAffinity.stream())
                 .map(WeightedPodAffinityTerm::getPodAffinityTerm)
                 .toList();
     }
@@ -57,7 +57,7 @@ public record AffinityTerms(
      * Returns whether a term of one pod matches the other pod. A term without namespaces applies to its pod's
      * namespace.
      */
-    public static boolean mean(PodAffinityTerm term, PodInfo pod, PodInfo other, ClusterSnapshot cluster) {
+    public static boolean matches(PodAffinityTerm term, PodInfo pod, PodInfo other, ClusterSnapshot cluster) {
         boolean sameNamespace = term.getNamespaces().isEmpty() && term.getNamespaceSelector() == null;
         boolean within = sameNamespace
                 ? other.namespace().equals(pod.namespace())

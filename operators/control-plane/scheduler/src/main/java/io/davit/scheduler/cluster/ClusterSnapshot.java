@@ -29,8 +29,8 @@ public record ClusterSnapshot(List<NodeInfo> nodes, Topology topology, PodIndex 
     }
 
     /** Finds a PVC in the pod's namespace. */
-    public Optional<PersistentVolumeClaim> claim(PodInfo pod, String name) {
-        return listers.claims().get(new Key(pod.namespace(), name));
+    public Optional<PersistentVolumeClaim> pvc(PodInfo pod, String name) {
+        return listers.pvcs().get(new Key(pod.namespace(), name));
     }
 
     public Optional<PersistentVolume> volume(@Nullable String name) {

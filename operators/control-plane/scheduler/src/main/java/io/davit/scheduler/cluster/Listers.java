@@ -17,33 +17,33 @@ import io.fabric8.kubernetes.api.model.storage.StorageClass;
 /** The listers for the objects, other than pods and nodes, that scheduling depends on. */
 public record Listers(
         ObjectLister<Namespace> namespaces,
-        ObjectLister<PodDisruptionBudget> budgets,
-        ObjectLister<PersistentVolumeClaim> claims,
+        ObjectLister<PodDisruptionBudget> disruptionBudgets,
+        ObjectLister<PersistentVolumeClaim> pvcs,
         ObjectLister<PersistentVolume> volumes,
         ObjectLister<StorageClass> storageClasses,
         ObjectLister<CSINode> csiNodes,
         ObjectLister<CSIDriver> csiDrivers,
-        ObjectLister<CSIStorageCapacity> capacities,
+        ObjectLister<CSIStorageCapacity> storageCapacities,
         ObjectLister<ResourceClaim> resourceClaims,
         ObjectLister<ResourceSlice> resourceSlices,
         ObjectLister<DeviceClass> deviceClasses) {
 
     /** Provides a lister for each kind. */
     public interface Source {
-        <T extends HasMetadata> ObjectLister<T> objects(Class<T> kind);
+        <T extends HasMetadata> ObjectLister<T> lister(Class<T> kind);
     }
 
     /** Returns a copy with a different lister for ResourceClaims. */
     public Listers withResourceClaims(ObjectLister<ResourceClaim> other) {
         return new Listers(
                 namespaces,
-                budgets,
-                claims,
+                disruptionBudgets,
+                pvcs,
                 volumes,
                 storageClasses,
                 csiNodes,
                 csiDrivers,
-                capacities,
+                storageCapacities,
                 other,
                 resourceSlices,
                 deviceClasses);
@@ -53,7 +53,7 @@ public record Listers(
     public static Listers of(Cluster cluster) {
         return from(new Source() {
             @Override
-            public <T extends HasMetadata> ObjectLister<T> objects(Class<T> kind) {
+            public <T extends HasMetadata> ObjectLister<T> lister(Class<T> kind) {
                 return ObjectLister.of(cluster.cache(kind));
             }
         });
@@ -61,16 +61,16 @@ public record Listers(
 
     public static Listers from(Source source) {
         return new Listers(
-                source.objects(Namespace.class),
-                source.objects(PodDisruptionBudget.class),
-                source.objects(PersistentVolumeClaim.class),
-                source.objects(PersistentVolume.class),
-                source.objects(StorageClass.class),
-                source.objects(CSINode.class),
-                source.objects(CSIDriver.class),
-                source.objects(CSIStorageCapacity.class),
-                source.objects(ResourceClaim.class),
-                source.objects(ResourceSlice.class),
-                source.objects(DeviceClass.class));
+                source.lister(Namespace.class),
+                source.lister(PodDisruptionBudget.class),
+                source.lister(PersistentVolumeClaim.class),
+                source.lister(PersistentVolume.class),
+                source.lister(StorageClass.class),
+                source.lister(CSINode.class),
+                source.lister(CSIDriver.class),
+                source.lister(CSIStorageCapacity.class),
+                source.lister(ResourceClaim.class),
+                source.lister(ResourceSlice.class),
+                source.lister(DeviceClass.class));
     }
 }

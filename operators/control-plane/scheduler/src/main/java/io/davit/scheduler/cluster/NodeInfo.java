@@ -20,11 +20,11 @@ public final class NodeInfo {
     private final ResourceAmounts allocatable;
     private final boolean unschedulable;
     private final Map<String, Long> images;
-    private final NodeInfo origin;
+    private final NodeInfo original;
     private final Map<String, PodInfo> pods = new LinkedHashMap<>();
-    private final Map<String, PodInfo> nominated;
+    private final Map<String, PodInfo> nominatedPods;
     private final ResourceAmounts requested;
-    private final ResourceAmounts weights;
+    private final ResourceAmounts nonZeroRequested;
 
     // A decision reads these from hundreds of nodes, where each map lookup would be a CPU cache miss.
     private long freePodSlots;
@@ -41,10 +41,10 @@ public final class NodeInfo {
         this.unschedulable =
                 node.getSpec() != null && Boolean.TRUE.equals(node.getSpec().getUnschedulable());
         this.images = images(node);
-        this.origin = this;
-        this.nominated = new LinkedHashMap<>();
+        this.original = this;
+        this.nominatedPods = new LinkedHashMap<>();
         this.requested = new ResourceAmounts();
-        this.weights = new ResourceAmounts();
+        this.nonZeroRequested = new ResourceAmounts();
         this.freePodSlots = allocatable.of(ResourceAmounts.PODS);
         pods.forEach(this::add);
     }
@@ -56,12 +56,12 @@ public final class NodeInfo {
         this.allocatable = other.allocatable;
         this.unschedulable = other.unschedulable;
         this.images = other.images;
-        this.origin = other.origin;
-        this.nominated = other.nominated;
+        this.original = other.original;
+        this.nominatedPods = other.nominatedPods;
         this.pods.putAll(other.pods);
         this.freePodSlots = other.freePodSlots;
         this.requested = other.requested.copy();
-        this.weights = other.weights.copy();
+        this.nonZeroRequested = other.nonZeroRequested.copy();
     }
 
     private static Map<String, Long> images(Node node) {
@@ -81,8 +81,8 @@ public final class NodeInfo {
     }
 
     /** Returns the original node of a copy. */
-    public NodeInfo origin() {
-        return origin;
+    public NodeInfo original() {
+        return original;
     }
 
     public Node node() {
@@ -139,8 +139,8 @@ public final class NodeInfo {
     }
 
     /** Returns the requested amount for scoring, where containers without requests count with a default. */
-    public long weight(String resource) {
-        return weights.of(resource);
+    public long nonZeroRequested(String resource) {
+        return nonZeroRequested.of(resource);
     }
 
     public void add(PodInfo pod) {
@@ -148,7 +148,7 @@ public final class NodeInfo {
         pods.put(pod.uid(), pod);
         freePodSlots--;
         requested.add(pod.requests());
-        weights.add(pod.weights());
+        nonZeroRequested.add(pod.weights());
     }
 
     public void remove(String uid) {
@@ -156,29 +156,29 @@ public final class NodeInfo {
         if (removed != null) {
             freePodSlots++;
             requested.subtract(removed.requests());
-            weights.subtract(removed.weights());
+            nonZeroRequested.subtract(removed.weights());
         }
     }
 
     /** Nominates a pod to this node. It may still be scheduled elsewhere. */
     public void nominate(PodInfo pod) {
-        nominated.put(pod.uid(), pod);
-        origin.everNominated = true;
+        nominatedPods.put(pod.uid(), pod);
+        original.everNominated = true;
     }
 
-    void forget(String uid) {
-        nominated.remove(uid);
+    void removeNomination(String uid) {
+        nominatedPods.remove(uid);
     }
 
-    public Collection<PodInfo> nominated() {
-        return nominated.values();
+    public Collection<PodInfo> nominatedPods() {
+        return nominatedPods.values();
     }
 
     /** Returns the other nominated pods of equal or higher priority. */
-    public List<PodInfo> expected(PodInfo pod) {
-        return !origin.everNominated || nominated.isEmpty()
+    public List<PodInfo> competingNominatedPods(PodInfo pod) {
+        return !original.everNominated || nominatedPods.isEmpty()
                 ? List.of()
-                : nominated.values().stream()
+                : nominatedPods.values().stream()
                         .filter(other -> other.priority() >= pod.priority()
                                 && !other.uid().equals(pod.uid())
                                 && !pods.containsKey(other.uid()))

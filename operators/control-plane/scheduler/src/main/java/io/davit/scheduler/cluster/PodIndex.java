@@ -20,17 +20,17 @@ import org.jspecify.annotations.Nullable;
 public final class PodIndex {
 
     /** The index key for selectors that require no specific label value. */
-    private static final String ANY = "";
+    private static final String WILDCARD_KEY = "";
 
-    private final Map<String, Map<String, Located>> byLabel = new HashMap<>();
-    private final Map<String, Map<String, Located>> byAffinityLabel = new HashMap<>();
-    private final Map<String, Located> all = new HashMap<>();
+    private final Map<String, Map<String, AssignedPod>> byLabel = new HashMap<>();
+    private final Map<String, Map<String, AssignedPod>> byAffinityLabel = new HashMap<>();
+    private final Map<String, AssignedPod> all = new HashMap<>();
 
     /** By controller UID, then by node name. */
     private final Map<String, Map<String, Siblings>> byController = new HashMap<>();
 
     /** A pod with its node. */
-    public record Located(NodeInfo node, PodInfo pod) {}
+    public record AssignedPod(NodeInfo node, PodInfo pod) {}
 
     /**
      * The pods of one controller on one node.
@@ -51,34 +51,34 @@ public final class PodIndex {
     }
 
     void add(NodeInfo node, PodInfo pod) {
-        Located located = new Located(node, pod);
-        Located before = all.put(pod.uid(), located);
+        AssignedPod located = new AssignedPod(node, pod);
+        AssignedPod before = all.put(pod.uid(), located);
         if (before != null) {
-            count(before, -1);
+            adjustSiblingCount(before, -1);
         }
-        count(located, 1);
+        adjustSiblingCount(located, 1);
         pod.labels().forEach((key, value) -> put(byLabel, label(key, value), located));
         affinityLabels(pod).forEach(label -> put(byAffinityLabel, label, located));
     }
 
     void remove(PodInfo pod) {
-        Located before = all.remove(pod.uid());
+        AssignedPod before = all.remove(pod.uid());
         if (before != null) {
-            count(before, -1);
+            adjustSiblingCount(before, -1);
         }
         pod.labels().forEach((key, value) -> removeFromIndex(byLabel, label(key, value), pod));
         affinityLabels(pod).forEach(label -> removeFromIndex(byAffinityLabel, label, pod));
     }
 
     /** Returns the pods that the selector may match. */
-    public Collection<Located> candidates(@Nullable LabelSelector selector) {
+    public Collection<AssignedPod> candidates(@Nullable LabelSelector selector) {
         String label = label(selector);
-        return label.equals(ANY)
+        return label.equals(WILDCARD_KEY)
                 ? all.values()
                 : byLabel.getOrDefault(label, Map.of()).values();
     }
 
-    private void count(Located located, int difference) {
+    private void adjustSiblingCount(AssignedPod located, int difference) {
         PodInfo pod = located.pod();
         if (pod.controller().isEmpty() || pod.isLeaving()) {
             return;
@@ -103,22 +103,22 @@ public final class PodIndex {
     }
 
     /** Returns the pods that any of the terms may match. */
-    public Collection<Located> candidatesOfAny(List<PodAffinityTerm> terms) {
+    public Collection<AssignedPod> candidatesOfAny(List<PodAffinityTerm> terms) {
         if (terms.size() == 1) {
             return candidates(terms.getFirst().getLabelSelector());
         }
-        Map<String, Located> found = new LinkedHashMap<>();
+        Map<String, AssignedPod> found = new LinkedHashMap<>();
         terms.forEach(term -> candidates(term.getLabelSelector())
                 .forEach(each -> found.put(each.pod().uid(), each)));
         return found.values();
     }
 
     /** Returns the pods whose affinity or anti-affinity terms may match this pod. */
-    public Collection<Located> withAffinityFor(PodInfo pod) {
+    public Collection<AssignedPod> withAffinityFor(PodInfo pod) {
         if (byAffinityLabel.isEmpty()) {
             return List.of();
         }
-        Map<String, Located> found = new LinkedHashMap<>(byAffinityLabel.getOrDefault(ANY, Map.of()));
+        Map<String, AssignedPod> found = new LinkedHashMap<>(byAffinityLabel.getOrDefault(WILDCARD_KEY, Map.of()));
         pod.labels().forEach((key, value) -> found.putAll(byAffinityLabel.getOrDefault(label(key, value), Map.of())));
         return found.values();
     }
@@ -130,7 +130,7 @@ public final class PodIndex {
             return Set.of();
         }
         Set<String> labels = new HashSet<>();
-        Stream.of(terms.affinity(), terms.antiAffinity(), terms.rather())
+        Stream.of(terms.affinity(), terms.antiAffinity(), terms.preferredTerms())
                 .flatMap(List::stream)
                 .forEach(term -> labels.add(label(term.getLabelSelector())));
         return labels;
@@ -139,7 +139,7 @@ public final class PodIndex {
     private static String label(@Nullable LabelSelector selector) {
         Map<String, String> labels = selector == null ? null : selector.getMatchLabels();
         if (labels == null || labels.isEmpty()) {
-            return ANY;
+            return WILDCARD_KEY;
         }
         Map.Entry<String, String> first = labels.entrySet().iterator().next();
         return label(first.getKey(), first.getValue());
@@ -149,13 +149,13 @@ public final class PodIndex {
         return key + "=" + value;
     }
 
-    private static void put(Map<String, Map<String, Located>> index, String label, Located located) {
+    private static void put(Map<String, Map<String, AssignedPod>> index, String label, AssignedPod located) {
         index.computeIfAbsent(label, unused -> new LinkedHashMap<>())
                 .put(located.pod().uid(), located);
     }
 
-    private static void removeFromIndex(Map<String, Map<String, Located>> index, String label, PodInfo pod) {
-        Map<String, Located> existing = index.get(label);
+    private static void removeFromIndex(Map<String, Map<String, AssignedPod>> index, String label, PodInfo pod) {
+        Map<String, AssignedPod> existing = index.get(label);
         if (existing != null && existing.remove(pod.uid()) != null && existing.isEmpty()) {
             index.remove(label);
         }

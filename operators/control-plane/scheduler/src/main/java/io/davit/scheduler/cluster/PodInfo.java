@@ -28,18 +28,19 @@ public record PodInfo(
         String controller) {
 
     /** The condition type of a disrupted pod, and its reason for a preemption by the scheduler. */
-    public static final String DISRUPTED = "DisruptionTarget";
+    public static final String DISRUPTION_TARGET = "DisruptionTarget";
 
-    public static final String PREEMPTED = "PreemptionByScheduler";
+    public static final String PREEMPTION_BY_SCHEDULER = "PreemptionByScheduler";
 
-    private static final Map<String, Long> UNNAMED = Map.of(PodRequests.CPU, 100L, PodRequests.MEMORY, 200L << 20);
+    private static final Map<String, Long> DEFAULT_REQUESTS =
+            Map.of(PodRequests.CPU, 100L, PodRequests.MEMORY, 200L << 20);
 
     public static PodInfo of(Pod pod) {
         PodSpec spec = pod.getSpec();
         return new PodInfo(
                 pod,
                 new LinkedHashMap<>(PodRequests.of(spec, Map.of())),
-                new LinkedHashMap<>(PodRequests.of(spec, UNNAMED)),
+                new LinkedHashMap<>(PodRequests.of(spec, DEFAULT_REQUESTS)),
                 HostPort.of(spec),
                 AffinityTerms.of(spec),
                 PvcReference.of(pod),
@@ -79,7 +80,7 @@ public record PodInfo(
     }
 
     /** Returns the start time as a sort key. A pod that has not started sorts last. */
-    public String started() {
+    public String startTime() {
         String time = pod.getStatus() == null ? null : pod.getStatus().getStartTime();
         return Objects.requireNonNullElse(time, "~");
     }
@@ -99,8 +100,8 @@ public record PodInfo(
         return isLeaving()
                 && pod.getStatus() != null
                 && pod.getStatus().getConditions().stream()
-                        .anyMatch(each -> DISRUPTED.equals(each.getType())
-                                && PREEMPTED.equals(each.getReason())
+                        .anyMatch(each -> DISRUPTION_TARGET.equals(each.getType())
+                                && PREEMPTION_BY_SCHEDULER.equals(each.getReason())
                                 && "True".equals(each.getStatus()));
     }
 }

@@ -26,12 +26,12 @@ final class ResourceAmounts {
     }
 
     ResourceAmounts add(Map<String, Long> amounts) {
-        amounts.forEach(this::change);
+        amounts.forEach(this::adjust);
         return this;
     }
 
     void subtract(Map<String, Long> amounts) {
-        amounts.forEach((resource, amount) -> change(resource, -amount));
+        amounts.forEach((resource, amount) -> adjust(resource, -amount));
     }
 
     ResourceAmounts copy() {
@@ -42,7 +42,7 @@ final class ResourceAmounts {
         return copy;
     }
 
-    private void change(String resource, long by) {
+    private void adjust(String resource, long by) {
         switch (resource) {
             case PodRequests.CPU -> cpu += by;
             case PodRequests.MEMORY -> memory += by;

@@ -15,28 +15,28 @@ public final class SchedulerCache {
 
     private final Map<String, NodeInfo> nodes = new TreeMap<>();
     private final PodIndex index = new PodIndex();
-    private List<NodeInfo> sorted = List.of();
-    private Topology topology = new Topology(sorted);
+    private List<NodeInfo> sortedNodes = List.of();
+    private Topology topology = new Topology(sortedNodes);
 
     /** The node of each pod, by pod UID, even if the node is not in the cache. */
-    private final Map<String, Placed> assigned = new HashMap<>();
+    private final Map<String, Assignment> assignedPods = new HashMap<>();
 
     /** The nominated node of each preempting pod, by pod UID. */
-    private final Map<String, Placed> nominated = new HashMap<>();
+    private final Map<String, Assignment> nominatedPods = new HashMap<>();
 
-    private record Placed(String node, PodInfo pod) {}
+    private record Assignment(String node, PodInfo pod) {}
 
     /** Returns the nodes, sorted by name. */
     public List<NodeInfo> nodes() {
-        if (sorted.isEmpty()) {
-            sorted = List.copyOf(nodes.values());
-            topology = new Topology(sorted);
+        if (sortedNodes.isEmpty()) {
+            sortedNodes = List.copyOf(nodes.values());
+            topology = new Topology(sortedNodes);
         }
-        return sorted;
+        return sortedNodes;
     }
 
     /** Returns a view of the cluster, which is valid until the cache changes. */
-    public ClusterSnapshot state(Listers listers) {
+    public ClusterSnapshot snapshot(Listers listers) {
         return new ClusterSnapshot(nodes(), topology, index, listers);
     }
 
@@ -48,17 +48,17 @@ public final class SchedulerCache {
             return;
         }
         NodeInfo before = nodes.get(name);
-        NodeInfo after = new NodeInfo(node, before != null ? List.copyOf(before.pods()) : podsOn(name, assigned));
-        (before != null ? before.nominated() : podsOn(name, nominated)).forEach(after::nominate);
+        NodeInfo after = new NodeInfo(node, before != null ? List.copyOf(before.pods()) : podsOn(name, assignedPods));
+        (before != null ? before.nominatedPods() : podsOn(name, nominatedPods)).forEach(after::nominate);
         nodes.put(name, after);
         index.add(after); // replaces the previous state
-        sorted = List.of();
+        sortedNodes = List.of();
     }
 
-    private static Collection<PodInfo> podsOn(String node, Map<String, Placed> pods) {
+    private static Collection<PodInfo> podsOn(String node, Map<String, Assignment> pods) {
         return pods.values().stream()
                 .filter(each -> each.node().equals(node))
-                .map(Placed::pod)
+                .map(Assignment::pod)
                 .toList();
     }
 
@@ -67,20 +67,20 @@ public final class SchedulerCache {
         if (removed != null) {
             removed.pods().forEach(index::remove);
         }
-        sorted = List.of();
+        sortedNodes = List.of();
     }
 
     /** Adds or updates a pod. */
     public void put(Pod pod) {
         String uid = pod.getMetadata().getUid();
         if (consumesResources(pod)) {
-            forget(uid);
+            removeNomination(uid);
             assign(PodInfo.of(pod), pod.getSpec().getNodeName());
         } else if (isTerminal(pod)) {
             remove(uid);
-        } else if (!assigned.containsKey(uid)) { // otherwise it is already assumed on a node
+        } else if (!assignedPods.containsKey(uid)) { // otherwise it is already assumed on a node
             PodInfo demand = PodInfo.of(pod);
-            forget(uid);
+            removeNomination(uid);
             if (!demand.nominatedNode().isEmpty()) {
                 nominate(demand, demand.nominatedNode());
             }
@@ -95,7 +95,7 @@ public final class SchedulerCache {
 
     public void assign(PodInfo pod, String node) {
         unassign(pod.uid());
-        assigned.put(pod.uid(), new Placed(node, pod));
+        assignedPods.put(pod.uid(), new Assignment(node, pod));
         @Nullable NodeInfo state = nodes.get(node);
         if (state != null) {
             state.add(pod);
@@ -105,8 +105,8 @@ public final class SchedulerCache {
 
     /** Records the pod's nominated node. */
     public void nominate(PodInfo pod, String node) {
-        forget(pod.uid());
-        nominated.put(pod.uid(), new Placed(node, pod));
+        removeNomination(pod.uid());
+        nominatedPods.put(pod.uid(), new Assignment(node, pod));
         @Nullable NodeInfo state = nodes.get(node);
         if (state != null) {
             state.nominate(pod);
@@ -115,22 +115,22 @@ public final class SchedulerCache {
 
     public void remove(String uid) {
         unassign(uid);
-        forget(uid);
+        removeNomination(uid);
     }
 
     /** Removes a pod from its node, but keeps its nomination. */
     public void unassign(String uid) {
-        Placed removed = assigned.remove(uid);
+        Assignment removed = assignedPods.remove(uid);
         if (removed != null && nodes.containsKey(removed.node())) {
             nodes.get(removed.node()).remove(uid);
             index.remove(removed.pod());
         }
     }
 
-    private void forget(String uid) {
-        Placed removed = nominated.remove(uid);
+    private void removeNomination(String uid) {
+        Assignment removed = nominatedPods.remove(uid);
         if (removed != null && nodes.containsKey(removed.node())) {
-            nodes.get(removed.node()).forget(uid);
+            nodes.get(removed.node()).removeNomination(uid);
         }
     }
 

@@ -19,11 +19,11 @@ record ConfigurationSection(String path, JsonNode node) {
         }
     }
 
-    ConfigurationException problem(String field, String description) {
-        return new ConfigurationException(at(field) + " " + description);
+    ConfigurationException invalid(String field, String description) {
+        return new ConfigurationException(pathOf(field) + " " + description);
     }
 
-    String at(String field) {
+    String pathOf(String field) {
         return path.isEmpty() ? field : path + "." + field;
     }
 
@@ -32,28 +32,28 @@ record ConfigurationSection(String path, JsonNode node) {
     }
 
     /** Rejects all other fields, which are misspelled or unsupported. */
-    ConfigurationSection only(String... allowed) {
+    ConfigurationSection allowOnly(String... allowed) {
         Set<String> names = new TreeSet<>(Set.of(allowed));
         node.fieldNames().forEachRemaining(name -> {
             if (!names.contains(name)) {
-                throw problem(name, "is not supported; supported fields: " + String.join(", ", names));
+                throw invalid(name, "is not supported; supported fields: " + String.join(", ", names));
             }
         });
         return this;
     }
 
-    ConfigurationSection part(String field) {
-        return new ConfigurationSection(at(field), node.path(field));
+    ConfigurationSection section(String field) {
+        return new ConfigurationSection(pathOf(field), node.path(field));
     }
 
-    List<ConfigurationSection> parts(String field) {
+    List<ConfigurationSection> sections(String field) {
         JsonNode list = node.path(field);
         if (!list.isArray() && has(field)) {
-            throw problem(field, "must be a list");
+            throw invalid(field, "must be a list");
         }
         List<ConfigurationSection> parts = new ArrayList<>();
         for (JsonNode each : list) {
-            parts.add(new ConfigurationSection(at(field) + "[" + parts.size() + "]", each));
+            parts.add(new ConfigurationSection(pathOf(field) + "[" + parts.size() + "]", each));
         }
         return parts;
     }
@@ -61,7 +61,7 @@ record ConfigurationSection(String path, JsonNode node) {
     String text(String field, String defaultValue) {
         JsonNode value = node.path(field);
         if (has(field) && !value.isTextual()) {
-            throw problem(field, "must be a string, not " + value);
+            throw invalid(field, "must be a string, not " + value);
         }
         return value.asText(defaultValue);
     }
@@ -69,7 +69,7 @@ record ConfigurationSection(String path, JsonNode node) {
     String requiredText(String field) {
         String value = text(field, "");
         if (value.isEmpty()) {
-            throw problem(field, "is missing");
+            throw invalid(field, "is missing");
         }
         return value;
     }
@@ -80,7 +80,7 @@ record ConfigurationSection(String path, JsonNode node) {
             return defaultValue;
         }
         if (!value.canConvertToInt() || !value.isIntegralNumber() || value.intValue() < min || value.intValue() > max) {
-            throw problem(field, "must be an integer from %d to %d, not %s".formatted(min, max, value));
+            throw invalid(field, "must be an integer from %d to %d, not %s".formatted(min, max, value));
         }
         return value.intValue();
     }
@@ -88,7 +88,7 @@ record ConfigurationSection(String path, JsonNode node) {
     boolean flag(String field) {
         JsonNode value = node.path(field);
         if (has(field) && !value.isBoolean()) {
-            throw problem(field, "must be true or false, not " + value);
+            throw invalid(field, "must be true or false, not " + value);
         }
         return value.asBoolean(false);
     }

@@ -13,27 +13,27 @@ import java.util.stream.Collectors;
  *
  * @param filterVerb appended to the address; empty if the extender does not filter
  * @param weight the multiplier of its scores
- * @param namesOnly whether it receives node names instead of Nodes
+ * @param nodeCacheCapable whether it receives node names instead of Nodes
  * @param ignorable whether scheduling continues when it is unavailable
- * @param resources it is called only for pods that request one of these; empty for all pods
+ * @param managedResources it is called only for pods that request one of these; empty for all pods
  * @param ignoredResources the resources whose availability only the extender checks
  */
 public record ExtenderSettings(
-        URI address,
+        URI urlPrefix,
         String filterVerb,
         String prioritizeVerb,
         String bindVerb,
         int weight,
         Duration timeout,
-        boolean namesOnly,
+        boolean nodeCacheCapable,
         boolean ignorable,
-        Set<String> resources,
+        Set<String> managedResources,
         Set<String> ignoredResources) {
 
-    private static final Pattern TIME = Pattern.compile("([1-9][0-9]{0,5})(ms|s|m)");
+    private static final Pattern DURATION_PATTERN = Pattern.compile("([1-9][0-9]{0,5})(ms|s|m)");
 
     static ExtenderSettings of(ConfigurationSection section) {
-        section.only(
+        section.allowOnly(
                 "urlPrefix",
                 "filterVerb",
                 "prioritizeVerb",
@@ -43,15 +43,15 @@ public record ExtenderSettings(
                 "nodeCacheCapable",
                 "ignorable",
                 "managedResources");
-        List<ConfigurationSection> managed = section.parts("managedResources");
-        managed.forEach(each -> each.only("name", "ignoredByScheduler"));
+        List<ConfigurationSection> managed = section.sections("managedResources");
+        managed.forEach(each -> each.allowOnly("name", "ignoredByScheduler"));
         return new ExtenderSettings(
-                address(section),
+                parseUrlPrefix(section),
                 section.text("filterVerb", ""),
                 section.text("prioritizeVerb", ""),
                 section.text("bindVerb", ""),
                 section.number("weight", 1, 1, 1_000_000),
-                timeout(section),
+                parseTimeout(section),
                 section.flag("nodeCacheCapable"),
                 section.flag("ignorable"),
                 managed.stream().map(each -> each.requiredText("name")).collect(Collectors.toUnmodifiableSet()),
@@ -61,7 +61,7 @@ public record ExtenderSettings(
                         .collect(Collectors.toUnmodifiableSet()));
     }
 
-    private static URI address(ConfigurationSection section) {
+    private static URI parseUrlPrefix(ConfigurationSection section) {
         String prefix = section.requiredText("urlPrefix");
         try {
             URI address = URI.create(prefix.endsWith("/") ? prefix : prefix + "/");
@@ -71,14 +71,14 @@ public record ExtenderSettings(
         } catch (IllegalArgumentException e) {
             // reported below
         }
-        throw section.problem("urlPrefix", "must be a URL such as http://127.0.0.1:8888/scheduler, not " + prefix);
+        throw section.invalid("urlPrefix", "must be a URL such as http://127.0.0.1:8888/scheduler, not " + prefix);
     }
 
-    private static Duration timeout(ConfigurationSection section) {
+    private static Duration parseTimeout(ConfigurationSection section) {
         String text = section.text("httpTimeout", "5s");
-        Matcher time = TIME.matcher(text);
+        Matcher time = DURATION_PATTERN.matcher(text);
         if (!time.matches()) {
-            throw section.problem("httpTimeout", "must be a duration such as 500ms or 5s, not " + text);
+            throw section.invalid("httpTimeout", "must be a duration such as 500ms or 5s, not " + text);
         }
         long number = Long.parseLong(time.group(1));
         return switch (time.group(2)) {

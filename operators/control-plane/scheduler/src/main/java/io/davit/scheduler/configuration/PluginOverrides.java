@@ -8,7 +8,7 @@ import java.util.Set;
 public record PluginOverrides(
         ExtensionPoint multiPoint, ExtensionPoint filter, ExtensionPoint postFilter, ExtensionPoint score) {
 
-    private static final String ALL = "*";
+    private static final String WILDCARD = "*";
     private static final int MAX_WEIGHT = 1_000_000;
 
     /** The implemented plugins that a profile can enable or disable. */
@@ -33,20 +33,20 @@ public record PluginOverrides(
     /**
      * @param weight 0 if unset
      */
-    private record Choice(String name, int weight) {}
+    private record PluginEntry(String name, int weight) {}
 
     /** An extension point. */
-    public record ExtensionPoint(List<Choice> enabled, Set<String> disabled) {
+    public record ExtensionPoint(List<PluginEntry> enabled, Set<String> disabled) {
 
         static ExtensionPoint of(ConfigurationSection section) {
-            section.only("enabled", "disabled");
+            section.allowOnly("enabled", "disabled");
             return new ExtensionPoint(
-                    section.parts("enabled").stream()
-                            .map(each -> new Choice(
-                                    name(each.only("name", "weight")), each.number("weight", 0, 0, MAX_WEIGHT)))
+                    section.sections("enabled").stream()
+                            .map(each -> new PluginEntry(
+                                    name(each.allowOnly("name", "weight")), each.number("weight", 0, 0, MAX_WEIGHT)))
                             .toList(),
-                    Set.copyOf(section.parts("disabled").stream()
-                            .map(each -> ALL.equals(each.text("name", "")) ? ALL : name(each))
+                    Set.copyOf(section.sections("disabled").stream()
+                            .map(each -> WILDCARD.equals(each.text("name", "")) ? WILDCARD : name(each))
                             .distinct()
                             .toList()));
         }
@@ -54,7 +54,7 @@ public record PluginOverrides(
         private static String name(ConfigurationSection plugin) {
             String name = plugin.requiredText("name");
             if (!KNOWN_PLUGINS.contains(name)) {
-                throw plugin.problem(
+                throw plugin.invalid(
                         "name",
                         "\"%s\" is not a configurable plugin; supported plugins: %s"
                                 .formatted(
@@ -66,38 +66,39 @@ public record PluginOverrides(
             return name;
         }
 
-        private Optional<Choice> choice(String plugin) {
+        private Optional<PluginEntry> findEnabled(String plugin) {
             return enabled.stream().filter(each -> each.name().equals(plugin)).findFirst();
         }
 
         /** Returns whether the plugin is enabled. A plugin that is not mentioned keeps its previous state. */
-        boolean has(String plugin, boolean before) {
-            return choice(plugin).isPresent() || (before && !disabled.contains(plugin) && !disabled.contains(ALL));
+        boolean isEnabled(String plugin, boolean before) {
+            return findEnabled(plugin).isPresent()
+                    || (before && !disabled.contains(plugin) && !disabled.contains(WILDCARD));
         }
 
         int weight(String plugin, int before) {
-            return choice(plugin)
-                    .map(Choice::weight)
+            return findEnabled(plugin)
+                    .map(PluginEntry::weight)
                     .filter(weight -> weight > 0)
                     .orElse(before);
         }
     }
 
     static PluginOverrides of(ConfigurationSection section) {
-        section.only("multiPoint", "filter", "postFilter", "score");
+        section.allowOnly("multiPoint", "filter", "postFilter", "score");
         return new PluginOverrides(
-                ExtensionPoint.of(section.part("multiPoint")),
-                ExtensionPoint.of(section.part("filter")),
-                ExtensionPoint.of(section.part("postFilter")),
-                ExtensionPoint.of(section.part("score")));
+                ExtensionPoint.of(section.section("multiPoint")),
+                ExtensionPoint.of(section.section("filter")),
+                ExtensionPoint.of(section.section("postFilter")),
+                ExtensionPoint.of(section.section("score")));
     }
 
-    public boolean filters(String plugin) {
-        return filter.has(plugin, multiPoint.has(plugin, true));
+    public boolean isFilterEnabled(String plugin) {
+        return filter.isEnabled(plugin, multiPoint.isEnabled(plugin, true));
     }
 
-    public boolean scores(String plugin) {
-        return score.has(plugin, multiPoint.has(plugin, true));
+    public boolean isScoreEnabled(String plugin) {
+        return score.isEnabled(plugin, multiPoint.isEnabled(plugin, true));
     }
 
     /** Returns the plugin's score weight. */
@@ -105,8 +106,8 @@ public record PluginOverrides(
         return score.weight(plugin, multiPoint.weight(plugin, defaultValue));
     }
 
-    public boolean preempt() {
+    public boolean isPreemptionEnabled() {
         String plugin = "DefaultPreemption";
-        return postFilter.has(plugin, multiPoint.has(plugin, true));
+        return postFilter.isEnabled(plugin, multiPoint.isEnabled(plugin, true));
     }
 }

@@ -7,55 +7,56 @@ import java.util.Map;
 /**
  * The configuration of the scheduling profile for one {@code schedulerName}.
  *
- * @param percentage {@code percentageOfNodesToScore}; 0 for a default that decreases with cluster size
+ * @param percentageOfNodesToScore {@code percentageOfNodesToScore}; 0 for a default that decreases with cluster size
  * @param scoringStrategy the resource scoring strategy
  */
 public record ProfileSettings(
-        String schedulerName, int percentage, PluginOverrides plugins, ScoringStrategy scoringStrategy) {
+        String schedulerName, int percentageOfNodesToScore, PluginOverrides plugins, ScoringStrategy scoringStrategy) {
 
-    private static final String FIT = "NodeResourcesFit";
+    private static final String NODE_RESOURCES_FIT = "NodeResourcesFit";
 
     /**
-     * @param full true for {@code MostAllocated}, false for {@code LeastAllocated}
+     * @param mostAllocated true for {@code MostAllocated}, false for {@code LeastAllocated}
      * @param weights the weight of each resource
      */
-    public record ScoringStrategy(boolean full, Map<String, Integer> weights) {
+    public record ScoringStrategy(boolean mostAllocated, Map<String, Integer> weights) {
 
         public static final ScoringStrategy DEFAULT = new ScoringStrategy(false, Map.of("cpu", 1, "memory", 1));
     }
 
     static ProfileSettings of(ConfigurationSection profile, int percentage, boolean single) {
-        profile.only("schedulerName", "percentageOfNodesToScore", "plugins", "pluginConfig");
+        profile.allowOnly("schedulerName", "percentageOfNodesToScore", "plugins", "pluginConfig");
         return new ProfileSettings(
                 single ? profile.text("schedulerName", "default-scheduler") : profile.requiredText("schedulerName"),
                 profile.number("percentageOfNodesToScore", percentage, 0, 100),
-                PluginOverrides.of(profile.part("plugins")),
-                packing(profile.parts("pluginConfig")));
+                PluginOverrides.of(profile.section("plugins")),
+                parseScoringStrategy(profile.sections("pluginConfig")));
     }
 
-    private static ScoringStrategy packing(List<ConfigurationSection> configurations) {
+    private static ScoringStrategy parseScoringStrategy(List<ConfigurationSection> configurations) {
         ScoringStrategy scoringStrategy = ScoringStrategy.DEFAULT;
         for (ConfigurationSection each : configurations) {
-            if (!each.only("name", "args").requiredText("name").equals(FIT)) {
-                throw each.problem("name", "must be " + FIT + ": arguments of other plugins are not supported");
+            if (!each.allowOnly("name", "args").requiredText("name").equals(NODE_RESOURCES_FIT)) {
+                throw each.invalid(
+                        "name", "must be " + NODE_RESOURCES_FIT + ": arguments of other plugins are not supported");
             }
-            scoringStrategy = packing(each.part("args")
-                    .only("apiVersion", "kind", "scoringStrategy")
-                    .part("scoringStrategy")
-                    .only("type", "resources"));
+            scoringStrategy = parseScoringStrategy(each.section("args")
+                    .allowOnly("apiVersion", "kind", "scoringStrategy")
+                    .section("scoringStrategy")
+                    .allowOnly("type", "resources"));
         }
         return scoringStrategy;
     }
 
-    private static ScoringStrategy packing(ConfigurationSection strategy) {
+    private static ScoringStrategy parseScoringStrategy(ConfigurationSection strategy) {
         String type = strategy.text("type", "LeastAllocated");
         if (!type.equals("LeastAllocated") && !type.equals("MostAllocated")) {
-            throw strategy.problem("type", "must be LeastAllocated or MostAllocated, not " + type);
+            throw strategy.invalid("type", "must be LeastAllocated or MostAllocated, not " + type);
         }
         Map<String, Integer> weights = new LinkedHashMap<>();
-        strategy.parts("resources")
+        strategy.sections("resources")
                 .forEach(each -> weights.put(
-                        each.only("name", "weight").requiredText("name"), each.number("weight", 1, 1, 100)));
+                        each.allowOnly("name", "weight").requiredText("name"), each.number("weight", 1, 1, 100)));
         return new ScoringStrategy(
                 type.equals("MostAllocated"), weights.isEmpty() ? ScoringStrategy.DEFAULT.weights() : weights);
     }

@@ -22,14 +22,14 @@ public record SchedulerConfiguration(
         List<ProfileSettings> profiles,
         List<ExtenderSettings> extenders) {
 
-    private static final String GROUP = "kubescheduler.config.k8s.io/v1";
+    private static final String API_VERSION = "kubescheduler.config.k8s.io/v1";
     private static final String KIND = "KubeSchedulerConfiguration";
-    private static final int HOUR = 3600;
+    private static final int SECONDS_PER_HOUR = 3600;
 
     /** Returns the default configuration with a single profile. */
     public static SchedulerConfiguration defaults(String schedulerName) {
         ObjectNode file = JsonNodeFactory.instance.objectNode();
-        file.put("apiVersion", GROUP).put("kind", KIND);
+        file.put("apiVersion", API_VERSION).put("kind", KIND);
         file.putArray("profiles").addObject().put("schedulerName", schedulerName);
         return of(file);
     }
@@ -45,10 +45,11 @@ public record SchedulerConfiguration(
 
     private static SchedulerConfiguration of(JsonNode content) {
         ConfigurationSection file = new ConfigurationSection("", content);
-        if (!file.text("kind", "").equals(KIND) || !file.text("apiVersion", "").equals(GROUP)) {
-            throw new ConfigurationException("the file must begin with apiVersion: " + GROUP + " and kind: " + KIND);
+        if (!file.text("kind", "").equals(KIND) || !file.text("apiVersion", "").equals(API_VERSION)) {
+            throw new ConfigurationException(
+                    "the file must begin with apiVersion: " + API_VERSION + " and kind: " + KIND);
         }
-        file.only(
+        file.allowOnly(
                 "apiVersion",
                 "kind",
                 "percentageOfNodesToScore",
@@ -64,12 +65,12 @@ public record SchedulerConfiguration(
                 "leaderElection",
                 "parallelism");
         int percentage = file.number("percentageOfNodesToScore", 0, 0, 100);
-        int first = file.number("podInitialBackoffSeconds", 1, 1, HOUR);
+        int first = file.number("podInitialBackoffSeconds", 1, 1, SECONDS_PER_HOUR);
         return new SchedulerConfiguration(
                 Duration.ofSeconds(first),
-                Duration.ofSeconds(file.number("podMaxBackoffSeconds", Math.max(10, first), first, HOUR)),
-                profiles(file, percentage),
-                file.parts("extenders").stream().map(ExtenderSettings::of).toList());
+                Duration.ofSeconds(file.number("podMaxBackoffSeconds", Math.max(10, first), first, SECONDS_PER_HOUR)),
+                parseProfiles(file, percentage),
+                file.sections("extenders").stream().map(ExtenderSettings::of).toList());
     }
 
     private static JsonNode parse(String text) {
@@ -80,10 +81,10 @@ public record SchedulerConfiguration(
         }
     }
 
-    private static List<ProfileSettings> profiles(ConfigurationSection file, int percentage) {
-        List<ConfigurationSection> parts = file.parts("profiles");
+    private static List<ProfileSettings> parseProfiles(ConfigurationSection file, int percentage) {
+        List<ConfigurationSection> parts = file.sections("profiles");
         if (parts.isEmpty()) {
-            throw file.problem(
+            throw file.invalid(
                     "profiles", "is required: define at least one profile, such as profiles: [{schedulerName: mine}]");
         }
         List<ProfileSettings> profiles = parts.stream()
@@ -93,7 +94,7 @@ public record SchedulerConfiguration(
         for (int i = 0; i < profiles.size(); i++) {
             if (!names.add(profiles.get(i).schedulerName())) {
                 throw parts.get(i)
-                        .problem(
+                        .invalid(
                                 "schedulerName",
                                 "is already used by another profile: "
                                         + profiles.get(i).schedulerName());

@@ -25,7 +25,7 @@ public sealed interface Decision {
     record Failed(String message) implements Decision {}
 
     /** The pod's preemption victims are still terminating. */
-    record Waiting(String message) implements Decision {}
+    record AwaitingVictims(String message) implements Decision {}
 
     /**
      * Lower-priority pods must be preempted first.
@@ -59,21 +59,22 @@ public sealed interface Decision {
             case 1 -> new Chosen(result.feasible().getFirst().name());
             default ->
                 new Chosen(schedulerRandom
-                        .oneOf(best(pod, result.feasible(), cluster, profile))
+                        .oneOf(highestScoringNodes(pod, result.feasible(), cluster, profile))
                         .name());
         };
     }
 
-    private static List<NodeInfo> best(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster, Profile profile) {
+    private static List<NodeInfo> highestScoringNodes(
+            PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster, Profile profile) {
         long[] totals = new long[nodes.size()];
-        for (ScorePlugin.Weighted each : profile.scores()) {
+        for (ScorePlugin.WeightedPlugin each : profile.scores()) {
             long[] scores = each.score().of(pod, nodes, cluster);
             for (int i = 0; i < totals.length; i++) {
                 totals[i] += each.weight() * scores[i];
             }
         }
         for (Extender extender : profile.extenders()) {
-            long[] scores = extender.scores(pod, nodes);
+            long[] scores = extender.prioritize(pod, nodes);
             for (int i = 0; i < totals.length; i++) {
                 totals[i] += scores[i];
             }

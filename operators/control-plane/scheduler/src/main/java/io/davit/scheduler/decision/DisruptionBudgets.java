@@ -28,7 +28,7 @@ public final class DisruptionBudgets {
             boolean allowed = true;
             for (PodDisruptionBudget budget : budgets) {
                 if (appliesTo(budget, pod)) {
-                    allowed &= left.merge(budget, allowed(budget) - 1, (before, unused) -> before - 1) >= 0;
+                    allowed &= left.merge(budget, disruptionsAllowed(budget) - 1, (before, unused) -> before - 1) >= 0;
                 }
             }
             if (!allowed) {
@@ -38,7 +38,7 @@ public final class DisruptionBudgets {
         return violated;
     }
 
-    private static int allowed(PodDisruptionBudget budget) {
+    private static int disruptionsAllowed(PodDisruptionBudget budget) {
         Integer allowed = budget.getStatus() == null ? null : budget.getStatus().getDisruptionsAllowed();
         return allowed == null ? 0 : allowed;
     }

@@ -24,73 +24,74 @@ import java.util.stream.Collectors;
  */
 final class Preemption {
 
-    private static final List<Reason> NO_HELP = Reason.unresolvable("Preemption is not helpful for scheduling");
+    private static final List<Reason> NOT_HELPFUL = Reason.unresolvable("Preemption is not helpful for scheduling");
     private static final List<Reason> NO_VICTIMS = Reason.unresolvable("No preemption victims found for incoming pod");
 
     /** The number of candidate nodes to look for, unless 10% of all nodes is more. */
     private static final int MIN_CANDIDATES = 100;
 
     /** Sorts the most important pods first. */
-    private static final Comparator<PodInfo> IMPORTANCE =
-            Comparator.comparing(PodInfo::priority).reversed().thenComparing(PodInfo::started);
+    private static final Comparator<PodInfo> MOST_IMPORTANT_FIRST =
+            Comparator.comparing(PodInfo::priority).reversed().thenComparing(PodInfo::startTime);
 
-    private static final Comparator<Candidate> CHOICE = Comparator.comparing(Candidate::violations)
-            .thenComparing(candidate -> candidate.top().priority())
-            .thenComparing(Candidate::priorities)
+    private static final Comparator<Candidate> CANDIDATE_ORDER = Comparator.comparing(Candidate::pdbViolations)
+            .thenComparing(candidate -> candidate.mostImportantVictim().priority())
+            .thenComparing(Candidate::prioritySum)
             .thenComparing(candidate -> candidate.victims().size())
-            .thenComparing(candidate -> candidate.top().started(), Comparator.reverseOrder());
+            .thenComparing(candidate -> candidate.mostImportantVictim().startTime(), Comparator.reverseOrder());
 
     private final PodInfo pod;
     private final FilterRunner filterRunner;
     private final List<PodDisruptionBudget> budgets;
 
     /** The part of the message about the pod's ResourceClaims, which are checked before preemption. */
-    private final String claims;
+    private final String resourceClaimsMessage;
 
     Preemption(PodInfo pod, ClusterSnapshot cluster, FilterRunner filterRunner) {
         this.pod = pod;
         this.filterRunner = filterRunner;
-        this.budgets = cluster.listers().budgets().all();
-        this.claims = DynamicResourcesFilter.outlook(pod, cluster);
+        this.budgets = cluster.listers().disruptionBudgets().all();
+        this.resourceClaimsMessage = DynamicResourcesFilter.postFilterMessage(pod, cluster);
     }
 
     /**
-     * @param violations the number of victims whose eviction violates a PodDisruptionBudget
+     * @param pdbViolations the number of victims whose eviction violates a PodDisruptionBudget
      */
-    private record Candidate(NodeInfo node, List<PodInfo> victims, int violations) {
+    private record Candidate(NodeInfo node, List<PodInfo> victims, int pdbViolations) {
 
         /** Returns the most important victim: the longest-running of those with the highest priority. */
-        PodInfo top() {
-            return victims.stream().min(IMPORTANCE).orElseThrow();
+        PodInfo mostImportantVictim() {
+            return victims.stream().min(MOST_IMPORTANT_FIRST).orElseThrow();
         }
 
         /** Returns the sum of the victims' priorities, offset so that negative priorities also add to it. */
-        long priorities() {
+        long prioritySum() {
             return victims.stream()
                     .mapToLong(victim -> victim.priority() - (long) Integer.MIN_VALUE)
                     .sum();
         }
     }
 
-    private String text(Map<NodeInfo, List<Reason>> rejected, String preemption) {
-        return UnschedulableMessage.of(rejected.values(), claims, preemption);
+    private String formatMessage(Map<NodeInfo, List<Reason>> rejected, String preemption) {
+        return UnschedulableMessage.of(rejected.values(), resourceClaimsMessage, preemption);
     }
 
     /** Attempts preemption for an unschedulable pod. */
     Decision preempt(Map<NodeInfo, List<Reason>> rejected, SchedulerRandom schedulerRandom) {
         if ("Never".equals(pod.pod().getSpec().getPreemptionPolicy())) {
-            return new Decision.Unschedulable(text(rejected, "not eligible due to preemptionPolicy=Never."));
+            return new Decision.Unschedulable(formatMessage(rejected, "not eligible due to preemptionPolicy=Never."));
         }
-        if (isWaiting(rejected)) {
-            return new Decision.Waiting(text(rejected, "not eligible due to a terminating pod on the nominated node."));
+        if (hasTerminatingVictims(rejected)) {
+            return new Decision.AwaitingVictims(
+                    formatMessage(rejected, "not eligible due to a terminating pod on the nominated node."));
         }
         Map<NodeInfo, List<Reason>> useless = new LinkedHashMap<>();
         List<NodeInfo> helpful = new ArrayList<>();
         rejected.forEach((node, reasons) -> {
-            if (reasons.stream().allMatch(Reason::solvable)) {
+            if (reasons.stream().allMatch(Reason::resolvable)) {
                 helpful.add(node);
             } else {
-                useless.put(node, NO_HELP);
+                useless.put(node, NOT_HELPFUL);
             }
         });
         int candidatesToFind = Math.max(MIN_CANDIDATES, rejected.size() / 10);
@@ -104,18 +105,18 @@ final class Preemption {
             }
         }
         return candidates.stream()
-                .min(CHOICE)
+                .min(CANDIDATE_ORDER)
                 .<Decision>map(best -> new Decision.Preempting(
                         best.node().name(), best.victims(), UnschedulableMessage.summarize(rejected.values())))
-                .orElseGet(() ->
-                        new Decision.Unschedulable(text(rejected, UnschedulableMessage.summarize(useless.values()))));
+                .orElseGet(() -> new Decision.Unschedulable(
+                        formatMessage(rejected, UnschedulableMessage.summarize(useless.values()))));
     }
 
     /** Returns whether victims are still terminating on the pod's nominated node. */
-    private boolean isWaiting(Map<NodeInfo, List<Reason>> rejected) {
+    private boolean hasTerminatingVictims(Map<NodeInfo, List<Reason>> rejected) {
         return rejected.entrySet().stream()
                 .filter(each -> each.getKey().name().equals(pod.nominatedNode()))
-                .filter(each -> each.getValue().stream().allMatch(Reason::solvable))
+                .filter(each -> each.getValue().stream().allMatch(Reason::resolvable))
                 .flatMap(each -> each.getKey().pods().stream())
                 .anyMatch(other -> other.priority() < pod.priority() && other.isPreempted());
     }
@@ -124,7 +125,7 @@ final class Preemption {
     private List<Reason> dryRunOnNode(NodeInfo node, List<Candidate> candidates) {
         List<PodInfo> lower = node.pods().stream()
                 .filter(other -> other.priority() < pod.priority())
-                .sorted(IMPORTANCE)
+                .sorted(MOST_IMPORTANT_FIRST)
                 .toList();
         if (lower.isEmpty()) {
             return NO_VICTIMS;

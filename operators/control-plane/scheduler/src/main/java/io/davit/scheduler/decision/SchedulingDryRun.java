@@ -32,7 +32,7 @@ public final class SchedulingDryRun {
         this.profile = Profile.of(configuration).getFirst();
         this.listers = Listers.from(new Listers.Source() {
             @Override
-            public <T extends HasMetadata> ObjectLister<T> objects(Class<T> kind) {
+            public <T extends HasMetadata> ObjectLister<T> lister(Class<T> kind) {
                 return ObjectLister.of(objects.stream()
                         .filter(kind::isInstance)
                         .map(kind::cast)
@@ -46,7 +46,7 @@ public final class SchedulingDryRun {
     /** Schedules the pod and returns its node, or empty if it is unschedulable. Preempted pods are removed. */
     public Optional<String> schedule(Pod pod) {
         PodInfo demand = PodInfo.of(pod);
-        return switch (Decision.of(demand, schedulerCache.state(listers), profile, schedulerRandom)) {
+        return switch (Decision.of(demand, schedulerCache.snapshot(listers), profile, schedulerRandom)) {
             case Decision.Chosen(String node) -> {
                 schedulerCache.assign(demand, node);
                 yield Optional.of(node);
@@ -57,7 +57,7 @@ public final class SchedulingDryRun {
                 yield Optional.of(preempting.node());
             }
             case Decision.Unschedulable ignored -> Optional.empty();
-            case Decision.Waiting ignored -> Optional.empty();
+            case Decision.AwaitingVictims ignored -> Optional.empty();
             case Decision.Failed ignored -> Optional.empty();
         };
     }

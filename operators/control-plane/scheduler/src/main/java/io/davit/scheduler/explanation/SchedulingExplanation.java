@@ -48,7 +48,7 @@ public final class SchedulingExplanation {
     private static final long MEBIBYTE = 1 << 20;
 
     private final Pod pod;
-    private final PodInfo demand;
+    private final PodInfo podInfo;
     private final ClusterSnapshot cluster;
     private final Profile profile;
     private final FilterRunner filterRunner;
@@ -83,14 +83,14 @@ public final class SchedulingExplanation {
 
     private SchedulingExplanation(Pod pod, ClusterSnapshot cluster, Profile profile) {
         this.pod = pod;
-        this.demand = free(pod);
+        this.podInfo = asUnscheduled(pod);
         this.cluster = cluster;
         this.profile = profile;
-        this.filterRunner = FilterRunner.of(demand, cluster, profile.filters());
+        this.filterRunner = FilterRunner.of(podInfo, cluster, profile.filters());
     }
 
     /** Returns the pod as if it were unscheduled. */
-    private static PodInfo free(Pod pod) {
+    private static PodInfo asUnscheduled(Pod pod) {
         return PodInfo.of(
                 new PodBuilder(pod).editSpec().withNodeName(null).endSpec().build());
     }
@@ -126,21 +126,21 @@ public final class SchedulingExplanation {
         source.list(Node.class).forEach(schedulerCache::put);
         source.list(Pod.class).forEach(schedulerCache::put);
         schedulerCache.remove(pod.getMetadata().getUid());
-        ClusterSnapshot cluster = schedulerCache.state(Listers.from(new Listers.Source() {
+        ClusterSnapshot cluster = schedulerCache.snapshot(Listers.from(new Listers.Source() {
             @Override
-            public <T extends HasMetadata> ObjectLister<T> objects(Class<T> kind) {
+            public <T extends HasMetadata> ObjectLister<T> lister(Class<T> kind) {
                 return ObjectLister.of(source.list(kind));
             }
         }));
-        return new SchedulingExplanation(pod, cluster, profile).text();
+        return new SchedulingExplanation(pod, cluster, profile).render();
     }
 
-    private String text() {
+    private String render() {
         List<NodeInfo> fitting = new ArrayList<>();
         Map<NodeInfo, Map<String, List<Reason>>> rejected = new LinkedHashMap<>();
         String rejection = filterRunner.rejection().orElse("");
         for (NodeInfo node : cluster.nodes()) {
-            Map<String, List<Reason>> reasons = filterRunner.all(node);
+            Map<String, List<Reason>> reasons = filterRunner.reasonsByPlugin(node);
             if (reasons.isEmpty()) {
                 fitting.add(node);
             } else {
@@ -148,7 +148,7 @@ public final class SchedulingExplanation {
             }
         }
         StringBuilder text = new StringBuilder();
-        text.append(Key.of(pod)).append(state());
+        text.append(Key.of(pod)).append(describeState());
         text.append("It fits %d of %d nodes.%n"
                 .formatted(fitting.size(), cluster.nodes().size()));
         if (!rejection.isEmpty()) {
@@ -158,18 +158,18 @@ public final class SchedulingExplanation {
                     .toString();
         }
         if (!fitting.isEmpty()) {
-            text.append('\n').append(new ScoreTable(demand, fitting, cluster, profile.scores()));
+            text.append('\n').append(new ScoreTable(podInfo, fitting, cluster, profile.scores()));
         } else {
             text.append(describePreemption());
         }
         if (!rejected.isEmpty()) {
-            text.append('\n').append(reasons(rejected));
+            text.append('\n').append(describeRejections(rejected));
         }
-        return text.append('\n').append(describePassed(rejected)).toString();
+        return text.append('\n').append(describePassedFilters(rejected)).toString();
     }
 
     /** Describes the pod's current scheduling state. */
-    private String state() {
+    private String describeState() {
         String node = pod.getSpec().getNodeName();
         if (node != null && !node.isEmpty()) {
             return " is on " + node + ". This is how it would be scheduled now.\n";
@@ -188,7 +188,7 @@ public final class SchedulingExplanation {
                         .formatted(scheduler, profile.schedulerName());
     }
 
-    private String reasons(Map<NodeInfo, Map<String, List<Reason>>> rejected) {
+    private String describeRejections(Map<NodeInfo, Map<String, List<Reason>>> rejected) {
         TextTable table = new TextTable();
         table.add(List.of("NODE", "REJECTED BY", "BECAUSE"));
         rejected.forEach((node, reasons) -> {
@@ -205,22 +205,22 @@ public final class SchedulingExplanation {
 
     /** Adds the amounts to a lack of resources, which kube-scheduler's message omits. */
     private String withAmounts(Reason reason, NodeInfo node) {
-        for (Map.Entry<String, Long> request : demand.requests().entrySet()) {
+        for (Map.Entry<String, Long> request : podInfo.requests().entrySet()) {
             String resource = request.getKey();
-            if (reason.text().equals(NodeFilters.insufficient(resource))) {
+            if (reason.text().equals(NodeFilters.insufficientMessage(resource))) {
                 return "%s (requested %s, free %s of %s)"
                         .formatted(
                                 reason.text(),
-                                amount(resource, request.getValue(), Math::ceilDiv),
-                                amount(resource, Math.max(0, node.free(resource)), Math::floorDiv),
-                                amount(resource, node.allocatable(resource), Math::floorDiv));
+                                formatAmount(resource, request.getValue(), Math::ceilDiv),
+                                formatAmount(resource, Math.max(0, node.free(resource)), Math::floorDiv),
+                                formatAmount(resource, node.allocatable(resource), Math::floorDiv));
             }
         }
         return reason.text();
     }
 
     /** Formats an amount as a quantity, with bytes in whole mebibytes. */
-    private static String amount(String resource, long amount, LongBinaryOperator division) {
+    private static String formatAmount(String resource, long amount, LongBinaryOperator division) {
         if (resource.equals(PodRequests.CPU)) {
             return amount % 1000 == 0 ? Long.toString(amount / 1000) : amount + "m";
         }
@@ -236,7 +236,7 @@ public final class SchedulingExplanation {
 
     /** Describes which pods could be preempted for this pod. */
     private String describePreemption() {
-        return Decision.of(demand, cluster, profile, new SchedulerRandom(0)) instanceof Decision.Preempting preempting
+        return Decision.of(podInfo, cluster, profile, new SchedulerRandom(0)) instanceof Decision.Preempting preempting
                 ? "It would preempt %s on %s.%n"
                         .formatted(
                                 preempting.victims().stream()
@@ -246,9 +246,10 @@ public final class SchedulingExplanation {
                 : "";
     }
 
-    private String describePassed(Map<NodeInfo, Map<String, List<Reason>>> rejected) {
-        Set<String> passed =
-                profile.filters().stream().map(FilterPlugin.Named::plugin).collect(toCollection(LinkedHashSet::new));
+    private String describePassedFilters(Map<NodeInfo, Map<String, List<Reason>>> rejected) {
+        Set<String> passed = profile.filters().stream()
+                .map(FilterPlugin.NamedFilter::plugin)
+                .collect(toCollection(LinkedHashSet::new));
         rejected.values().forEach(reasons -> passed.removeAll(reasons.keySet()));
         return "No node is rejected by " + String.join(", ", passed) + ".\n";
     }

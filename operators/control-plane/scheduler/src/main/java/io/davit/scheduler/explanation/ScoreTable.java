@@ -22,14 +22,14 @@ final class ScoreTable {
     private final List<NodeInfo> nodes;
     private final List<Column> columns;
 
-    private record Column(ScorePlugin.Weighted plugin, long[] scores) {
+    private record Column(ScorePlugin.WeightedPlugin plugin, long[] scores) {
 
         boolean distinguishesNodes() {
             return Arrays.stream(scores).distinct().count() > 1;
         }
     }
 
-    ScoreTable(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster, List<ScorePlugin.Weighted> plugins) {
+    ScoreTable(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster, List<ScorePlugin.WeightedPlugin> plugins) {
         this.nodes = nodes;
         this.columns = plugins.stream()
                 .map(each -> new Column(each, each.score().of(pod, nodes, cluster)))

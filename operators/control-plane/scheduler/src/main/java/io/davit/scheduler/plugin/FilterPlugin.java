@@ -36,11 +36,11 @@ public interface FilterPlugin {
      * A reason why a node cannot run a pod.
      *
      * @param text the reason as it appears in the message
-     * @param solvable whether preemption may help
+     * @param resolvable whether preemption may help
      */
-    record Reason(String text, boolean solvable) {
+    record Reason(String text, boolean resolvable) {
 
-        public static List<Reason> solvable(String text) {
+        public static List<Reason> resolvableByPreemption(String text) {
             return List.of(new Reason(text, true));
         }
 
@@ -52,5 +52,5 @@ public interface FilterPlugin {
     /**
      * @param plugin the plugin's name in kube-scheduler
      */
-    record Named(String plugin, FilterPlugin filter) {}
+    record NamedFilter(String plugin, FilterPlugin filter) {}
 }

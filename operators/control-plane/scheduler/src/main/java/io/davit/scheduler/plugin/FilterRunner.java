@@ -15,32 +15,33 @@ import java.util.Optional;
 public final class FilterRunner {
 
     private final PodInfo pod;
-    private final List<Prepared> checks;
+    private final List<PreparedCheck> checks;
     private final Check[] activeChecks;
 
-    private record Prepared(String plugin, Check check) {}
+    private record PreparedCheck(String plugin, Check check) {}
 
-    private FilterRunner(PodInfo pod, List<Prepared> checks) {
+    private FilterRunner(PodInfo pod, List<PreparedCheck> checks) {
         this.pod = pod;
         this.checks = checks;
         this.activeChecks = checks.stream()
-                .map(Prepared::check)
+                .map(PreparedCheck::check)
                 .filter(check -> check != FilterPlugin.ANY_NODE)
                 .toArray(Check[]::new);
     }
 
-    public static FilterRunner of(PodInfo pod, ClusterSnapshot cluster, List<FilterPlugin.Named> filters) {
+    public static FilterRunner of(PodInfo pod, ClusterSnapshot cluster, List<FilterPlugin.NamedFilter> filters) {
         return new FilterRunner(
                 pod,
                 filters.stream()
-                        .map(each -> new Prepared(each.plugin(), each.filter().prepare(pod, cluster)))
+                        .map(each ->
+                                new PreparedCheck(each.plugin(), each.filter().prepare(pod, cluster)))
                         .toList());
     }
 
     /** Returns why the pod is unschedulable on any node, if it is. */
     public Optional<String> rejection() {
         return checks.stream()
-                .map(Prepared::check)
+                .map(PreparedCheck::check)
                 .filter(Rejection.class::isInstance)
                 .map(check -> ((Rejection) check).message())
                 .findFirst();
@@ -55,17 +56,17 @@ public final class FilterRunner {
      * without the nominated pods, which may still be scheduled elsewhere.
      */
     public List<Reason> reasons(NodeInfo node) {
-        List<PodInfo> expected = node.expected(pod);
-        List<Reason> reasons = expected.isEmpty() ? List.of() : first(full(node, expected));
-        return reasons.isEmpty() ? first(node) : reasons;
+        List<PodInfo> expected = node.competingNominatedPods(pod);
+        List<Reason> reasons = expected.isEmpty() ? List.of() : firstRejection(withNominatedPods(node, expected));
+        return reasons.isEmpty() ? firstRejection(node) : reasons;
     }
 
     /** Returns the reasons of every filter that rejects the node, by plugin name. */
-    public Map<String, List<Reason>> all(NodeInfo node) {
-        List<PodInfo> expected = node.expected(pod);
-        NodeInfo full = expected.isEmpty() ? node : full(node, expected);
+    public Map<String, List<Reason>> reasonsByPlugin(NodeInfo node) {
+        List<PodInfo> expected = node.competingNominatedPods(pod);
+        NodeInfo full = expected.isEmpty() ? node : withNominatedPods(node, expected);
         Map<String, List<Reason>> all = new LinkedHashMap<>();
-        for (Prepared each : checks) {
+        for (PreparedCheck each : checks) {
             List<Reason> reasons = each.check().reasons(node);
             List<Reason> secondPass =
                     reasons.isEmpty() && full != node ? each.check().reasons(full) : reasons;
@@ -76,13 +77,13 @@ public final class FilterRunner {
         return all;
     }
 
-    private static NodeInfo full(NodeInfo node, List<PodInfo> expected) {
+    private static NodeInfo withNominatedPods(NodeInfo node, List<PodInfo> expected) {
         NodeInfo full = node.copy();
         expected.forEach(full::add);
         return full;
     }
 
-    private List<Reason> first(NodeInfo node) {
+    private List<Reason> firstRejection(NodeInfo node) {
         for (Check each : activeChecks) {
             List<Reason> reasons = each.reasons(node);
             if (!reasons.isEmpty()) {

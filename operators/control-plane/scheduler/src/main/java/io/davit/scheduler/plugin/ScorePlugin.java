@@ -24,14 +24,14 @@ public interface ScorePlugin {
      * @param plugin the plugin's name in kube-scheduler
      * @param weight the multiplier of its scores
      */
-    record Weighted(String plugin, int weight, ScorePlugin score) {
+    record WeightedPlugin(String plugin, int weight, ScorePlugin score) {
 
-        public Weighted withWeight(int other) {
-            return new Weighted(plugin, other, score);
+        public WeightedPlugin withWeight(int other) {
+            return new WeightedPlugin(plugin, other, score);
         }
     }
 
-    public static long[] each(List<NodeInfo> nodes, ToLongFunction<NodeInfo> value) {
+    public static long[] scoreEach(List<NodeInfo> nodes, ToLongFunction<NodeInfo> value) {
         long[] values = new long[nodes.size()];
         for (int i = 0; i < values.length; i++) {
             values[i] = value.applyAsLong(nodes.get(i));

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /** A container's {@code hostPort}. */
 public record HostPort(String address, String protocol, int port) {
 
-    private static final String ANY = "0.0.0.0";
+    private static final String ANY_ADDRESS = "0.0.0.0";
 
     /** Returns the host ports of the pod's containers that run concurrently. */
     public static List<HostPort> of(PodSpec pod) {
@@ -26,15 +26,15 @@ public record HostPort(String address, String protocol, int port) {
     private static HostPort of(ContainerPort port) {
         String address = Objects.requireNonNullElse(port.getHostIP(), "");
         return new HostPort(
-                address.isEmpty() ? ANY : address,
+                address.isEmpty() ? ANY_ADDRESS : address,
                 Objects.requireNonNullElse(port.getProtocol(), "TCP"),
                 port.getHostPort());
     }
 
     /** Returns whether the two ports conflict on one node. */
-    public boolean collides(HostPort other) {
+    public boolean conflictsWith(HostPort other) {
         return port == other.port
                 && protocol.equals(other.protocol)
-                && (address.equals(other.address) || address.equals(ANY) || other.address.equals(ANY));
+                && (address.equals(other.address) || address.equals(ANY_ADDRESS) || other.address.equals(ANY_ADDRESS));
     }
 }

@@ -20,18 +20,18 @@ public final class NodeMatcher {
     private NodeMatcher() {}
 
     /** Returns whether the node satisfies the pod's {@code nodeSelector} and required node affinity. */
-    public static boolean allow(PodSpec pod, Node node) {
+    public static boolean matchesSelectorAndAffinity(PodSpec pod, Node node) {
         return labels(node)
                         .entrySet()
                         .containsAll(Objects.requireNonNullElse(pod.getNodeSelector(), Map.<String, String>of())
                                 .entrySet())
-                && required(pod)
+                && requiredTerms(pod)
                         .map(terms -> terms.stream().anyMatch(term -> matches(term, node)))
                         .orElse(true);
     }
 
     /** Returns the terms of the required node affinity, of which one must match, or empty if there is none. */
-    public static Optional<List<NodeSelectorTerm>> required(PodSpec pod) {
+    public static Optional<List<NodeSelectorTerm>> requiredTerms(PodSpec pod) {
         return Optional.ofNullable(pod.getAffinity())
                 .map(affinity -> affinity.getNodeAffinity())
                 .map(affinity -> affinity.getRequiredDuringSchedulingIgnoredDuringExecution())

@@ -46,9 +46,9 @@ public final class Extender {
     }
 
     private boolean isInterested(PodInfo pod) {
-        return settings.resources().isEmpty()
+        return settings.managedResources().isEmpty()
                 || pod.requests().keySet().stream()
-                        .anyMatch(resource -> settings.resources().contains(resource));
+                        .anyMatch(resource -> settings.managedResources().contains(resource));
     }
 
     /**
@@ -64,7 +64,7 @@ public final class Extender {
         try {
             response = send(settings.filterVerb(), extenderArgs(pod, nodes));
             if (!response.path("Error").asText("").isEmpty()) {
-                throw new SchedulingException(address(settings.filterVerb()) + ": "
+                throw new SchedulingException(describeEndpoint(settings.filterVerb()) + ": "
                         + response.path("Error").asText());
             }
         } catch (SchedulingException e) {
@@ -73,7 +73,7 @@ public final class Extender {
             }
             throw e;
         }
-        Set<String> left = names(response);
+        Set<String> left = nodeNames(response);
         List<NodeInfo> fitting = new ArrayList<>();
         for (NodeInfo node : nodes) {
             JsonNode unresolvable = response.path("FailedAndUnresolvableNodes").path(node.name());
@@ -83,15 +83,16 @@ public final class Extender {
             } else if (unresolvable.isTextual()) {
                 rejected.put(node, Reason.unresolvable(unresolvable.asText()));
             } else {
-                rejected.put(node, Reason.solvable(solvable.asText("node(s) were rejected by an extender")));
+                rejected.put(
+                        node, Reason.resolvableByPreemption(solvable.asText("node(s) were rejected by an extender")));
             }
         }
         return fitting;
     }
 
-    private Set<String> names(JsonNode response) {
+    private Set<String> nodeNames(JsonNode response) {
         Set<String> names = new HashSet<>();
-        if (settings.namesOnly()) {
+        if (settings.nodeCacheCapable()) {
             response.path("NodeNames").forEach(name -> names.add(name.asText()));
         } else {
             response.path("Nodes")
@@ -103,7 +104,7 @@ public final class Extender {
     }
 
     /** Returns the extender's weighted scores. A failed call does not affect the ranking. */
-    public long[] scores(PodInfo pod, List<NodeInfo> nodes) {
+    public long[] prioritize(PodInfo pod, List<NodeInfo> nodes) {
         if (settings.prioritizeVerb().isEmpty() || !isInterested(pod)) {
             return new long[nodes.size()];
         }
@@ -115,10 +116,11 @@ public final class Extender {
         } catch (SchedulingException e) {
             return new long[nodes.size()];
         }
-        return ScorePlugin.each(nodes, node -> scores.getOrDefault(node.name(), 0L) * SCORE_FACTOR * settings.weight());
+        return ScorePlugin.scoreEach(
+                nodes, node -> scores.getOrDefault(node.name(), 0L) * SCORE_FACTOR * settings.weight());
     }
 
-    public boolean binds(PodInfo pod) {
+    public boolean isBinderFor(PodInfo pod) {
         return !settings.bindVerb().isEmpty() && isInterested(pod);
     }
 
@@ -133,15 +135,15 @@ public final class Extender {
                         .put("PodUID", meta.getUid())
                         .put("Node", node));
         if (!response.path("Error").asText("").isEmpty()) {
-            throw new SchedulingException(
-                    address(settings.bindVerb()) + ": " + response.path("Error").asText());
+            throw new SchedulingException(describeEndpoint(settings.bindVerb()) + ": "
+                    + response.path("Error").asText());
         }
     }
 
     private ObjectNode extenderArgs(PodInfo pod, List<NodeInfo> nodes) {
         ObjectNode request = JSON.createObjectNode();
         request.set("Pod", JSON.valueToTree(pod.pod()));
-        if (settings.namesOnly()) {
+        if (settings.nodeCacheCapable()) {
             request.putNull("Nodes");
             ArrayNode names = request.putArray("NodeNames");
             nodes.forEach(node -> names.add(node.name()));
@@ -155,29 +157,29 @@ public final class Extender {
         return request;
     }
 
-    private String address(String verb) {
-        return "extender " + settings.address().resolve(verb);
+    private String describeEndpoint(String verb) {
+        return "extender " + settings.urlPrefix().resolve(verb);
     }
 
     private JsonNode send(String verb, ObjectNode query) {
         try {
-            HttpRequest request = HttpRequest.newBuilder(settings.address().resolve(verb))
+            HttpRequest request = HttpRequest.newBuilder(settings.urlPrefix().resolve(verb))
                     .timeout(settings.timeout())
                     .header("Content-Type", "application/json")
                     .POST(HttpRequest.BodyPublishers.ofByteArray(JSON.writeValueAsBytes(query)))
                     .build();
             HttpResponse<byte[]> response = client.send(request, HttpResponse.BodyHandlers.ofByteArray());
             if (response.statusCode() != 200) {
-                throw new SchedulingException(address(verb) + " answered " + response.statusCode());
+                throw new SchedulingException(describeEndpoint(verb) + " answered " + response.statusCode());
             }
             return JSON.readTree(response.body());
         } catch (JsonProcessingException e) {
-            throw new SchedulingException(address(verb) + " did not respond with JSON");
+            throw new SchedulingException(describeEndpoint(verb) + " did not respond with JSON");
         } catch (IOException e) {
-            throw new SchedulingException(address(verb) + " did not respond: " + e);
+            throw new SchedulingException(describeEndpoint(verb) + " did not respond: " + e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new SchedulingException(address(verb) + ": interrupted");
+            throw new SchedulingException(describeEndpoint(verb) + ": interrupted");
         }
     }
 }

@@ -25,34 +25,35 @@ final class PluginRegistry {
      *
      * @param ignored the resources that an extender checks instead
      */
-    static List<FilterPlugin.Named> filters(Set<String> ignored) {
+    static List<FilterPlugin.NamedFilter> filters(Set<String> ignored) {
         return List.of(
-                new FilterPlugin.Named("NodeUnschedulable", (pod, cluster) -> NodeFilters.schedulable(pod)),
-                new FilterPlugin.Named("NodeName", (pod, cluster) -> NodeFilters.nodeName(pod)),
-                new FilterPlugin.Named("TaintToleration", (pod, cluster) -> NodeFilters.taintToleration(pod)),
-                new FilterPlugin.Named("NodeAffinity", (pod, cluster) -> NodeFilters.selected(pod)),
-                new FilterPlugin.Named("NodePorts", (pod, cluster) -> NodeFilters.ports(pod)),
-                new FilterPlugin.Named("NodeResourcesFit", (pod, cluster) -> NodeFilters.resources(pod, ignored)),
-                new FilterPlugin.Named("VolumeRestrictions", VolumeFilters::restrictions),
-                new FilterPlugin.Named("NodeVolumeLimits", VolumeFilters::limits),
-                new FilterPlugin.Named("VolumeBinding", VolumeBindingFilter::of),
-                new FilterPlugin.Named("VolumeZone", VolumeFilters::zones),
-                new FilterPlugin.Named("PodTopologySpread", TopologySpreadFilter::of),
-                new FilterPlugin.Named("InterPodAffinity", InterPodAffinityFilter::of),
-                new FilterPlugin.Named("DynamicResources", DynamicResourcesFilter::of),
-                new FilterPlugin.Named("NodeDeclaredFeatures", (pod, cluster) -> DeclaredFeatures.of(pod)));
+                new FilterPlugin.NamedFilter("NodeUnschedulable", (pod, cluster) -> NodeFilters.nodeUnschedulable(pod)),
+                new FilterPlugin.NamedFilter("NodeName", (pod, cluster) -> NodeFilters.nodeName(pod)),
+                new FilterPlugin.NamedFilter("TaintToleration", (pod, cluster) -> NodeFilters.taintToleration(pod)),
+                new FilterPlugin.NamedFilter("NodeAffinity", (pod, cluster) -> NodeFilters.nodeAffinity(pod)),
+                new FilterPlugin.NamedFilter("NodePorts", (pod, cluster) -> NodeFilters.nodePorts(pod)),
+                new FilterPlugin.NamedFilter(
+                        "NodeResourcesFit", (pod, cluster) -> NodeFilters.nodeResourcesFit(pod, ignored)),
+                new FilterPlugin.NamedFilter("VolumeRestrictions", VolumeFilters::volumeRestrictions),
+                new FilterPlugin.NamedFilter("NodeVolumeLimits", VolumeFilters::nodeVolumeLimits),
+                new FilterPlugin.NamedFilter("VolumeBinding", VolumeBindingFilter::of),
+                new FilterPlugin.NamedFilter("VolumeZone", VolumeFilters::volumeZone),
+                new FilterPlugin.NamedFilter("PodTopologySpread", TopologySpreadFilter::of),
+                new FilterPlugin.NamedFilter("InterPodAffinity", InterPodAffinityFilter::of),
+                new FilterPlugin.NamedFilter("DynamicResources", DynamicResourcesFilter::of),
+                new FilterPlugin.NamedFilter("NodeDeclaredFeatures", (pod, cluster) -> DeclaredFeatures.of(pod)));
     }
 
     /** Returns all score plugins with their weights. */
-    static List<ScorePlugin.Weighted> scores(ScoringStrategy packing) {
+    static List<ScorePlugin.WeightedPlugin> scores(ScoringStrategy packing) {
         return List.of(
-                new ScorePlugin.Weighted("TaintToleration", 3, NodeScores::taints),
-                new ScorePlugin.Weighted("NodeAffinity", 2, NodeScores::affinity),
-                new ScorePlugin.Weighted(
+                new ScorePlugin.WeightedPlugin("TaintToleration", 3, NodeScores::taintToleration),
+                new ScorePlugin.WeightedPlugin("NodeAffinity", 2, NodeScores::nodeAffinity),
+                new ScorePlugin.WeightedPlugin(
                         "NodeResourcesFit", 1, (pod, nodes, cluster) -> NodeScores.resourcesFit(pod, nodes, packing)),
-                new ScorePlugin.Weighted("NodeResourcesBalancedAllocation", 1, NodeScores::balancedAllocation),
-                new ScorePlugin.Weighted("PodTopologySpread", 2, TopologyScores::spread),
-                new ScorePlugin.Weighted("InterPodAffinity", 2, TopologyScores::nearness),
-                new ScorePlugin.Weighted("ImageLocality", 1, NodeScores::images));
+                new ScorePlugin.WeightedPlugin("NodeResourcesBalancedAllocation", 1, NodeScores::balancedAllocation),
+                new ScorePlugin.WeightedPlugin("PodTopologySpread", 2, TopologyScores::podTopologySpread),
+                new ScorePlugin.WeightedPlugin("InterPodAffinity", 2, TopologyScores::interPodAffinity),
+                new ScorePlugin.WeightedPlugin("ImageLocality", 1, NodeScores::imageLocality));
     }
 }

@@ -12,15 +12,15 @@ import java.util.stream.Collectors;
 /**
  * The scheduling profile for one {@code schedulerName}.
  *
- * @param percentage {@code percentageOfNodesToScore}; 0 for a default that decreases with cluster size
+ * @param percentageOfNodesToScore {@code percentageOfNodesToScore}; 0 for a default that decreases with cluster size
  * @param preemptionEnabled whether preemption is enabled
  * @param extenders called for the nodes that pass the filters
  */
 public record Profile(
         String schedulerName,
-        List<FilterPlugin.Named> filters,
-        List<ScorePlugin.Weighted> scores,
-        int percentage,
+        List<FilterPlugin.NamedFilter> filters,
+        List<ScorePlugin.WeightedPlugin> scores,
+        int percentageOfNodesToScore,
         boolean preemptionEnabled,
         List<Extender> extenders) {
 
@@ -52,20 +52,20 @@ public record Profile(
         return new Profile(
                 settings.schedulerName(),
                 PluginRegistry.filters(ignored).stream()
-                        .filter(each -> settings.plugins().filters(each.plugin()))
+                        .filter(each -> settings.plugins().isFilterEnabled(each.plugin()))
                         .toList(),
                 PluginRegistry.scores(settings.scoringStrategy()).stream()
-                        .filter(each -> settings.plugins().scores(each.plugin()))
+                        .filter(each -> settings.plugins().isScoreEnabled(each.plugin()))
                         .map(each -> each.withWeight(settings.plugins().weight(each.plugin(), each.weight())))
                         .toList(),
-                settings.percentage(),
-                settings.plugins().preempt(),
+                settings.percentageOfNodesToScore(),
+                settings.plugins().isPreemptionEnabled(),
                 extenders);
     }
 
     /** Returns the number of feasible nodes after which the search stops. */
     public int feasibleNodesToFind(int nodes) {
-        int share = percentage > 0 ? percentage : Math.max(5, 50 - nodes / 125);
+        int share = percentageOfNodesToScore > 0 ? percentageOfNodesToScore : Math.max(5, 50 - nodes / 125);
         return nodes < MIN_FEASIBLE_NODES || !extenders.isEmpty()
                 ? nodes
                 : Math.max(MIN_FEASIBLE_NODES, (int) ((long) nodes * share / 100));

@@ -38,7 +38,7 @@ final class NodeGroupFixture {
      * @param described such as {@code worker 1-5 cpu 4}: from one to five nodes with four cores each
      * @param existing how many there are
      */
-    NodeGroupFixture group(String described, int existing) {
+    NodeGroupFixture addGroup(String described, int existing) {
         String[] parts = described.split("[ -]");
         List<Node> all = IntStream.rangeClosed(1, Integer.parseInt(parts[2]))
                 .mapToObj(number -> YAML.unmarshal("""
@@ -59,8 +59,8 @@ final class NodeGroupFixture {
      *
      * @param more of its YAML that replaces what a pod of a ReplicaSet usually has, such as {@code spec: {priority: -20}}
      */
-    NodeGroupFixture pod(String node, String cpu, String more) {
-        pods.add(new PodBuilder(waiting(cpu, more))
+    NodeGroupFixture addPod(String node, String cpu, String more) {
+        pods.add(new PodBuilder(pendingPod(cpu, more))
                 .editSpec()
                 .withNodeName(node)
                 .endSpec()
@@ -69,7 +69,7 @@ final class NodeGroupFixture {
     }
 
     /** A pod without a node. */
-    Pod waiting(String cpu, String more) {
+    Pod pendingPod(String cpu, String more) {
         String name = "p" + ++count;
         Pod defaultValue = YAML.unmarshal("""
                 apiVersion: v1
@@ -102,7 +102,7 @@ final class NodeGroupFixture {
         return this;
     }
 
-    NodeGroupFixture budget(int allowed) {
+    NodeGroupFixture addDisruptionBudget(int allowed) {
         budgets.add(YAML.unmarshal("""
                 apiVersion: policy/v1
                 kind: PodDisruptionBudget
@@ -119,23 +119,23 @@ final class NodeGroupFixture {
                 pods,
                 Listers.from(new Listers.Source() {
                     @Override
-                    public <T extends HasMetadata> ObjectLister<T> objects(Class<T> kind) {
+                    public <T extends HasMetadata> ObjectLister<T> lister(Class<T> kind) {
                         return ObjectLister.of(List.of());
                     }
                 }),
-                Profile.defaults(Scheduler.DEFAULT).filters());
+                Profile.defaults(Scheduler.DEFAULT_SCHEDULER_NAME).filters());
     }
 
-    ScaleUp grow(List<Pod> waiting) {
+    ScaleUp scaleUp(List<Pod> waiting) {
         Set<String> existing =
                 nodes.stream().map(node -> node.getMetadata().getName()).collect(Collectors.toSet());
         return ScaleUp.of(waiting, existing, groups, this::simulation);
     }
 
     /** What is idle, or why a node is kept. */
-    String idle(String node) {
+    String describeScaleDown(String node) {
         UnneededNodes unneededNodes = UnneededNodes.of(nodes, pods, groups, budgets, simulation());
         return Optional.ofNullable(unneededNodes.unremovable().get(node))
-                .orElse(unneededNodes.idle().containsKey(node) ? "idle" : "of no group");
+                .orElse(unneededNodes.unneeded().containsKey(node) ? "idle" : "of no group");
     }
 }

@@ -13,12 +13,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ScaleUpTest {
 
     /** One node is there, with one core left. */
-    private static NodeGroupFixture town() {
-        return new NodeGroupFixture().group("worker 1-4 cpu 4", 1).pod("worker1", "3", "");
+    private static NodeGroupFixture singleNodeCluster() {
+        return new NodeGroupFixture().addGroup("worker 1-4 cpu 4", 1).addPod("worker1", "3", "");
     }
 
-    private static List<Pod> waiting(NodeGroupFixture fixture, String cpus) {
-        return Stream.of(cpus.split(" ")).map(cpu -> fixture.waiting(cpu, "")).toList();
+    private static List<Pod> pendingPods(NodeGroupFixture fixture, String cpus) {
+        return Stream.of(cpus.split(" "))
+                .map(cpu -> fixture.pendingPod(cpu, ""))
+                .toList();
     }
 
     @ParameterizedTest
@@ -35,10 +37,10 @@ class ScaleUpTest {
             5 2               | worker 1->2 (max: 4)
             """)
     void addsAsManyNodesAsPodsNeed(String cpus, String added) {
-        NodeGroupFixture fixture = town();
+        NodeGroupFixture fixture = singleNodeCluster();
 
-        assertThat(fixture.grow(waiting(fixture, cpus))
-                        .added()
+        assertThat(fixture.scaleUp(pendingPods(fixture, cpus))
+                        .expansion()
                         .map(Object::toString)
                         .orElse(null))
                 .isEqualTo(added);
@@ -49,46 +51,47 @@ class ScaleUpTest {
             5          |                                          | 1 Insufficient cpu
             2          | spec: {nodeSelector: {group: other}}     | 1 node(s) didn't match Pod's node affinity/selector
             """)
-    void reportsWhyNodesWouldNotHelp(String cpu, String more, String reasons) {
-        NodeGroupFixture fixture = town();
-        Pod pod = fixture.waiting(cpu, more == null ? "" : more);
+    void reportsWhyAPodDoesNotTriggerScaleUp(String cpu, String more, String reasons) {
+        NodeGroupFixture fixture = singleNodeCluster();
+        Pod pod = fixture.pendingPod(cpu, more == null ? "" : more);
 
-        assertThat(fixture.grow(List.of(pod)).rejected()).containsExactly(Map.entry(pod, reasons));
+        assertThat(fixture.scaleUp(List.of(pod)).rejectionReasons()).containsExactly(Map.entry(pod, reasons));
     }
 
     @Test
-    void reportsThatAGroupIsFull() {
+    void reportsThatANodeGroupIsAtMaxSize() {
         NodeGroupFixture fixture = new NodeGroupFixture()
-                .group("worker 1-1 cpu 4", 1)
-                .group("large 0-0 cpu 8", 0)
-                .pod("worker1", "4", "");
+                .addGroup("worker 1-1 cpu 4", 1)
+                .addGroup("large 0-0 cpu 8", 0)
+                .addPod("worker1", "4", "");
 
-        assertThat(fixture.grow(waiting(fixture, "1")).rejected().values())
+        assertThat(fixture.scaleUp(pendingPods(fixture, "1")).rejectionReasons().values())
                 .containsExactly("2 max node group size reached");
     }
 
     @Test
     void selectsTheGroupWithTheLeastWaste() {
         NodeGroupFixture fixture =
-                new NodeGroupFixture().group("large 0-3 cpu 16", 0).group("small 0-3 cpu 4", 0);
+                new NodeGroupFixture().addGroup("large 0-3 cpu 16", 0).addGroup("small 0-3 cpu 4", 0);
 
-        assertThat(fixture.grow(waiting(fixture, "3")).added()).hasToString("Optional[small 0->1 (max: 3)]");
-        assertThat(fixture.grow(waiting(fixture, "5 5 5")).added()).hasToString("Optional[large 0->1 (max: 3)]");
-        assertThat(fixture.grow(List.of(fixture.waiting("1", "spec: {nodeSelector: {group: large}}")))
-                        .added())
+        assertThat(fixture.scaleUp(pendingPods(fixture, "3")).expansion()).hasToString("Optional[small 0->1 (max: 3)]");
+        assertThat(fixture.scaleUp(pendingPods(fixture, "5 5 5")).expansion())
+                .hasToString("Optional[large 0->1 (max: 3)]");
+        assertThat(fixture.scaleUp(List.of(fixture.pendingPod("1", "spec: {nodeSelector: {group: large}}")))
+                        .expansion())
                 .hasToString("Optional[large 0->1 (max: 3)]");
     }
 
     @Test
     void handlesRemainingPodsInTheNextRound() {
         NodeGroupFixture fixture =
-                new NodeGroupFixture().group("large 0-3 cpu 16", 0).group("small 0-3 cpu 4", 0);
-        Pod large = fixture.waiting("10", "");
-        Pod small = fixture.waiting("1", "spec: {nodeSelector: {group: small}}");
+                new NodeGroupFixture().addGroup("large 0-3 cpu 16", 0).addGroup("small 0-3 cpu 4", 0);
+        Pod large = fixture.pendingPod("10", "");
+        Pod small = fixture.pendingPod("1", "spec: {nodeSelector: {group: small}}");
 
-        ScaleUp growth = fixture.grow(List.of(large, small));
+        ScaleUp growth = fixture.scaleUp(List.of(large, small));
 
         assertThat(growth.triggeringPods()).containsExactly(large);
-        assertThat(growth.rejected()).isEmpty();
+        assertThat(growth.rejectionReasons()).isEmpty();
     }
 }

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class UnneededNodesTest {
 
-    private static final String SAFE = "cluster-autoscaler.kubernetes.io/safe-to-evict";
+    private static final String SAFE_TO_EVICT = "cluster-autoscaler.kubernetes.io/safe-to-evict";
 
     /** Each rule for one pod on a node that is otherwise empty, beside another with much room. */
     @ParameterizedTest
@@ -30,59 +30,61 @@ class UnneededNodesTest {
     void aNodeIsUnneededIfItsPodsCanMove(String cpu, String pod, String expected) {
         String more = pod == null
                 ? ""
-                : pod.replace("SAFE", SAFE)
+                : pod.replace("SAFE", SAFE_TO_EVICT)
                         .replace(
                                 "OWNED",
                                 "ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: w, uid: w, controller: true}]");
         NodeGroupFixture fixture = new NodeGroupFixture()
-                .group("worker 1-2 cpu 4", 2)
-                .pod("worker2", "2", "")
-                .pod("worker1", cpu, more);
+                .addGroup("worker 1-2 cpu 4", 2)
+                .addPod("worker2", "2", "")
+                .addPod("worker1", cpu, more);
 
-        assertThat(fixture.idle("worker1")).isEqualTo(expected.replace("SAFE", SAFE));
+        assertThat(fixture.describeScaleDown("worker1")).isEqualTo(expected.replace("SAFE", SAFE_TO_EVICT));
     }
 
     @Test
     void disruptionBudgetsBlockScaleDown() {
         NodeGroupFixture fixture = new NodeGroupFixture()
-                .group("worker 1-2 cpu 4", 2)
-                .pod("worker2", "2", "")
-                .pod("worker1", "1", "")
-                .budget(0);
-        assertThat(fixture.idle("worker1"))
+                .addGroup("worker 1-2 cpu 4", 2)
+                .addPod("worker2", "2", "")
+                .addPod("worker1", "1", "")
+                .addDisruptionBudget(0);
+        assertThat(fixture.describeScaleDown("worker1"))
                 .isEqualTo("pod default/p2 has a disruption budget that allows no disruption");
 
         fixture.budgets.clear();
-        assertThat(fixture.budget(1).idle("worker1")).isEqualTo("idle");
+        assertThat(fixture.addDisruptionBudget(1).describeScaleDown("worker1")).isEqualTo("idle");
     }
 
     @Test
     void respectsEachGroupsMinimumSize() {
         NodeGroupFixture fixture =
-                new NodeGroupFixture().group("worker 1-3 cpu 4", 3).group("spare 1-3 cpu 4", 1);
+                new NodeGroupFixture().addGroup("worker 1-3 cpu 4", 3).addGroup("spare 1-3 cpu 4", 1);
 
-        assertThat(fixture.idle("worker1")).isEqualTo("idle");
-        assertThat(fixture.idle("worker2")).isEqualTo("idle");
-        assertThat(fixture.idle("worker3")).isEqualTo("its node group is at its minimum size");
-        assertThat(fixture.idle("spare1")).isEqualTo("its node group is at its minimum size");
+        assertThat(fixture.describeScaleDown("worker1")).isEqualTo("idle");
+        assertThat(fixture.describeScaleDown("worker2")).isEqualTo("idle");
+        assertThat(fixture.describeScaleDown("worker3")).isEqualTo("its node group is at its minimum size");
+        assertThat(fixture.describeScaleDown("spare1")).isEqualTo("its node group is at its minimum size");
     }
 
     @Test
     void keepsANodeNeededForAnotherNodesPods() {
         NodeGroupFixture fixture = new NodeGroupFixture()
-                .group("worker 0-2 cpu 4", 2)
-                .pod("worker1", "1", "")
-                .pod("worker2", "1", "");
+                .addGroup("worker 0-2 cpu 4", 2)
+                .addPod("worker1", "1", "")
+                .addPod("worker2", "1", "");
 
-        assertThat(fixture.idle("worker1")).isEqualTo("idle");
-        assertThat(fixture.idle("worker2")).isEqualTo("is the destination for pods of another node");
+        assertThat(fixture.describeScaleDown("worker1")).isEqualTo("idle");
+        assertThat(fixture.describeScaleDown("worker2")).isEqualTo("is the destination for pods of another node");
     }
 
     @Test
     void keepsANodeWithScaleDownDisabled() {
-        NodeGroupFixture fixture =
-                new NodeGroupFixture().group("worker 0-1 cpu 4", 1).annotate("worker1", UnneededNodes.DISABLED, "true");
+        NodeGroupFixture fixture = new NodeGroupFixture()
+                .addGroup("worker 0-1 cpu 4", 1)
+                .annotate("worker1", UnneededNodes.SCALE_DOWN_DISABLED_ANNOTATION, "true");
 
-        assertThat(fixture.idle("worker1")).isEqualTo("has the annotation " + UnneededNodes.DISABLED);
+        assertThat(fixture.describeScaleDown("worker1"))
+                .isEqualTo("has the annotation " + UnneededNodes.SCALE_DOWN_DISABLED_ANNOTATION);
     }
 }

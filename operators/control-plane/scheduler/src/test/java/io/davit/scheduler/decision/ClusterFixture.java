@@ -22,7 +22,7 @@ public final class ClusterFixture {
 
     public final List<NodeInfo> nodes = new ArrayList<>();
     private final List<HasMetadata> objects = new ArrayList<>();
-    private int pods;
+    private int podCount;
 
     public ClusterFixture() {
         objects.add(new NamespaceBuilder()
@@ -51,18 +51,20 @@ public final class ClusterFixture {
 
     /** @param spec flow or block style; without containers it gets one */
     public PodInfo pod(String labels, String spec) {
-        pods++;
-        return PodInfo.of(
-                YAML.unmarshal("""
+        podCount++;
+        return PodInfo.of(YAML.unmarshal(
+                """
                 apiVersion: v1
                 kind: Pod
                 metadata: {name: p%d, uid: u%d, namespace: default, labels: {%s}}
                 spec:
                 %s
-                """.formatted(pods, pods, labels, complete(spec).indent(2)), Pod.class));
+                """.formatted(
+                        podCount, podCount, labels, withDefaultContainer(spec).indent(2)),
+                Pod.class));
     }
 
-    private static String complete(String spec) {
+    private static String withDefaultContainer(String spec) {
         return spec.startsWith("containers") ? spec : "containers: [{name: c, image: i}]\n" + spec;
     }
 
@@ -82,16 +84,16 @@ public final class ClusterFixture {
         return objects.stream().filter(kind::isInstance).map(kind::cast).toList();
     }
 
-    public ClusterSnapshot state() {
+    public ClusterSnapshot snapshot() {
         return ClusterSnapshot.of(nodes, Listers.from(new Listers.Source() {
             @Override
-            public <T extends HasMetadata> ObjectLister<T> objects(Class<T> kind) {
+            public <T extends HasMetadata> ObjectLister<T> lister(Class<T> kind) {
                 return ObjectLister.of(all(kind));
             }
         }));
     }
 
     public Decision decide(PodInfo pod) {
-        return Decision.of(pod, state(), Profile.defaults(Scheduler.DEFAULT), new SchedulerRandom(1));
+        return Decision.of(pod, snapshot(), Profile.defaults(Scheduler.DEFAULT_SCHEDULER_NAME), new SchedulerRandom(1));
     }
 }

@@ -92,7 +92,7 @@ class DecisionTest {
     }
 
     @Test
-    void followsSelectorsAndAffinity() {
+    void honorsNodeSelectorAndNodeAffinity() {
         node("a", "", ", disk: hdd, size: \"3\"");
         node("b", "", ", disk: ssd, size: \"9\"");
 
@@ -177,14 +177,14 @@ class DecisionTest {
     void spreadsPodsOfOneController() {
         node("a");
         node("b");
-        PodInfo first = owned(pod("", cpu("100m")));
+        PodInfo first = withController(pod("", cpu("100m")));
         nodes.getFirst().add(first);
         nodes.getLast().add(pod("", cpu("1")));
 
-        assertThat(decide(owned(pod("", cpu("100m"))))).isEqualTo(new Decision.Chosen("b"));
+        assertThat(decide(withController(pod("", cpu("100m"))))).isEqualTo(new Decision.Chosen("b"));
     }
 
-    private static PodInfo owned(PodInfo pod) {
+    private static PodInfo withController(PodInfo pod) {
         return PodInfo.of(new PodBuilder(pod.pod())
                 .editMetadata()
                 .addNewOwnerReference()

@@ -23,19 +23,19 @@ import org.junit.jupiter.api.Test;
 
 class DevicesTest {
 
-    private static final String SMALL =
+    private static final String SMALL_DEVICE =
             "{name: small, attributes: {model: {string: s1}, numa: {int: 0}}, capacity: {memory: {value: 10Gi}}}";
-    private static final String LARGE =
+    private static final String LARGE_DEVICE =
             "{name: large, attributes: {model: {string: x1}, numa: {int: 0}}, capacity: {memory: {value: 80Gi}}}";
-    private static final String OTHER =
+    private static final String OTHER_DEVICE =
             "{name: other, attributes: {model: {string: x1}, numa: {int: 1}}, capacity: {memory: {value: 80Gi}}}";
 
     private final ClusterFixture clusterFixture = new ClusterFixture();
-    private final NodeInfo a = clusterFixture.node("a");
-    private final NodeInfo b = clusterFixture.node("b");
+    private final NodeInfo nodeA = clusterFixture.node("a");
+    private final NodeInfo nodeB = clusterFixture.node("b");
 
     @BeforeEach
-    void gpus() {
+    void setUpGpus() {
         clusterFixture.add(DeviceClass.class, """
                 apiVersion: resource.k8s.io/v1
                 kind: DeviceClass
@@ -44,7 +44,7 @@ class DevicesTest {
                 """);
     }
 
-    private void slice(String node, int count, String... devices) {
+    private void addSlice(String node, int count, String... devices) {
         clusterFixture.add(ResourceSlice.class, """
                 apiVersion: resource.k8s.io/v1
                 kind: ResourceSlice
@@ -57,7 +57,7 @@ class DevicesTest {
                 """.formatted(node, node, node, count, String.join(", ", devices)));
     }
 
-    private void claim(String name, String devices, String status) {
+    private void addClaim(String name, String devices, String status) {
         clusterFixture.add(ResourceClaim.class, """
                 apiVersion: resource.k8s.io/v1
                 kind: ResourceClaim
@@ -71,7 +71,7 @@ class DevicesTest {
         return "requests: [{name: gpu, exactly: {deviceClassName: gpu%s}}]".formatted(more);
     }
 
-    private static String has(String node, String device, String more) {
+    private static String allocationStatus(String node, String device, String more) {
         return """
                 allocation: {devices: {results: [{request: gpu, driver: gpu.example.com, pool: %s, device: %s}]},
                 nodeSelector: {nodeSelectorTerms: [{matchFields: [{key: metadata.name, operator: In, values: [%s]}]}]}}%s""".formatted(node, device, node, more).replace('\n', ' ');
@@ -90,13 +90,13 @@ class DevicesTest {
     }
 
     private AllocationResult allocationOn(NodeInfo node) {
-        return DevicePlan.of(pod(), node, clusterFixture.state())
+        return DevicePlan.of(pod(), node, clusterFixture.snapshot())
                 .getFirst()
                 .getStatus()
                 .getAllocation();
     }
 
-    private List<String> names(NodeInfo node) {
+    private List<String> allocatedDeviceNames(NodeInfo node) {
         return allocationOn(node).getDevices().getResults().stream()
                 .map(DeviceRequestAllocationResult::getDevice)
                 .toList();
@@ -104,16 +104,16 @@ class DevicesTest {
 
     @Test
     void schedulesOntoANodeWithTheDevices() {
-        slice("a", 1, SMALL);
-        slice("b", 1, SMALL, LARGE);
-        claim(
+        addSlice("a", 1, SMALL_DEVICE);
+        addSlice("b", 1, SMALL_DEVICE, LARGE_DEVICE);
+        addClaim(
                 "mine",
                 gpus(", selectors: [{cel: {expression: \"device.attributes['gpu.example.com'].model == 'x1'\"}}]"),
                 "");
 
         assertThat(clusterFixture.decide(pod())).isEqualTo(new Decision.Chosen("b"));
-        assertThat(names(b)).containsExactly("large");
-        assertThat(allocationOn(b)
+        assertThat(allocatedDeviceNames(nodeB)).containsExactly("large");
+        assertThat(allocationOn(nodeB)
                         .getNodeSelector()
                         .getNodeSelectorTerms()
                         .getFirst()
@@ -124,68 +124,71 @@ class DevicesTest {
 
     @Test
     void allocatesADeviceOnlyOnce() {
-        slice("a", 1, SMALL);
-        claim("theirs", gpus(""), has("a", "small", ", reservedFor: [{resource: pods, name: x, uid: x}]"));
-        claim("mine", gpus(""), "");
+        addSlice("a", 1, SMALL_DEVICE);
+        addClaim(
+                "theirs",
+                gpus(""),
+                allocationStatus("a", "small", ", reservedFor: [{resource: pods, name: x, uid: x}]"));
+        addClaim("mine", gpus(""), "");
 
         assertUnschedulable("2 cannot allocate all claims. still not schedulable, preemption: 0/2 nodes are available:"
                 + " 2 Preemption is not helpful for scheduling.");
     }
 
     @Test
-    void aClaimMayAskForSeveralDevicesOrAll() {
-        slice("a", 1, SMALL, LARGE, OTHER);
-        claim("mine", gpus(", allocationMode: ExactCount, count: 2"), "");
-        assertThat(names(a)).containsExactly("small", "large");
+    void supportsExactCountAndAllAllocationModes() {
+        addSlice("a", 1, SMALL_DEVICE, LARGE_DEVICE, OTHER_DEVICE);
+        addClaim("mine", gpus(", allocationMode: ExactCount, count: 2"), "");
+        assertThat(allocatedDeviceNames(nodeA)).containsExactly("small", "large");
 
         assertThat(clusterFixture.decide(pod())).isEqualTo(new Decision.Chosen("a"));
     }
 
     @Test
     void cannotAllocateAllDevicesOfAnIncompletePool() {
-        slice("a", 2, SMALL);
-        claim("mine", gpus(", allocationMode: All"), "");
+        addSlice("a", 2, SMALL_DEVICE);
+        addClaim("mine", gpus(", allocationMode: All"), "");
 
         assertUnschedulable("2 cannot allocate all claims.");
     }
 
     @Test
     void constraintsApplyAcrossDevices() {
-        slice("a", 1, SMALL, OTHER, LARGE);
-        claim(
+        addSlice("a", 1, SMALL_DEVICE, OTHER_DEVICE, LARGE_DEVICE);
+        addClaim(
                 "mine",
                 "constraints: [{matchAttribute: gpu.example.com/numa}],"
                         + " requests: [{name: one, exactly: {deviceClassName: gpu}}, {name: two, exactly: {deviceClassName: gpu}}]",
                 "");
 
-        assertThat(names(a)).containsExactly("small", "large");
+        assertThat(allocatedDeviceNames(nodeA)).containsExactly("small", "large");
     }
 
     @Test
     void selectsTheFirstAvailableAlternative() {
-        slice("a", 1, SMALL);
-        claim(
+        addSlice("a", 1, SMALL_DEVICE);
+        addClaim(
                 "mine",
                 "requests: [{name: gpu, firstAvailable: [{name: two, deviceClassName: gpu, count: 2},"
                         + " {name: one, deviceClassName: gpu, count: 1}]}]",
                 "");
 
-        assertThat(allocationOn(a).getDevices().getResults())
+        assertThat(allocationOn(nodeA).getDevices().getResults())
                 .singleElement()
                 .satisfies(result -> assertThat(result.getRequest()).isEqualTo("gpu/one"));
     }
 
     @Test
     void taintedDevicesNeedAToleration() {
-        slice("a", 1, "{name: broken, taints: [{key: broken, effect: NoSchedule}]}");
-        claim("mine", gpus(""), "");
+        addSlice("a", 1, "{name: broken, taints: [{key: broken, effect: NoSchedule}]}");
+        addClaim("mine", gpus(""), "");
         assertUnschedulable("2 cannot allocate all claims.");
     }
 
     @Test
     void partitionsShareTheirDevicesCounters() {
         String needs = ", consumesCounters: [{counterSet: card, counters: {memory: {value: 6Gi}}}]}";
-        slice("a", 2, "{name: left" + needs, "{name: right" + needs);
+        addSlice("a", 2, "{name: left" + needs, "{name: right" + needs);
         clusterFixture.add(ResourceSlice.class, """
                 apiVersion: resource.k8s.io/v1
                 kind: ResourceSlice
@@ -196,20 +199,21 @@ class DevicesTest {
                   pool: {name: a, generation: 1, resourceSliceCount: 2}
                   sharedCounters: [{name: card, counters: {memory: {value: 10Gi}}}]
                 """);
-        claim("mine", gpus(""), "");
+        addClaim("mine", gpus(""), "");
         assertThat(clusterFixture.decide(pod())).isEqualTo(new Decision.Chosen("a"));
 
-        claim("theirs", gpus(""), has("a", "left", ""));
+        addClaim("theirs", gpus(""), allocationStatus("a", "left", ""));
         assertUnschedulable("2 cannot allocate all claims.");
     }
 
     @Test
     void schedulesOntoTheNodeOfAnAllocatedClaim() {
-        slice("a", 1, SMALL);
-        claim("mine", gpus(""), has("a", "small", ", reservedFor: [{resource: pods, name: x, uid: x}]"));
+        addSlice("a", 1, SMALL_DEVICE);
+        addClaim(
+                "mine", gpus(""), allocationStatus("a", "small", ", reservedFor: [{resource: pods, name: x, uid: x}]"));
 
         assertThat(clusterFixture.decide(pod())).isEqualTo(new Decision.Chosen("a"));
-        assertThat(DevicePlan.of(pod(), a, clusterFixture.state()))
+        assertThat(DevicePlan.of(pod(), nodeA, clusterFixture.snapshot()))
                 .singleElement()
                 .satisfies(
                         claim -> assertThat(claim.getStatus().getReservedFor()).hasSize(2));
@@ -217,8 +221,8 @@ class DevicesTest {
 
     @Test
     void deallocatesDevicesOnAnInfeasibleNode() {
-        slice("a", 1, SMALL);
-        claim("mine", gpus(""), has("c", "gone", ""));
+        addSlice("a", 1, SMALL_DEVICE);
+        addClaim("mine", gpus(""), allocationStatus("c", "gone", ""));
 
         assertUnschedulable(
                 "2 resourceclaim not available on the node. deallocation of ResourceClaim completed, preemption:");
@@ -226,32 +230,32 @@ class DevicesTest {
 
     @Test
     void waitsForBindingConditions() {
-        slice(
+        addSlice(
                 "a",
                 1,
                 "{name: far, bindsToNode: true, bindingConditions: [attached], bindingFailureConditions: [broken]}");
-        claim("mine", gpus(""), "");
+        addClaim("mine", gpus(""), "");
         DeviceRequestAllocationResult far =
-                allocationOn(a).getDevices().getResults().getFirst();
+                allocationOn(nodeA).getDevices().getResults().getFirst();
         assertThat(far.getBindingConditions()).containsExactly("attached");
         assertThat(far.getBindingFailureConditions()).containsExactly("broken");
 
-        assertThat(left("", 1)).as("of ten minutes").contains(Duration.ofMinutes(9));
-        assertThat(left("{type: attached, status: \"False\"}", 1)).isPresent();
-        assertThat(left("{type: attached, status: \"True\"}", 1)).isEmpty();
-        assertThatThrownBy(() -> left("{type: broken, status: \"True\", reason: Lost, message: no link}", 1))
+        assertThat(remainingWait("", 1)).as("of ten minutes").contains(Duration.ofMinutes(9));
+        assertThat(remainingWait("{type: attached, status: \"False\"}", 1)).isPresent();
+        assertThat(remainingWait("{type: attached, status: \"True\"}", 1)).isEmpty();
+        assertThatThrownBy(() -> remainingWait("{type: broken, status: \"True\", reason: Lost, message: no link}", 1))
                 .hasMessage("claim mine binding failed: reason=Lost, message=\"no link\"");
-        assertThatThrownBy(() -> left("", 10)).hasMessage("device binding timeout");
+        assertThatThrownBy(() -> remainingWait("", 10)).hasMessage("device binding timeout");
     }
 
     /** The time that is left after some minutes, when the driver has set this condition. */
-    private Optional<Duration> left(String condition, int minutes) {
+    private Optional<Duration> remainingWait(String condition, int minutes) {
         Instant start = Instant.parse("2026-01-01T00:00:00Z");
-        claim("mine", gpus(""), """
+        addClaim("mine", gpus(""), """
                 devices: [{driver: gpu.example.com, pool: a, device: far, conditions: [%s]}],
                 allocation: {allocationTimestamp: "%s", devices: {results: [{request: gpu, driver: gpu.example.com, pool: a,
                 device: far, bindingConditions: [attached], bindingFailureConditions: [broken]}]}}""".formatted(condition, start).replace('\n', ' '));
-        return BindingConditions.left(
+        return BindingConditions.remainingWait(
                 List.of(clusterFixture.all(ResourceClaim.class).getLast()), start.plus(Duration.ofMinutes(minutes)));
     }
 
@@ -259,15 +263,15 @@ class DevicesTest {
     void reportsAnInvalidClaim() {
         assertUnschedulable("resourceclaim.resource.k8s.io \"mine\" not found.");
 
-        slice("a", 1, SMALL);
-        claim("mine", "requests: [{name: gpu, exactly: {deviceClassName: tpu}}]", "");
+        addSlice("a", 1, SMALL_DEVICE);
+        addClaim("mine", "requests: [{name: gpu, exactly: {deviceClassName: tpu}}]", "");
         assertUnschedulable("request gpu: device class tpu does not exist.");
     }
 
     @Test
     void anExpressionThatCannotBeEvaluatedIsAnError() {
-        slice("a", 1, SMALL);
-        claim(
+        addSlice("a", 1, SMALL_DEVICE);
+        addClaim(
                 "mine",
                 gpus(", selectors: [{cel: {expression: \"device.attributes['gpu.example.com'].cores > 1\"}}]"),
                 "");
@@ -285,13 +289,13 @@ class DevicesTest {
                         "0/2 nodes are available: pod \"default/%s\": ResourceClaim not created yet. not found"
                                 .formatted(pod.name())));
 
-        claim("mine-x", gpus(""), "");
+        addClaim("mine-x", gpus(""), "");
         clusterFixture
                 .all(ResourceClaim.class)
                 .getFirst()
                 .getMetadata()
                 .setOwnerReferences(List.of(new OwnerReference("v1", true, true, "Pod", pod.name(), pod.uid())));
-        slice("b", 1, SMALL);
+        addSlice("b", 1, SMALL_DEVICE);
         PodInfo known = PodInfo.of(new PodBuilder(pod.pod())
                 .editOrNewStatus()
                 .addNewResourceClaimStatus("mine", "mine-x")

@@ -67,7 +67,7 @@ class ExtenderTest {
     }
 
     private Decision decide(PodInfo pod, String settings) {
-        return Decision.of(pod, clusterFixture.state(), profile(settings), new SchedulerRandom(1));
+        return Decision.of(pod, clusterFixture.snapshot(), profile(settings), new SchedulerRandom(1));
     }
 
     @Test
@@ -146,7 +146,7 @@ class ExtenderTest {
         PodInfo pod = clusterFixture.pod("", "");
         Extender binder = profile("bindVerb: bind").extenders().getFirst();
 
-        assertThat(binder.binds(pod)).isTrue();
+        assertThat(binder.isBinderFor(pod)).isTrue();
         assertThatCode(() -> binder.bind(pod.pod(), "a")).doesNotThrowAnyException();
         assertThat(requestTo("/x/bind").toString()).isEqualTo("""
                         {"PodName":"p1","PodNamespace":"default","PodUID":"u1","Node":"a"}""");

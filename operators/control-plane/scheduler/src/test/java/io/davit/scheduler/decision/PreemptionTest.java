@@ -18,17 +18,17 @@ class PreemptionTest {
     private final ClusterFixture clusterFixture = new ClusterFixture();
 
     /** @param notation {@code name/cpus/priority/start} of pods, for each node */
-    private void fill(String notation) {
+    private void addRunningPods(String notation) {
         for (String line : notation.split(";")) {
             NodeInfo node = clusterFixture.node(line.strip().substring(0, 1));
             for (String pod : line.strip().substring(2).strip().split(" +")) {
                 String[] parts = pod.split("/");
-                node.add(running(parts[0], parts[1], parts[2], parts[3]));
+                node.add(runningPod(parts[0], parts[1], parts[2], parts[3]));
             }
         }
     }
 
-    private PodInfo running(String name, String cpus, String priority, String start) {
+    private PodInfo runningPod(String name, String cpus, String priority, String start) {
         return PodInfo.of(new PodBuilder(clusterFixture
                         .pod("app: " + name, cpu(cpus) + "\npriority: " + priority)
                         .pod())
@@ -41,12 +41,12 @@ class PreemptionTest {
                 .build());
     }
 
-    private PodInfo important(String more) {
+    private PodInfo highPriorityPod(String more) {
         return clusterFixture.pod("", cpu("3") + "\npriority: 100\n" + more);
     }
 
     /** @param notation {@code name=disruptions} */
-    private void protect(String notation) {
+    private void addDisruptionBudgets(String notation) {
         for (String each : notation.split(" ")) {
             String[] parts = each.split("=");
             clusterFixture.add(PodDisruptionBudget.class, """
@@ -74,12 +74,12 @@ class PreemptionTest {
             no equals                           | a: x/3/100/1; b: y/3/99/1            |         | b: y
             """)
     void choosesVictims(String title, String nodes, String budgets, String expected) {
-        fill(nodes);
+        addRunningPods(nodes);
         if (budgets != null) {
-            protect(budgets);
+            addDisruptionBudgets(budgets);
         }
 
-        assertThat(clusterFixture.decide(important("")))
+        assertThat(clusterFixture.decide(highPriorityPod("")))
                 .as(title)
                 .isInstanceOfSatisfying(
                         Decision.Preempting.class,
@@ -92,9 +92,9 @@ class PreemptionTest {
 
     @Test
     void omitsThePreemptionMessageOnSuccess() {
-        fill("a: x/3/1/1; b: y/3/100/1");
+        addRunningPods("a: x/3/1/1; b: y/3/100/1");
 
-        assertThat(clusterFixture.decide(important("")))
+        assertThat(clusterFixture.decide(highPriorityPod("")))
                 .isInstanceOfSatisfying(
                         Decision.Preempting.class,
                         created -> assertThat(created.message())
@@ -103,9 +103,9 @@ class PreemptionTest {
 
     @Test
     void reportsWhyPreemptionDoesNotHelp() {
-        fill("a: x/1/1/1 y/3/100/1");
+        addRunningPods("a: x/1/1/1 y/3/100/1");
 
-        assertThat(clusterFixture.decide(important("")))
+        assertThat(clusterFixture.decide(highPriorityPod("")))
                 .isEqualTo(new Decision.Unschedulable(
                         "0/1 nodes are available: 1 Insufficient cpu. no new claims to deallocate, preemption:"
                                 + " 0/1 nodes are available: 1 Insufficient cpu."));
@@ -113,9 +113,9 @@ class PreemptionTest {
 
     @Test
     void honorsThePreemptionPolicy() {
-        fill("a: x/3/1/1");
+        addRunningPods("a: x/3/1/1");
 
-        assertThat(clusterFixture.decide(important("preemptionPolicy: Never")))
+        assertThat(clusterFixture.decide(highPriorityPod("preemptionPolicy: Never")))
                 .isEqualTo(new Decision.Unschedulable(
                         "0/1 nodes are available: 1 Insufficient cpu. no new claims to deallocate, preemption:"
                                 + " not eligible due to preemptionPolicy=Never."));
@@ -123,7 +123,7 @@ class PreemptionTest {
 
     @Test
     void waitsForTerminatingVictims() {
-        fill("a: x/3/1/1");
+        addRunningPods("a: x/3/1/1");
         PodInfo stopping = PodInfo.of(new PodBuilder(
                         clusterFixture.nodes.getFirst().pods().iterator().next().pod())
                 .editMetadata()
@@ -131,21 +131,21 @@ class PreemptionTest {
                 .endMetadata()
                 .editStatus()
                 .addNewCondition()
-                .withType(PodInfo.DISRUPTED)
+                .withType(PodInfo.DISRUPTION_TARGET)
                 .withStatus("True")
-                .withReason(PodInfo.PREEMPTED)
+                .withReason(PodInfo.PREEMPTION_BY_SCHEDULER)
                 .endCondition()
                 .endStatus()
                 .build());
         clusterFixture.nodes.getFirst().add(stopping);
-        PodInfo nominated = PodInfo.of(new PodBuilder(important("").pod())
+        PodInfo nominated = PodInfo.of(new PodBuilder(highPriorityPod("").pod())
                 .withNewStatus()
                 .withNominatedNodeName("a")
                 .endStatus()
                 .build());
 
         assertThat(clusterFixture.decide(nominated))
-                .isEqualTo(new Decision.Waiting(
+                .isEqualTo(new Decision.AwaitingVictims(
                         "0/1 nodes are available: 1 Insufficient cpu. no new claims to deallocate, preemption:"
                                 + " not eligible due to a terminating pod on the nominated node."));
     }
@@ -153,7 +153,7 @@ class PreemptionTest {
     @Test
     void reservesCapacityForNominatedPods() {
         NodeInfo node = clusterFixture.node("a");
-        node.nominate(important(""));
+        node.nominate(highPriorityPod(""));
 
         assertThat(clusterFixture.decide(clusterFixture.pod("", cpu("2")))).isInstanceOf(Decision.Unschedulable.class);
         assertThat(clusterFixture.decide(clusterFixture.pod("", cpu("2") + "\npriority: 101")))

@@ -31,7 +31,7 @@ class ProfileTest {
     }
 
     private Decision decide(PodInfo pod, String fields) {
-        return Decision.of(pod, clusterFixture.state(), profile(fields), new SchedulerRandom(1));
+        return Decision.of(pod, clusterFixture.snapshot(), profile(fields), new SchedulerRandom(1));
     }
 
     @Test
@@ -39,16 +39,17 @@ class ProfileTest {
         Profile defaultValue = Profile.defaults("mine");
         Profile read = profile("plugins: {}");
 
-        assertThat(read.filters().stream().map(FilterPlugin.Named::plugin))
+        assertThat(read.filters().stream().map(FilterPlugin.NamedFilter::plugin))
                 .containsExactlyElementsOf(defaultValue.filters().stream()
-                        .map(FilterPlugin.Named::plugin)
+                        .map(FilterPlugin.NamedFilter::plugin)
                         .toList());
         assertThat(read.scores().stream().map(each -> each.plugin() + each.weight()))
                 .containsExactlyElementsOf(defaultValue.scores().stream()
                         .map(each -> each.plugin() + each.weight())
                         .toList());
         assertThat(read.preemptionEnabled()).isTrue();
-        assertThat(read("profiles: [{}]").profiles().getFirst().schedulerName()).isEqualTo(Scheduler.DEFAULT);
+        assertThat(read("profiles: [{}]").profiles().getFirst().schedulerName())
+                .isEqualTo(Scheduler.DEFAULT_SCHEDULER_NAME);
         assertThat(read("profiles: [{}]").initialBackoff()).isEqualTo(Duration.ofSeconds(1));
         assertThat(read("profiles: [{}]").maxBackoff()).isEqualTo(Duration.ofSeconds(10));
     }
@@ -64,7 +65,7 @@ class ProfileTest {
 
         assertThat(profile.scores().stream().map(each -> each.plugin() + " " + each.weight()))
                 .isEqualTo(List.of("NodeAffinity 7", "ImageLocality 4"));
-        assertThat(profile.filters().stream().map(FilterPlugin.Named::plugin))
+        assertThat(profile.filters().stream().map(FilterPlugin.NamedFilter::plugin))
                 .doesNotContain("TaintToleration")
                 .contains("NodeName");
         assertThat(profile.preemptionEnabled()).isFalse();

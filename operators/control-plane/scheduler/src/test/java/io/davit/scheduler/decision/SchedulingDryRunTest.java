@@ -13,13 +13,13 @@ import org.junit.jupiter.api.Test;
 
 class SchedulingDryRunTest {
 
-    private static List<Optional<String>> placed(int pods, long seed) {
+    private static List<Optional<String>> schedulePods(int pods, long seed) {
         ClusterFixture clusterFixture = new ClusterFixture();
         List<Node> nodes = IntStream.range(0, 150)
                 .mapToObj(number -> clusterFixture.node("n" + number).node())
                 .toList();
-        SchedulingDryRun schedulingDryRun =
-                new SchedulingDryRun(SchedulerConfiguration.defaults(Scheduler.DEFAULT), nodes, List.of(), seed);
+        SchedulingDryRun schedulingDryRun = new SchedulingDryRun(
+                SchedulerConfiguration.defaults(Scheduler.DEFAULT_SCHEDULER_NAME), nodes, List.of(), seed);
         return IntStream.range(0, pods)
                 .mapToObj(unused -> schedulingDryRun.schedule(
                         clusterFixture.pod("", ClusterFixture.cpu("3")).pod()))
@@ -28,12 +28,12 @@ class SchedulingDryRunTest {
 
     @Test
     void isDeterministic() {
-        assertThat(placed(20, 1)).isEqualTo(placed(20, 1)).isNotEqualTo(placed(20, 2));
+        assertThat(schedulePods(20, 1)).isEqualTo(schedulePods(20, 1)).isNotEqualTo(schedulePods(20, 2));
     }
 
     @Test
     void rotatesTheEvaluatedNodes() {
-        List<Optional<String>> placed = placed(151, 1);
+        List<Optional<String>> placed = schedulePods(151, 1);
 
         assertThat(new HashSet<>(placed))
                 .as("each node once, and nothing for the last pod")

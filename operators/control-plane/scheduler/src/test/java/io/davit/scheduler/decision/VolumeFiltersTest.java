@@ -17,11 +17,11 @@ class VolumeFiltersTest {
 
     private final ClusterFixture clusterFixture = new ClusterFixture();
 
-    private void claim(String metadata, String spec) {
-        claim("ReadWriteOnce", metadata, spec);
+    private void addPvc(String metadata, String spec) {
+        addPvc("ReadWriteOnce", metadata, spec);
     }
 
-    private void claim(String mode, String metadata, String spec) {
+    private void addPvc(String mode, String metadata, String spec) {
         clusterFixture.add(PersistentVolumeClaim.class, """
                 apiVersion: v1
                 kind: PersistentVolumeClaim
@@ -30,11 +30,11 @@ class VolumeFiltersTest {
                 """.formatted(metadata, mode, spec));
     }
 
-    private void bound() {
-        claim(", annotations: {pv.kubernetes.io/bind-completed: \"yes\"}", ", volumeName: disk");
+    private void addBoundPvc() {
+        addPvc(", annotations: {pv.kubernetes.io/bind-completed: \"yes\"}", ", volumeName: disk");
     }
 
-    private void volume(String labels, String spec) {
+    private void addVolume(String labels, String spec) {
         clusterFixture.add(PersistentVolume.class, """
                 apiVersion: v1
                 kind: PersistentVolume
@@ -43,7 +43,7 @@ class VolumeFiltersTest {
                 """.formatted(labels, spec));
     }
 
-    private void storageClass(String provisioner) {
+    private void addStorageClass(String provisioner) {
         clusterFixture.add(StorageClass.class, """
                 apiVersion: storage.k8s.io/v1
                 kind: StorageClass
@@ -53,7 +53,7 @@ class VolumeFiltersTest {
                 """.formatted(provisioner));
     }
 
-    private static String onNode(String name) {
+    private static String nodeAffinity(String name) {
         return ", nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname,"
                 + " operator: In, values: [" + name + "]}]}]}}";
     }
@@ -71,14 +71,14 @@ class VolumeFiltersTest {
         clusterFixture.node("a");
         assertUnschedulable("persistentvolumeclaim \"data\" not found. not found");
 
-        claim("", "");
+        addPvc("", "");
         assertUnschedulable("pod has unbound immediate PersistentVolumeClaims. not found");
     }
 
     @Test
     void reportsThatAClaimIsBeingDeleted() {
         clusterFixture.node("a");
-        claim(", deletionTimestamp: \"2026-01-01T00:00:00Z\"", "");
+        addPvc(", deletionTimestamp: \"2026-01-01T00:00:00Z\"", "");
 
         assertUnschedulable("persistentvolumeclaim \"data\" is being deleted. not found");
     }
@@ -98,10 +98,10 @@ class VolumeFiltersTest {
     @Test
     void honorsVolumeNodeAffinity() {
         clusterFixture.node("a");
-        bound();
+        addBoundPvc();
         assertUnschedulable("1 node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s).");
 
-        volume("", onNode("b"));
+        addVolume("", nodeAffinity("b"));
         assertUnschedulable("1 node(s) didn't match PersistentVolume's node affinity.");
         clusterFixture.node("b");
         assertThat(clusterFixture.decide(clusterFixture.pod("", WITH_CLAIM))).isEqualTo(new Decision.Chosen("b"));
@@ -110,8 +110,8 @@ class VolumeFiltersTest {
     @Test
     void honorsVolumeZones() {
         clusterFixture.node("a", "", ", topology.kubernetes.io/zone: one");
-        bound();
-        volume("topology.kubernetes.io/zone: two", "");
+        addBoundPvc();
+        addVolume("topology.kubernetes.io/zone: two", "");
 
         assertUnschedulable("1 node(s) had no available volume zone.");
         clusterFixture.node("b", "", ", topology.kubernetes.io/zone: two");
@@ -122,19 +122,19 @@ class VolumeFiltersTest {
     void selectsNodesWhereVolumesCanBind() {
         clusterFixture.node("a");
         clusterFixture.node("b");
-        claim("", ", storageClassName: late");
-        storageClass("kubernetes.io/no-provisioner");
+        addPvc("", ", storageClassName: late");
+        addStorageClass("kubernetes.io/no-provisioner");
         assertUnschedulable("2 node(s) didn't find available persistent volumes to bind.");
 
-        volume("", ", storageClassName: late" + onNode("b"));
+        addVolume("", ", storageClassName: late" + nodeAffinity("b"));
         assertThat(clusterFixture.decide(clusterFixture.pod("", WITH_CLAIM))).isEqualTo(new Decision.Chosen("b"));
     }
 
     @Test
     void honorsStorageCapacity() {
         clusterFixture.node("a");
-        claim("", ", storageClassName: late");
-        storageClass("disks.example.com");
+        addPvc("", ", storageClassName: late");
+        addStorageClass("disks.example.com");
         assertThat(clusterFixture.decide(clusterFixture.pod("", WITH_CLAIM))).isEqualTo(new Decision.Chosen("a"));
 
         clusterFixture.add(CSIDriver.class, """
@@ -158,8 +158,8 @@ class VolumeFiltersTest {
     void keepsTheSelectedNodeDuringProvisioning() {
         clusterFixture.node("a");
         clusterFixture.node("b");
-        claim(", annotations: {volume.kubernetes.io/selected-node: b}", ", storageClassName: late");
-        storageClass("disks.example.com");
+        addPvc(", annotations: {volume.kubernetes.io/selected-node: b}", ", storageClassName: late");
+        addStorageClass("disks.example.com");
 
         assertThat(clusterFixture.decide(clusterFixture.pod("", WITH_CLAIM))).isEqualTo(new Decision.Chosen("b"));
     }
@@ -167,8 +167,8 @@ class VolumeFiltersTest {
     @Test
     void honorsAttachLimits() {
         clusterFixture.node("a").add(clusterFixture.pod("", WITH_CLAIM.replace("claimName: data", "claimName: other")));
-        bound();
-        volume("", ", csi: {driver: disks.example.com, volumeHandle: one}");
+        addBoundPvc();
+        addVolume("", ", csi: {driver: disks.example.com, volumeHandle: one}");
         clusterFixture.add(PersistentVolumeClaim.class, """
                 apiVersion: v1
                 kind: PersistentVolumeClaim
@@ -194,8 +194,8 @@ class VolumeFiltersTest {
 
     @Test
     void doesNotShareReadWriteOncePodClaims() {
-        claim("ReadWriteOncePod", ", annotations: {pv.kubernetes.io/bind-completed: \"yes\"}", ", volumeName: disk");
-        volume("", "");
+        addPvc("ReadWriteOncePod", ", annotations: {pv.kubernetes.io/bind-completed: \"yes\"}", ", volumeName: disk");
+        addVolume("", "");
         clusterFixture.node("a").add(clusterFixture.pod("", WITH_CLAIM));
         clusterFixture.node("b");
 

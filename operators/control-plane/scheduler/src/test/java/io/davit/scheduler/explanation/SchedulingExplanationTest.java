@@ -15,14 +15,15 @@ class SchedulingExplanationTest {
 
     private final ClusterFixture clusterFixture = new ClusterFixture();
 
-    private static Pod on(String node, PodInfo pod) {
+    private static Pod boundTo(String node, PodInfo pod) {
         return new PodBuilder(pod.pod()).editSpec().withNodeName(node).endSpec().build();
     }
 
     private String explain(Pod pod) {
         clusterFixture.nodes.forEach(node -> clusterFixture.add(node.node()));
         clusterFixture.add(pod);
-        return SchedulingExplanation.of(pod, SchedulerConfiguration.defaults(Scheduler.DEFAULT), clusterFixture::all);
+        return SchedulingExplanation.of(
+                pod, SchedulerConfiguration.defaults(Scheduler.DEFAULT_SCHEDULER_NAME), clusterFixture::all);
     }
 
     @Test
@@ -31,7 +32,7 @@ class SchedulingExplanationTest {
         clusterFixture.node("free");
         clusterFixture.node("old", "taints: [{key: old, effect: NoSchedule}]", "");
         clusterFixture.node("closed", "unschedulable: true, taints: [{key: old, effect: NoSchedule}]", "");
-        clusterFixture.add(on("busy", clusterFixture.pod("", cpu("2"))));
+        clusterFixture.add(boundTo("busy", clusterFixture.pod("", cpu("2"))));
 
         String text = explain(clusterFixture
                 .pod("", cpu("1") + "\nschedulerName: default-scheduler")
@@ -54,7 +55,7 @@ class SchedulingExplanationTest {
     void showsTheRequestedAndFreeAmountsOfInsufficientResources() {
         String requesting = "containers: [{name: c, resources: {requests: {%s}}}]";
         clusterFixture.node("a");
-        clusterFixture.add(on("a", clusterFixture.pod("", requesting.formatted("cpu: 2500m, memory: 1G"))));
+        clusterFixture.add(boundTo("a", clusterFixture.pod("", requesting.formatted("cpu: 2500m, memory: 1G"))));
 
         assertThat(explain(clusterFixture
                         .pod("", requesting.formatted("cpu: 2, memory: 8Gi, example.com/gpu: 1"))
@@ -70,14 +71,14 @@ class SchedulingExplanationTest {
         clusterFixture.node("a");
         clusterFixture.node("b");
 
-        assertThat(explain(on("a", clusterFixture.pod("", cpu("3")))))
+        assertThat(explain(boundTo("a", clusterFixture.pod("", cpu("3")))))
                 .startsWith("default/p1 is on a. This is how it would be scheduled now.\nIt fits 2 of 2 nodes.\n");
     }
 
     @Test
     void listsPreemptionVictims() {
         clusterFixture.node("a");
-        clusterFixture.add(on("a", clusterFixture.pod("", cpu("3"))));
+        clusterFixture.add(boundTo("a", clusterFixture.pod("", cpu("3"))));
 
         assertThat(explain(clusterFixture.pod("", cpu("3") + "\npriority: 5").pod()))
                 .contains("It would preempt default/p1 on a.");

@@ -32,14 +32,14 @@ public final class AccessOptions {
             names = "--bind-address",
             paramLabel = "IP",
             description = "The IP address to listen on; 0.0.0.0 is all interfaces (default: 127.0.0.1).")
-    private String bind = "127.0.0.1";
+    private String bindAddress = "127.0.0.1";
 
     @OptionGroup(Heading.SERVING)
     @Option(
             names = "--advertise-address",
             paramLabel = "IP",
             description = "The IP address to advertise to other machines (default: --bind-address).")
-    private @Nullable String advertised;
+    private @Nullable String advertiseAddress;
 
     @OptionGroup(Heading.SERVING)
     @Option(
@@ -72,7 +72,7 @@ public final class AccessOptions {
             paramLabel = "FILE",
             description =
                     "A static token file, one bearer token per line: token,user,uid[,\"group1,group2\"], as for kube-apiserver.")
-    private @Nullable Path tokens;
+    private @Nullable Path tokenFile;
 
     @OptionGroup(Heading.AUTHENTICATION)
     @Option(
@@ -106,20 +106,21 @@ public final class AccessOptions {
     private @Nullable ReloadingJwtAuthenticator jwt;
 
     public String bindAddress() {
-        return bind;
+        return bindAddress;
     }
 
-    public ServerAddresses reach() {
-        ServerAddresses addresses = ServerAddresses.of(bind, advertised).behind(alternativeNames);
+    public ServerAddresses serverAddresses() {
+        ServerAddresses addresses =
+                ServerAddresses.of(bindAddress, advertiseAddress).withAlternativeNames(alternativeNames);
         return endpoint == null ? addresses : addresses.withEndpoint(endpoint);
     }
 
     /** Returns the server settings. Files are read here, so that errors are reported before anything is opened. */
     public UnaryOperator<DavitServerOptions> settings() {
-        List<StaticToken> staticTokens = tokens == null ? List.of() : TokenFile.read(tokens);
+        List<StaticToken> staticTokens = tokenFile == null ? List.of() : TokenFile.read(tokenFile);
         TrustedProxies proxies = proxy.proxies();
         List<Authenticator> others = new ArrayList<>();
-        ReloadingJwtAuthenticator users = configuredUsers();
+        ReloadingJwtAuthenticator users = jwtAuthenticator();
         jwt = users;
         if (users != null) {
             others.add(users);
@@ -146,11 +147,11 @@ public final class AccessOptions {
         return jwt == null ? List.of() : jwt.issuers();
     }
 
-    private @Nullable ReloadingJwtAuthenticator configuredUsers() {
+    private @Nullable ReloadingJwtAuthenticator jwtAuthenticator() {
         if (configuration == null) {
-            return oidc.areSet() ? watchFile("the --oidc options", oidc::configuration) : null;
+            return oidc.isConfigured() ? watchFile("the --oidc options", oidc::configuration) : null;
         }
-        if (oidc.areSet()) {
+        if (oidc.isConfigured()) {
             throw new CommandException(
                     "--authentication-config and --oidc-issuer-url are mutually exclusive: configure the issuer in the file");
         }

@@ -22,8 +22,8 @@ import picocli.CommandLine.Option;
 @OptionGroup(Heading.ADMISSION)
 public final class AdmissionFlags {
 
-    private static final String IMAGES = "ImagePolicyWebhook";
-    private static final String EVENTS = "EventRateLimit";
+    private static final String IMAGE_POLICY_WEBHOOK = "ImagePolicyWebhook";
+    private static final String EVENT_RATE_LIMIT = "EventRateLimit";
 
     @Option(
             names = "--enable-admission-plugins",
@@ -50,12 +50,12 @@ public final class AdmissionFlags {
     public UnaryOperator<DavitServerOptions> settings() {
         List<String> on = pluginNames(enabled);
         AdmissionSettings set = readConfiguration();
-        if (set.images() == null && on.contains(IMAGES)) {
-            throw new CommandException("the admission plugin " + IMAGES
+        if (set.images() == null && on.contains(IMAGE_POLICY_WEBHOOK)) {
+            throw new CommandException("the admission plugin " + IMAGE_POLICY_WEBHOOK
                     + " requires --admission-control-config-file to configure its webhook");
         }
-        if (set.plugins().events().isEmpty() && on.contains(EVENTS)) {
-            throw new CommandException("the admission plugin " + EVENTS
+        if (set.plugins().events().isEmpty() && on.contains(EVENT_RATE_LIMIT)) {
+            throw new CommandException("the admission plugin " + EVENT_RATE_LIMIT
                     + " requires --admission-control-config-file to configure its limits");
         }
         return options ->
@@ -79,17 +79,17 @@ public final class AdmissionFlags {
     private record RelativeFiles(Path file) implements AdmissionFiles {
 
         @Override
-        public String text(String path) {
+        public String readText(String path) {
             return TextFiles.read("the file", resolve(Path.of(path)));
         }
 
         @Override
-        public WebhookTarget target(Path kubeconfig) {
+        public WebhookTarget readTarget(Path kubeconfig) {
             return WebhookFile.read(resolve(kubeconfig));
         }
 
         @Override
-        public WebhookUsers users(Path kubeconfig) {
+        public WebhookUsers readUsers(Path kubeconfig) {
             return new WebhookUsers(Kubeconfigs.webhookUsers(resolve(kubeconfig)));
         }
 

@@ -32,19 +32,19 @@ public final class AuditFlags {
             names = "--audit-log-maxsize",
             paramLabel = "MIB",
             description = "The size in MiB at which the audit log is rotated (default: 100).")
-    private int size;
+    private int maxSize;
 
     @Option(
             names = "--audit-log-maxbackup",
             paramLabel = "NUMBER",
             description = "The maximum number of rotated audit logs to retain (default: all).")
-    private int backups;
+    private int maxBackups;
 
     @Option(
             names = "--audit-log-maxage",
             paramLabel = "DAYS",
             description = "The maximum number of days to retain rotated audit logs (default: forever).")
-    private int days;
+    private int maxAgeDays;
 
     @Option(
             names = "--audit-log-compress",
@@ -61,8 +61,8 @@ public final class AuditFlags {
 
     /** Returns the audit options, or null if auditing is disabled. */
     public @Nullable AuditOptions read() {
-        Map.of("--audit-log-maxsize", size, "--audit-log-maxbackup", backups, "--audit-log-maxage", days)
-                .forEach(AuditFlags::requireNumber);
+        Map.of("--audit-log-maxsize", maxSize, "--audit-log-maxbackup", maxBackups, "--audit-log-maxage", maxAgeDays)
+                .forEach(AuditFlags::requireNonNegative);
         Path rules = policy;
         if (rules == null) {
             if (log != null || webhook != null) {
@@ -76,11 +76,11 @@ public final class AuditFlags {
         }
         return new AuditOptions(
                 policy(rules),
-                log == null ? null : new AuditOptions.Log(log, size, backups, days, compress),
+                log == null ? null : new AuditOptions.Log(log, maxSize, maxBackups, maxAgeDays, compress),
                 webhook == null ? null : WebhookFile.read("--audit-webhook-config-file", webhook));
     }
 
-    private static void requireNumber(String option, int value) {
+    private static void requireNonNegative(String option, int value) {
         if (value < 0) {
             throw new CommandException(option + " must not be negative, but is " + value);
         }

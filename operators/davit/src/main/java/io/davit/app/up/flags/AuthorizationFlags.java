@@ -59,19 +59,23 @@ final class AuthorizationFlags {
             names = "--authorization-webhook-cache-authorized-ttl",
             paramLabel = "TIME",
             description = "How long to cache the webhook's 'authorized' responses (default: 5m).")
-    private @Nullable String allowed;
+    private @Nullable String authorizedTtl;
 
     @Option(
             names = "--authorization-webhook-cache-unauthorized-ttl",
             paramLabel = "TIME",
             description = "How long to cache the webhook's 'unauthorized' responses (default: 30s).")
-    private @Nullable String rejected;
+    private @Nullable String unauthorizedTtl;
 
     /** Reads the referenced files, so that errors are reported before anything is opened. */
     Authorization read() {
         Path file = configuration;
         if (file != null) {
-            if (!modes.isEmpty() || webhook != null || version != null || allowed != null || rejected != null) {
+            if (!modes.isEmpty()
+                    || webhook != null
+                    || version != null
+                    || authorizedTtl != null
+                    || unauthorizedTtl != null) {
                 throw new CommandException("--authorization-config can not be specified when --authorization-mode or"
                         + " --authorization-webhook-* flags are defined: configure everything in the file");
             }
@@ -136,8 +140,8 @@ final class AuthorizationFlags {
                         .put("timeout", "30s")
                         .put("failurePolicy", "NoOpinion")
                         .put("subjectAccessReviewVersion", version == null ? "v1beta1" : version);
-                setCacheTtl(settings, "authorizedTTL", "cacheAuthorizedRequests", allowed);
-                setCacheTtl(settings, "unauthorizedTTL", "cacheUnauthorizedRequests", rejected);
+                setCacheTtl(settings, "authorizedTTL", "cacheAuthorizedRequests", authorizedTtl);
+                setCacheTtl(settings, "unauthorizedTTL", "cacheUnauthorizedRequests", unauthorizedTtl);
                 settings.putObject("connectionInfo")
                         .put("type", "KubeConfigFile")
                         .put("kubeConfigFile", file.toAbsolutePath().toString());
@@ -154,7 +158,7 @@ final class AuthorizationFlags {
         if (value == null) {
             return;
         }
-        Duration duration = DurationFlag.read("--authorization-webhook-cache-…", value);
+        Duration duration = DurationFlag.parse("--authorization-webhook-cache-…", value);
         settings.put(time, value).put(enabledField, !duration.isZero());
     }
 }

@@ -20,9 +20,10 @@ public final class BackupFlags {
     private static final String KEY_FILE = "backup.key";
 
     /** The default key file of {@code davit up}, relative to the working directory. */
-    public static final Path DEFAULT_KEY = DefaultPaths.DATA.resolve(KEY_FILE);
+    public static final Path DEFAULT_KEY = DefaultPaths.DATA_DIRECTORY.resolve(KEY_FILE);
 
-    public static final Path DEFAULT_PLACE = defaultLocation(DefaultPaths.DATA.resolve(FOLDER), DefaultPaths.DATA)
+    public static final Path DEFAULT_LOCATION = defaultLocation(
+                    DefaultPaths.DATA_DIRECTORY.resolve(FOLDER), DefaultPaths.DATA_DIRECTORY)
             .defaultDirectory();
 
     @Option(
@@ -41,7 +42,8 @@ public final class BackupFlags {
         if (NONE.equals(directory)) {
             return null;
         }
-        Path path = directory != null ? Path.of(directory) : (data == null ? temporary() : data).resolve(FOLDER);
+        Path path =
+                directory != null ? Path.of(directory) : (data == null ? createTempDirectory() : data).resolve(FOLDER);
         return defaultLocation(path, data == null ? path : data);
     }
 
@@ -50,7 +52,7 @@ public final class BackupFlags {
     }
 
     /** Creates a temporary directory for an in-memory server. The operating system cleans it up. */
-    private static Path temporary() {
+    private static Path createTempDirectory() {
         try {
             return Files.createTempDirectory("davit");
         } catch (IOException e) {

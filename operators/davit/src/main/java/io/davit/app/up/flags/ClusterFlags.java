@@ -70,7 +70,7 @@ public final class ClusterFlags {
             names = "--etcd-program",
             paramLabel = "FILE",
             description = "The etcd executable for a cluster member (default: etcd on the PATH).")
-    private @Nullable Path program;
+    private @Nullable Path etcdExecutable;
 
     private boolean restarted;
 
@@ -101,10 +101,12 @@ public final class ClusterFlags {
         }
         JoinCredentials joinCredentials =
                 join == null || isMember ? null : JoinCredentials.of(join, token, caHash, key());
-        String address = serverAddresses.advertised().isEmpty() ? serverAddresses.bind() : serverAddresses.advertised();
+        String address = serverAddresses.advertiseAddress().isEmpty()
+                ? serverAddresses.bindAddress()
+                : serverAddresses.advertiseAddress();
         return new MemberSettings(
-                Executables.etcd(program),
-                serverAddresses.bind(),
+                Executables.etcd(etcdExecutable),
+                serverAddresses.bindAddress(),
                 RunningServer.hosts(serverAddresses),
                 address,
                 joinCredentials,
@@ -120,7 +122,7 @@ public final class ClusterFlags {
     private static void requireReachable(InetAddress address, ServerAddresses serverAddresses) {
         if (!address.isLoopbackAddress()
                 && serverAddresses.isLocal()
-                && serverAddresses.advertised().isEmpty()) {
+                && serverAddresses.advertiseAddress().isEmpty()) {
             throw new CommandException("the other members reach this one at " + address.getHostAddress()
                     + ": start it with the same options as before, such as --bind-address 0.0.0.0");
         }
@@ -134,7 +136,7 @@ public final class ClusterFlags {
         } else if (init) {
             out.println();
             try {
-                out.println(lines(new MemberDirectory(data).invite(kubeconfig)));
+                out.println(joinInstructions(new MemberDirectory(data).createJoinCredentials(kubeconfig)));
             } catch (RuntimeException e) { // the server keeps running, whatever the failure
                 out.println("No other server can join yet (" + CommandException.describe(e)
                         + "): ./davit member add tries again");
@@ -155,7 +157,7 @@ public final class ClusterFlags {
     }
 
     /** Returns the instructions for joining another server. */
-    public static String lines(JoinCredentials joinCredentials) {
+    public static String joinInstructions(JoinCredentials joinCredentials) {
         return joinCredentials.isLocal()
                 ? "To join another server on this machine, run this within two hours:\n\n  " + joinCredentials.command()
                         + " --data .davit-2 --port 0\n\nTo let other machines join, start this server with --bind-address"

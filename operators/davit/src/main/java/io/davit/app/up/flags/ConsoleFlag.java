@@ -40,7 +40,7 @@ public final class ConsoleFlag {
 
     private volatile @Nullable Backend backend;
 
-    private record Backend(DavitServer server, @Nullable Path schedulers) {}
+    private record Backend(DavitServer server, @Nullable Path schedulerConfigFile) {}
 
     /**
      * Returns the server settings. Files are read here, so that errors are reported before anything is opened.
@@ -48,7 +48,7 @@ public final class ConsoleFlag {
      * @param issuers supplies the issuers whose tokens the server accepts
      */
     public UnaryOperator<DavitServerOptions> settings(Supplier<List<TrustedIssuer>> issuers) {
-        if (!login.areSet()) {
+        if (!login.isConfigured()) {
             return options -> disabled ? options : Console.addTo(options, this::handle);
         }
         if (disabled) {
@@ -79,7 +79,9 @@ public final class ConsoleFlag {
             case "revisions" -> new Timeline(server.registry()).revisions(query);
             case "namespaces" -> UserNamespaces.of(visitor.caller(), server.registry());
             case "changes" -> new Timeline(server.registry()).changes(query, visitor.caller());
-            default -> new ConsoleExplanations(accessAs(visitor, server), now.schedulers()).handle(topic, query);
+            default ->
+                new ConsoleExplanations(clientConfigFor(visitor, server), now.schedulerConfigFile())
+                        .handle(topic, query);
         };
     }
 
@@ -87,7 +89,7 @@ public final class ConsoleFlag {
      * Explanations call the API over HTTP with the signed-in user's token, so they have exactly that user's
      * permissions.
      */
-    private static ClientConfig accessAs(Visitor visitor, DavitServer server) {
+    private static ClientConfig clientConfigFor(Visitor visitor, DavitServer server) {
         return new ClientConfig(
                 server.url(), List.of(server.options().keyring().authority()), false, null, visitor.token(), "default");
     }

@@ -20,13 +20,13 @@ final class ConsoleLoginFlags {
             paramLabel = "ID",
             description =
                     "Enables OpenID Connect login to the console as this client, an audience of a configured issuer.")
-    private String client = "";
+    private String clientId = "";
 
     @Option(
             names = "--console-oidc-client-secret-file",
             paramLabel = "FILE",
             description = "The file that contains the client's secret (default: none, for a public client).")
-    private @Nullable Path secret;
+    private @Nullable Path clientSecretFile;
 
     @Option(
             names = "--console-oidc-issuer-url",
@@ -47,20 +47,20 @@ final class ConsoleLoginFlags {
             description = "Also ends the user's session at the issuer when the user signs out of the console.")
     private boolean logout;
 
-    boolean areSet() {
-        return !client.isEmpty() || secret != null || !issuer.isEmpty() || !scopes.isEmpty() || logout;
+    boolean isConfigured() {
+        return !clientId.isEmpty() || clientSecretFile != null || !issuer.isEmpty() || !scopes.isEmpty() || logout;
     }
 
     /** @param issuers the issuers whose tokens the server accepts */
     OidcSettings read(List<TrustedIssuer> issuers) {
-        if (client.isEmpty()) {
+        if (clientId.isEmpty()) {
             throw new CommandException("the --console-oidc options require --console-oidc-client-id");
         }
         return new OidcSettings(
                 select(issuers),
-                client,
-                OidcClientValues.secret("--console-oidc-client-secret-file", secret),
-                OidcClientValues.scopes("--console-oidc-scopes", scopes),
+                clientId,
+                OidcClientValues.readSecret("--console-oidc-client-secret-file", clientSecretFile),
+                OidcClientValues.validateScopes("--console-oidc-scopes", scopes),
                 logout);
     }
 
@@ -76,15 +76,16 @@ final class ConsoleLoginFlags {
             throw new CommandException("--console-oidc-issuer-url must be one of the configured issuers ("
                     + urls(issuers) + "), not " + issuer);
         }
-        List<TrustedIssuer> matching =
-                named.stream().filter(each -> each.audiences().contains(client)).toList();
+        List<TrustedIssuer> matching = named.stream()
+                .filter(each -> each.audiences().contains(clientId))
+                .toList();
         if (matching.isEmpty()) {
-            throw new CommandException("--console-oidc-client-id " + client + " is not an audience of " + urls(named)
+            throw new CommandException("--console-oidc-client-id " + clientId + " is not an audience of " + urls(named)
                     + ", so the server would reject its ID tokens: use the value of --oidc-client-id, or add it to"
                     + " the issuer's audiences in --authentication-config");
         }
         if (matching.size() > 1) {
-            throw new CommandException("several issuers have the audience " + client + " (" + urls(matching)
+            throw new CommandException("several issuers have the audience " + clientId + " (" + urls(matching)
                     + "): select one with --console-oidc-issuer-url");
         }
         return matching.getFirst().url();

@@ -36,7 +36,7 @@ public final class ControllerNames {
         List<Controller> controllers = new ArrayList<>(ControlPlane.controllers());
         controllers.addAll(ControlPlane.workloads());
         controllers.add(new HpaController(HpaSettings.DEFAULT));
-        controllers.add(new Scheduler(Scheduler.DEFAULT));
+        controllers.add(new Scheduler(Scheduler.DEFAULT_SCHEDULER_NAME));
         return controllers;
     }
 
@@ -64,7 +64,7 @@ public final class ControllerNames {
 
     private static List<NodeGroup> groups(KubeletController controller) {
         return controller.pools().stream()
-                .map(pool -> new NodeGroup(pool.name(), pool.min(), pool.nodes()))
+                .map(pool -> new NodeGroup(pool.name(), pool.minSize(), pool.nodes()))
                 .toList();
     }
 

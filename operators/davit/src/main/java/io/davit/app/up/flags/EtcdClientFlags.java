@@ -42,11 +42,11 @@ public final class EtcdClientFlags {
     /**
      * @param servers comma-separated URLs
      */
-    public EtcdOptions to(String servers) {
-        return to(List.of(servers.split(",")));
+    public EtcdOptions toOptions(String servers) {
+        return toOptions(List.of(servers.split(",")));
     }
 
-    EtcdOptions to(List<String> servers) {
+    EtcdOptions toOptions(List<String> servers) {
         return new EtcdOptions(
                 servers.stream().map(EtcdClientFlags::url).toList(),
                 caFile,

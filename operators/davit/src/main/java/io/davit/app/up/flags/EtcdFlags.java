@@ -21,11 +21,11 @@ final class EtcdFlags {
     private List<String> servers = List.of();
 
     @Mixin
-    private EtcdClientFlags access = new EtcdClientFlags();
+    private EtcdClientFlags clientFlags = new EtcdClientFlags();
 
     /** Returns the etcd options, or null if etcd is not used. */
     @Nullable
     EtcdOptions read() {
-        return servers.isEmpty() && !access.isSet() ? null : access.to(servers);
+        return servers.isEmpty() && !clientFlags.isSet() ? null : clientFlags.toOptions(servers);
     }
 }

@@ -23,26 +23,26 @@ public final class EvictionFlags {
             names = "--node-eviction-rate",
             paramLabel = "NUMBER",
             description = "Failed nodes per second whose pods are evicted, per zone (default: 0.1).")
-    private double primary = EvictionRates.DEFAULT.primary();
+    private double evictionRate = EvictionRates.DEFAULT.primaryRate();
 
     @Option(
             names = "--secondary-node-eviction-rate",
             paramLabel = "NUMBER",
             description =
                     "The eviction rate while a zone is unhealthy; small zones stop evicting instead (default: 0.01).")
-    private double secondary = EvictionRates.DEFAULT.secondary();
+    private double secondaryEvictionRate = EvictionRates.DEFAULT.secondaryRate();
 
     @Option(
             names = "--unhealthy-zone-threshold",
             paramLabel = "SHARE",
             description = "The fraction of failed nodes (at least 3) at which a zone is unhealthy (default: 0.55).")
-    private double unhealthy = EvictionRates.DEFAULT.unhealthy();
+    private double unhealthyZoneThreshold = EvictionRates.DEFAULT.unhealthyZoneThreshold();
 
     @Option(
             names = "--large-cluster-size-threshold",
             paramLabel = "NUMBER",
             description = "The node count up to which a zone is considered small (default: 50).")
-    private int large = EvictionRates.DEFAULT.large();
+    private int largeClusterSizeThreshold = EvictionRates.DEFAULT.largeClusterThreshold();
 
     @Option(
             names = "--terminated-pod-gc-threshold",
@@ -51,16 +51,29 @@ public final class EvictionFlags {
                     "The number of terminated pods to keep before garbage collection; 0 keeps all (default: 12500).")
     private int terminatedPodThreshold = PodGcController.DEFAULT_THRESHOLD;
 
-    public List<Controller> in(List<Controller> controllers) {
-        check("--node-eviction-rate", primary >= 0 && Double.isFinite(primary), "a non-negative number", primary);
+    public List<Controller> applyTo(List<Controller> controllers) {
+        check(
+                "--node-eviction-rate",
+                evictionRate >= 0 && Double.isFinite(evictionRate),
+                "a non-negative number",
+                evictionRate);
         check(
                 "--secondary-node-eviction-rate",
-                secondary >= 0 && Double.isFinite(secondary),
+                secondaryEvictionRate >= 0 && Double.isFinite(secondaryEvictionRate),
                 "a non-negative number",
-                secondary);
-        check("--unhealthy-zone-threshold", unhealthy >= 0 && unhealthy <= 1, "between 0 and 1", unhealthy);
-        check("--large-cluster-size-threshold", large >= 0, "a non-negative number", large);
-        EvictionRates rates = new EvictionRates(primary, secondary, unhealthy, large);
+                secondaryEvictionRate);
+        check(
+                "--unhealthy-zone-threshold",
+                unhealthyZoneThreshold >= 0 && unhealthyZoneThreshold <= 1,
+                "between 0 and 1",
+                unhealthyZoneThreshold);
+        check(
+                "--large-cluster-size-threshold",
+                largeClusterSizeThreshold >= 0,
+                "a non-negative number",
+                largeClusterSizeThreshold);
+        EvictionRates rates = new EvictionRates(
+                evictionRate, secondaryEvictionRate, unhealthyZoneThreshold, largeClusterSizeThreshold);
         return controllers.stream()
                 .map(each -> switch (each) {
                     case NodeLifecycleController _ -> new NodeLifecycleController(rates);

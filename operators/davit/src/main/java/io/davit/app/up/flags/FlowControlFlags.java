@@ -18,13 +18,13 @@ public final class FlowControlFlags {
             paramLabel = "NUMBER",
             description =
                     "Added to --max-mutating-requests-inflight to give the total concurrency limit (default: 400).")
-    private int reads = 400;
+    private int maxRequestsInflight = 400;
 
     @Option(
             names = "--max-mutating-requests-inflight",
             paramLabel = "NUMBER",
             description = "Added to --max-requests-inflight to give the total concurrency limit (default: 200).")
-    private int writes = 200;
+    private int maxMutatingRequestsInflight = 200;
 
     @Option(
             names = "--request-timeout",
@@ -35,17 +35,20 @@ public final class FlowControlFlags {
     /** Returns the server settings. */
     public UnaryOperator<DavitServerOptions> settings() {
         int seats = seats();
-        Duration requestTimeout = DurationFlag.positive("--request-timeout", timeout);
+        Duration requestTimeout = DurationFlag.parsePositive("--request-timeout", timeout);
         return options -> options.withSeats(seats).withRequestTimeout(requestTimeout);
     }
 
     /** Returns the total concurrency limit. */
     private int seats() {
-        if (reads < 0 || writes < 0 || (long) reads + writes > Integer.MAX_VALUE || reads + writes == 0) {
+        if (maxRequestsInflight < 0
+                || maxMutatingRequestsInflight < 0
+                || (long) maxRequestsInflight + maxMutatingRequestsInflight > Integer.MAX_VALUE
+                || maxRequestsInflight + maxMutatingRequestsInflight == 0) {
             throw new CommandException(
                     "--max-requests-inflight and --max-mutating-requests-inflight must not be negative, nor"
                             + " both 0");
         }
-        return reads + writes;
+        return maxRequestsInflight + maxMutatingRequestsInflight;
     }
 }

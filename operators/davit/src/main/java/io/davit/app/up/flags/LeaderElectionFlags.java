@@ -19,25 +19,25 @@ final class LeaderElectionFlags {
             fallbackValue = "true",
             description =
                     "Elects one of the servers that share an etcd to run the controllers; with false, this server always runs them (default: true).")
-    private boolean elect = true;
+    private boolean leaderElect = true;
 
     @Option(
             names = "--leader-elect-lease-duration",
             paramLabel = "TIME",
             description = "How long candidates wait after the last Lease renewal before taking over (default: 15s).")
-    private String lease = "15s";
+    private String leaseDuration = "15s";
 
     @Option(
             names = "--leader-elect-renew-deadline",
             paramLabel = "TIME",
             description = "How long the leader tries to renew its Lease before it stops leading (default: 10s).")
-    private String deadline = "10s";
+    private String renewDeadline = "10s";
 
     @Option(
             names = "--leader-elect-retry-period",
             paramLabel = "TIME",
             description = "The interval between attempts to acquire or renew the Lease (default: 2s).")
-    private String retry = "2s";
+    private String retryPeriod = "2s";
 
     /**
      * @throws CommandException if the durations are inconsistent
@@ -46,22 +46,23 @@ final class LeaderElectionFlags {
         LeaseTimes times;
         try {
             times = new LeaseTimes(
-                    DurationFlag.positive("--leader-elect-lease-duration", lease),
-                    DurationFlag.positive("--leader-elect-renew-deadline", deadline),
-                    DurationFlag.positive("--leader-elect-retry-period", retry));
+                    DurationFlag.parsePositive("--leader-elect-lease-duration", leaseDuration),
+                    DurationFlag.parsePositive("--leader-elect-renew-deadline", renewDeadline),
+                    DurationFlag.parsePositive("--leader-elect-retry-period", retryPeriod));
         } catch (IllegalArgumentException e) {
             throw new CommandException(
                     "--leader-elect-retry-period must be less than --leader-elect-renew-deadline, which must be less"
-                            + " than --leader-elect-lease-duration, not " + retry + ", " + deadline + " and " + lease,
+                            + " than --leader-elect-lease-duration, not " + retryPeriod + ", " + renewDeadline + " and "
+                            + leaseDuration,
                     e);
         }
         if (times.lease().toSeconds() < 1) {
-            throw new CommandException("--leader-elect-lease-duration must be 1s or more, not " + lease);
+            throw new CommandException("--leader-elect-lease-duration must be 1s or more, not " + leaseDuration);
         }
         return times;
     }
 
     LeaderLeases leases(LeaseTimes times) {
-        return elect ? LeaderLeases.enabled(times) : LeaderLeases.DISABLED;
+        return leaderElect ? LeaderLeases.enabled(times) : LeaderLeases.DISABLED;
     }
 }

@@ -24,27 +24,27 @@ final class NetworkFlags {
             paramLabel = "CIDR",
             description =
                     "The CIDR range for the Services of a new cluster (default: 10.0.0.0/16, or another if this machine uses that).")
-    private @Nullable String services;
+    private @Nullable String serviceCidr;
 
     @Option(
             names = ClusterRanges.PODS_FLAG,
             paramLabel = "CIDR",
             description = "The CIDR range for real pods; each node gets a /24 (default: as at the last start, or "
-                    + ClusterRanges.DEFAULT_PODS + ").")
-    private @Nullable String pods;
+                    + ClusterRanges.DEFAULT_POD_CIDR + ").")
+    private @Nullable String podCidr;
 
     private volatile @Nullable ClusterRanges selected;
 
     /** Validates the flags, and returns the settings that choose the ranges once the store is open. */
     UnaryOperator<DavitServerOptions> settings(boolean realNodes) {
-        Optional<Cidr> serviceRange = Optional.ofNullable(services).map(ClusterRanges::parseServices);
-        Optional<Cidr> podRange = Optional.ofNullable(pods).map(ClusterRanges::parsePods);
+        Optional<Cidr> serviceRange = Optional.ofNullable(serviceCidr).map(ClusterRanges::parseServices);
+        Optional<Cidr> podRange = Optional.ofNullable(podCidr).map(ClusterRanges::parsePods);
         if (serviceRange.isPresent() && podRange.isPresent()) {
             new ClusterRanges(serviceRange.get(), podRange.get()).check(StoredRanges.NONE, List.of());
         }
         return options -> {
             StoredRanges stored = StoredRanges.read(options.store(), options.encryption());
-            List<HostNetwork> host = HostNetwork.ofThisMachine();
+            List<HostNetwork> host = HostNetwork.discover();
             ClusterRanges ranges = ClusterRanges.choose(serviceRange, podRange, stored, host);
             if (realNodes) {
                 ranges.check(stored, host).forEach(LoggerFactory.getLogger(NetworkFlags.class)::warn);

@@ -41,7 +41,7 @@ public final class NodesFlag {
                     spec.commandLine(), "--nodes must be a number or a file, and there is no file " + nodes);
         }
         try {
-            return KubeletController.read(TextFiles.read("the nodes' file", file));
+            return KubeletController.parseNodes(TextFiles.read("the nodes' file", file));
         } catch (IllegalArgumentException e) {
             throw new CommandException("--nodes " + file + ": " + e.getMessage(), e);
         }

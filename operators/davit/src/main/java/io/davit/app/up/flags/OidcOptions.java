@@ -27,7 +27,7 @@ final class OidcOptions {
             names = "--oidc-client-id",
             paramLabel = "ID",
             description = "The client ID that tokens must be issued for.")
-    private String client = "";
+    private String clientId = "";
 
     @Option(
             names = "--oidc-ca-file",
@@ -61,15 +61,15 @@ final class OidcOptions {
             names = "--oidc-required-claim",
             paramLabel = "CLAIM=VALUE",
             description = "A claim and value that tokens must contain; repeatable.")
-    private Map<String, String> required = new LinkedHashMap<>();
+    private Map<String, String> requiredClaims = new LinkedHashMap<>();
 
-    boolean areSet() {
-        return !issuer.isEmpty() || !client.isEmpty();
+    boolean isConfigured() {
+        return !issuer.isEmpty() || !clientId.isEmpty();
     }
 
     /** Returns the equivalent AuthenticationConfiguration. */
     String configuration() {
-        if (issuer.isEmpty() || client.isEmpty()) {
+        if (issuer.isEmpty() || clientId.isEmpty()) {
             throw new CommandException("--oidc-issuer-url and --oidc-client-id must be specified together");
         }
         ObjectNode root = Json.object()
@@ -77,7 +77,7 @@ final class OidcOptions {
                 .put("kind", "AuthenticationConfiguration");
         ObjectNode entry = root.putArray("jwt").addObject();
         ObjectNode described = entry.putObject("issuer").put("url", issuer);
-        described.putArray("audiences").add(client);
+        described.putArray("audiences").add(clientId);
         if (caFile != null) {
             described.put("certificateAuthority", TextFiles.read("--oidc-ca-file", caFile));
         }
@@ -86,7 +86,7 @@ final class OidcOptions {
         if (!groupsClaim.isEmpty()) {
             mappings.putObject("groups").put("claim", groupsClaim).put("prefix", groupsPrefix);
         }
-        required.forEach((claim, value) -> entry.withArrayProperty("claimValidationRules")
+        requiredClaims.forEach((claim, value) -> entry.withArrayProperty("claimValidationRules")
                 .addObject()
                 .put("claim", claim)
                 .put("requiredValue", value));

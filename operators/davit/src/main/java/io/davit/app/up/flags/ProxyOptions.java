@@ -29,7 +29,7 @@ final class ProxyOptions {
             paramLabel = "NAMES",
             split = ",",
             description = "The allowed common names of proxy client certificates (default: any).")
-    private List<String> names = List.of();
+    private List<String> allowedNames = List.of();
 
     @Option(
             names = "--requestheader-username-headers",
@@ -68,7 +68,7 @@ final class ProxyOptions {
         try {
             return new TrustedProxies(
                     Pem.certificates(text.getBytes(StandardCharsets.US_ASCII)),
-                    names.stream().filter(name -> !name.isBlank()).toList(),
+                    allowedNames.stream().filter(name -> !name.isBlank()).toList(),
                     userHeaders,
                     uidHeaders,
                     groupHeaders,

@@ -44,7 +44,7 @@ public final class RuntimeFlags {
 
     private static final int SSH_PORT = 22;
 
-    enum Choice {
+    enum RuntimeType {
         SIMULATED,
         CONTAINERD,
         NONE
@@ -58,7 +58,7 @@ public final class RuntimeFlags {
             paramLabel = "RUNTIME",
             description =
                     "The pod runtime: simulated, containerd on this machine (requires root), or none for a control plane whose nodes are other machines (default: simulated).")
-    private Choice choice = Choice.SIMULATED;
+    private RuntimeType runtimeType = RuntimeType.SIMULATED;
 
     @Mixin
     private NetworkFlags network = new NetworkFlags();
@@ -71,8 +71,8 @@ public final class RuntimeFlags {
 
     private @Nullable NodeSettings node;
 
-    public boolean isReal() {
-        return choice != Choice.SIMULATED;
+    public boolean usesRealNodes() {
+        return runtimeType != RuntimeType.SIMULATED;
     }
 
     /**
@@ -81,23 +81,23 @@ public final class RuntimeFlags {
      * @param balancing whether LoadBalancer Services and Ingresses are served
      */
     public List<Controller> controllers(Path data, ServerAddresses serverAddresses, int port, boolean balancing) {
-        reject(isReal(), "--nodes", "is for --runtime simulated");
+        reject(usesRealNodes(), "--nodes", "is for --runtime simulated");
         List.of(ClusterRanges.PODS_FLAG, "--addons", "--image-repository")
-                .forEach(option -> reject(!isReal(), option, "needs --runtime containerd or none"));
+                .forEach(option -> reject(!usesRealNodes(), option, "needs --runtime containerd or none"));
         CommandSpec.forAnnotatedObject(new AgentFlags())
                 .options()
-                .forEach(option ->
-                        reject(choice != Choice.CONTAINERD, option.longestName(), "needs --runtime containerd"));
-        if (!isReal()) {
+                .forEach(option -> reject(
+                        runtimeType != RuntimeType.CONTAINERD, option.longestName(), "needs --runtime containerd"));
+        if (!usesRealNodes()) {
             return List.of();
         }
         List<Controller> all = new ArrayList<>(List.of(
                 new NodeIpamController(() -> network.ranges().pods()),
                 new AddonController(addons.addons(), manifests()),
-                LocalVolumeProvisioner.onNodes(),
+                LocalVolumeProvisioner.forRealNodes(),
                 new MetricsServer()));
-        if (choice == Choice.CONTAINERD) {
-            node = agent.read(data, serverAddresses.advertised(), serverAddresses.isLocal());
+        if (runtimeType == RuntimeType.CONTAINERD) {
+            node = agent.toSettings(data, serverAddresses.advertiseAddress(), serverAddresses.isLocal());
         }
         if (balancing) {
             all.add(new NodeLoadBalancerController(Set.copyOf(List.of(SSH_PORT, port, AgentFlags.KUBELET_PORT))));
@@ -110,12 +110,12 @@ public final class RuntimeFlags {
 
     /** Returns the settings for the address ranges. They read the store, so encryption must be configured first. */
     public UnaryOperator<DavitServerOptions> networkSettings() {
-        return network.settings(isReal());
+        return network.settings(usesRealNodes());
     }
 
     /** Creates the objects that real nodes need. The server writes them itself, because no webhook runs before a node does. */
     public void publish(Registry registry) {
-        if (isReal()) {
+        if (usesRealNodes()) {
             manifests().publishJoinConfiguration(registry);
         }
         if (node != null) {
@@ -131,7 +131,7 @@ public final class RuntimeFlags {
      */
     public Runnable startNode(RunningServer server, PrintWriter out, Consumer<RuntimeException> failed) {
         NodeSettings settings = node;
-        return settings == null ? () -> {} : NodeCommand.inBackground(() -> run(settings, server, out), failed);
+        return settings == null ? () -> {} : NodeCommand.startInBackground(() -> run(settings, server, out), failed);
     }
 
     private static void run(NodeSettings settings, RunningServer server, PrintWriter out)

@@ -24,7 +24,7 @@ public final class ScalingFlags {
 
     public ScaleDownTimes read() {
         return new ScaleDownTimes(
-                DurationFlag.read("--scale-down-unneeded-time", unneededTime),
-                DurationFlag.read("--scale-down-delay-after-add", delay));
+                DurationFlag.parse("--scale-down-unneeded-time", unneededTime),
+                DurationFlag.parse("--scale-down-delay-after-add", delay));
     }
 }

@@ -21,7 +21,7 @@ public final class SharedStoreFlags {
     private ClusterFlags cluster = new ClusterFlags();
 
     @Mixin
-    private LeaderElectionFlags leaders = new LeaderElectionFlags();
+    private LeaderElectionFlags leaderElection = new LeaderElectionFlags();
 
     /**
      * @param data the data directory; null for an in-memory server
@@ -38,11 +38,11 @@ public final class SharedStoreFlags {
         if (data == null && cluster.isRequested()) {
             throw new CommandException("a cluster member needs persistent storage: omit --in-memory");
         }
-        LeaseTimes times = leaders.times();
+        LeaseTimes times = leaderElection.times();
         MemberSettings member = data == null || external != null ? null : cluster.read(data, serverAddresses);
         return external == null && member == null
                 ? null
-                : new SharedStoreSettings(external, member, leaders.leases(times));
+                : new SharedStoreSettings(external, member, leaderElection.leases(times));
     }
 
     /** Prints the join command, if a new cluster was just created. */

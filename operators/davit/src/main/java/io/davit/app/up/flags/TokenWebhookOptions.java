@@ -50,7 +50,7 @@ final class TokenWebhookOptions {
                     "the server in " + file + " would receive tokens in plain text: its URL must use https");
         }
         WebhookTokenAuthenticator webhook = new WebhookTokenAuthenticator(target, version);
-        Duration time = DurationFlag.read("--authentication-token-webhook-cache-ttl", cacheTtl);
+        Duration time = DurationFlag.parse("--authentication-token-webhook-cache-ttl", cacheTtl);
         return List.of(new CachingTokenAuthenticator(webhook, time, time, Clock.systemUTC()));
     }
 }

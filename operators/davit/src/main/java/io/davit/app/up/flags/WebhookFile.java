@@ -24,6 +24,6 @@ final class WebhookFile {
     /** Reads a file that another configuration file references. */
     static WebhookTarget read(Path file) {
         ClientConfig clientConfig = ClientConfig.read(file);
-        return new WebhookTarget(clientConfig.server(), clientConfig.tls(), clientConfig.token());
+        return new WebhookTarget(clientConfig.server(), clientConfig.sslContext(), clientConfig.token());
     }
 }

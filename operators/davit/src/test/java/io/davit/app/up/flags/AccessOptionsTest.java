@@ -23,7 +23,7 @@ import picocli.CommandLine;
 
 class AccessOptionsTest {
 
-    private static final String LOGIN = """
+    private static final String AUTHENTICATION_CONFIG = """
             apiVersion: apiserver.config.k8s.io/v1
             kind: AuthenticationConfiguration
             jwt:
@@ -42,9 +42,10 @@ class AccessOptionsTest {
     @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE"})
     void readsFilesAsEditorsSaveThem(String encoding) throws Exception {
         String mark = encoding.equals("UTF-16") ? "" : "\uFEFF";
-        Path file = Files.write(temp.resolve("login.yaml"), (mark + LOGIN.replace("\n", "\r\n")).getBytes(encoding));
+        Path file = Files.write(
+                temp.resolve("login.yaml"), (mark + AUTHENTICATION_CONFIG.replace("\n", "\r\n")).getBytes(encoding));
 
-        DavitServerOptions options = with("--authentication-config", file.toString());
+        DavitServerOptions options = parseOptions("--authentication-config", file.toString());
 
         assertThat(options.anonymousPaths().test("/livez")).isTrue();
         assertThat(options.anonymousPaths().test("/api")).isFalse();
@@ -53,8 +54,8 @@ class AccessOptionsTest {
     }
 
     @Test
-    void anIssuerCanBeNamedWithoutAFile() throws Exception {
-        DavitServerOptions options = with(
+    void anIssuerCanBeConfiguredWithFlags() throws Exception {
+        DavitServerOptions options = parseOptions(
                 "--oidc-issuer-url", "https://127.0.0.1:1", "--oidc-client-id", "davit", "--oidc-groups-claim", "g");
         assertThat(options.authenticators()).hasSize(1);
         close(options.authenticators());
@@ -67,8 +68,8 @@ class AccessOptionsTest {
                 contexts: [{name: it, context: {cluster: it}}]
                 clusters: [{name: it, cluster: {server: 'https://127.0.0.1:1'}}]
                 """);
-        assertThat(with().authorization()).isSameAs(Authorization.USUAL);
-        try (Authorization selected = with(
+        assertThat(parseOptions().authorization()).isSameAs(Authorization.USUAL);
+        try (Authorization selected = parseOptions(
                         "--authorization-mode",
                         "RBAC,Webhook",
                         "--authorization-webhook-config-file",
@@ -78,17 +79,19 @@ class AccessOptionsTest {
             assertThat(selected.asksOthers()).isTrue();
             assertThat(selected.allowsEverything()).isFalse();
         }
-        try (Authorization open = with("--authorization-mode=AlwaysAllow").authorization()) {
+        try (Authorization open =
+                parseOptions("--authorization-mode=AlwaysAllow").authorization()) {
             assertThat(open.allowsEverything()).isTrue();
         }
     }
 
     @Test
     void allowsAnonymousRequestsByDefault() {
-        assertThat(with().anonymousPaths().test("/api")).isTrue();
-        assertThat(with("--anonymous-auth=false").anonymousPaths().test("/livez"))
+        assertThat(parseOptions().anonymousPaths().test("/api")).isTrue();
+        assertThat(parseOptions("--anonymous-auth=false").anonymousPaths().test("/livez"))
                 .isFalse();
-        assertThat(with("--anonymous-auth").anonymousPaths().test("/livez")).isTrue();
+        assertThat(parseOptions("--anonymous-auth").anonymousPaths().test("/livez"))
+                .isTrue();
     }
 
     @ParameterizedTest
@@ -112,16 +115,16 @@ class AccessOptionsTest {
                 "--authentication-token-webhook-config-file none | --authentication-token-webhook-config-file none does not exist",
             })
     void errorsAreReportedWithTheirOption(String line, String problem) throws IOException {
-        Path file = Files.writeString(temp.resolve("login.yaml"), LOGIN);
-        Path wrong = Files.writeString(temp.resolve("wrong.yaml"), LOGIN.replace("https", "http"));
+        Path file = Files.writeString(temp.resolve("login.yaml"), AUTHENTICATION_CONFIG);
+        Path wrong = Files.writeString(temp.resolve("wrong.yaml"), AUTHENTICATION_CONFIG.replace("https", "http"));
 
-        assertThatThrownBy(() -> with(line.replace("FILE", file.toString())
+        assertThatThrownBy(() -> parseOptions(line.replace("FILE", file.toString())
                         .replace("WRONG", wrong.toString())
                         .split(" ")))
                 .hasMessageContaining(problem.replace("FILE", file.toString()).replace("WRONG", wrong.toString()));
     }
 
-    private static DavitServerOptions with(String... line) {
+    private static DavitServerOptions parseOptions(String... line) {
         Keyring keyring = Keyring.inMemory(HostNames.of(List.of("localhost")), Clock.systemUTC());
         return CommandLine.populateCommand(new AccessOptions(), line)
                 .settings()

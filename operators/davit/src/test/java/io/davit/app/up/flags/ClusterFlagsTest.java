@@ -34,7 +34,7 @@ class ClusterFlagsTest {
         Path program = Path.of(System.getProperty("java.home"), "bin", "java");
         ClusterFlags flags = CommandLine.populateCommand(new ClusterFlags(), "--etcd-program", program.toString());
 
-        assertThatThrownBy(() -> flags.read(data, ServerAddresses.THIS_MACHINE))
+        assertThatThrownBy(() -> flags.read(data, ServerAddresses.LOOPBACK))
                 .isInstanceOf(CommandException.class)
                 .hasMessage("the other members reach this one at 10.0.0.1: start it with the same options as before,"
                         + " such as --bind-address 0.0.0.0");

@@ -38,7 +38,7 @@ class DnsFlagTest {
                     "spec":{"clusterIP":"10.0.0.7","clusterIPs":["10.0.0.7"],"ports":[{"port":5432}]}}""".getBytes(StandardCharsets.UTF_8));
         }
         try (ClusterDns dns = ClusterDns.open(0);
-                RunningServer runningServer = RunningServer.of(new RunningServer.Plan(
+                RunningServer runningServer = RunningServer.of(new RunningServer.StartupConfig(
                         temp,
                         false,
                         0,
@@ -47,7 +47,7 @@ class DnsFlagTest {
                         List.of(dns),
                         null,
                         false,
-                        ServerAddresses.THIS_MACHINE,
+                        ServerAddresses.LOOPBACK,
                         UnaryOperator.identity(),
                         null))) {
             assertThat(runningServer.address()).isNotNull();

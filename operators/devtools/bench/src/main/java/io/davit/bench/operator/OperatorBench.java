@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 public final class OperatorBench {
 
     /** The number of resources reconciled for JIT warm-up before measuring. */
-    private static final int WARM_UP = 300;
+    private static final int WARM_UP_RESOURCES = 300;
 
     /** With fewer objects, their heap usage is lost in the noise. */
     private static final int MIN_FOR_HEAP_MEASUREMENT = 5_000;
@@ -31,10 +31,10 @@ public final class OperatorBench {
      */
     public static String run(Path kubeconfig, int resources, PrintStream progress) throws Exception {
         Config config = Config.fromKubeconfig(kubeconfig.toFile());
-        define(config);
+        installCrd(config);
         for (BenchmarkedOperator each : BenchmarkedOperator.values()) {
             progress.println("  warming up " + name(each));
-            new Round(config, "warm-" + name(each), WARM_UP).run(each);
+            new Round(config, "warm-" + name(each), WARM_UP_RESOURCES).run(each);
         }
         progress.println("  " + name(BenchmarkedOperator.PLAIN));
         Result plain = new Round(config, name(BenchmarkedOperator.PLAIN), resources).run(BenchmarkedOperator.PLAIN);
@@ -42,17 +42,17 @@ public final class OperatorBench {
         Result annotated =
                 new Round(config, name(BenchmarkedOperator.ANNOTATED), resources).run(BenchmarkedOperator.ANNOTATED);
         return String.format(Locale.ROOT, "%-38s %10s %18s %7s%n", "", "annotated", "java-operator-sdk", "ratio")
-                + line(resources + " resources reconciled, per s", annotated.perSecond(), plain.perSecond())
-                + line("change propagation to the dependent, ms", annotated.reaction(), plain.reaction())
+                + formatRow(resources + " resources reconciled, per s", annotated.perSecond(), plain.perSecond())
+                + formatRow("change propagation to the dependent, ms", annotated.medianLatency(), plain.medianLatency())
                 + (resources < MIN_FOR_HEAP_MEASUREMENT
                         ? ""
-                        : line(
+                        : formatRow(
                                 "live heap per watched object, bytes",
                                 annotated.bytesPerObject(),
                                 plain.bytesPerObject()));
     }
 
-    private static String line(String title, double ours, double theirs) {
+    private static String formatRow(String title, double ours, double theirs) {
         return String.format(Locale.ROOT, "%-38s %,10.1f %,18.1f %6.2f×%n", title, ours, theirs, ours / theirs);
     }
 
@@ -60,7 +60,7 @@ public final class OperatorBench {
         return operator.name().toLowerCase(Locale.ROOT);
     }
 
-    private static void define(Config config) {
+    private static void installCrd(Config config) {
         try (KubernetesClient client =
                 new KubernetesClientBuilder().withConfig(config).build()) {
             HasMetadata definition = client.load(OperatorBench.class.getResourceAsStream("parcels.yaml"))

@@ -22,12 +22,12 @@ final class Round {
 
     private final Config config;
     private final String namespace;
-    private final int resources;
+    private final int resourceCount;
 
-    Round(Config config, String namespace, int resources) {
+    Round(Config config, String namespace, int resourceCount) {
         this.config = config;
         this.namespace = namespace;
-        this.resources = resources;
+        this.resourceCount = resourceCount;
     }
 
     Result run(BenchmarkedOperator operator) throws Exception {
@@ -39,42 +39,46 @@ final class Round {
                             .endMetadata()
                             .build())
                     .create();
-            IntStream.range(0, resources)
+            IntStream.range(0, resourceCount)
                     .parallel()
                     .forEach(number -> client.resource(parcel(number, "first")).create());
             Set<String> ready = ConcurrentHashMap.newKeySet();
             CountDownLatch all = new CountDownLatch(1);
             long before = liveHeap();
-            try (var _ = client.resources(Parcel.class).inNamespace(namespace).watch(new On<Parcel>(parcel -> {
-                if (parcel.isReady() && ready.add(parcel.getMetadata().getName()) && ready.size() == resources) {
-                    all.countDown();
-                }
-            }))) {
+            try (var _ = client.resources(Parcel.class)
+                    .inNamespace(namespace)
+                    .watch(new ChangeHandler<Parcel>(parcel -> {
+                        if (parcel.isReady()
+                                && ready.add(parcel.getMetadata().getName())
+                                && ready.size() == resourceCount) {
+                            all.countDown();
+                        }
+                    }))) {
                 long startTime = System.nanoTime();
                 try (AutoCloseable _ = operator.start(config, namespace)) {
                     if (!all.await(TIMEOUT, TimeUnit.MINUTES)) {
                         throw new IllegalStateException("%s: only %d of %d are ready after %d minutes"
-                                .formatted(operator, ready.size(), resources, TIMEOUT));
+                                .formatted(operator, ready.size(), resourceCount, TIMEOUT));
                     }
                     double seconds = (System.nanoTime() - startTime) / 1e9;
-                    double reaction = reaction(client);
-                    double bytes = (liveHeap() - before) / (2.0 * resources);
-                    return new Result(resources / seconds, reaction, bytes);
+                    double reaction = measureLatency(client);
+                    double bytes = (liveHeap() - before) / (2.0 * resourceCount);
+                    return new Result(resourceCount / seconds, reaction, bytes);
                 }
             }
         }
     }
 
     /** Returns the median time from an update's response until the dependent's update is observed. */
-    private double reaction(KubernetesClient client) throws InterruptedException {
+    private double measureLatency(KubernetesClient client) throws InterruptedException {
         double[] millis = new double[CHANGES];
         for (int i = 0; i < CHANGES; i++) {
-            Parcel changed = parcel(i % resources, "change-" + i);
+            Parcel changed = parcel(i % resourceCount, "change-" + i);
             CountDownLatch seen = new CountDownLatch(1);
             try (var _ = client.configMaps()
                     .inNamespace(namespace)
                     .withName(changed.getMetadata().getName())
-                    .watch(new On<ConfigMap>(map -> {
+                    .watch(new ChangeHandler<ConfigMap>(map -> {
                         if (changed.getSpec().address().equals(map.getData().get("address"))) {
                             seen.countDown();
                         }
@@ -111,12 +115,12 @@ final class Round {
         return min;
     }
 
-    private record On<T>(java.util.function.Consumer<T> change) implements Watcher<T> {
+    private record ChangeHandler<T>(java.util.function.Consumer<T> onChange) implements Watcher<T> {
 
         @Override
         public void eventReceived(Action action, T object) {
             if (action == Action.ADDED || action == Action.MODIFIED) {
-                change.accept(object);
+                onChange.accept(object);
             }
         }
 

@@ -33,7 +33,7 @@ class HelmInstallTest {
 
     private static AutoCloseable controllers = () -> {};
 
-    private record Printed(int exit, String text) {}
+    private record Output(int exitCode, String text) {}
 
     @BeforeAll
     static void start() throws IOException {
@@ -47,7 +47,7 @@ class HelmInstallTest {
         controllers.close();
     }
 
-    private static Printed install(String release, String timeout, String... more) throws Exception {
+    private static Output install(String release, String timeout, String... more) throws Exception {
         Path chart = Path.of(Objects.requireNonNull(HelmInstallTest.class.getResource("/charts/shop"))
                 .toURI());
         List<String> command = new ArrayList<>(List.of(
@@ -60,14 +60,14 @@ class HelmInstallTest {
         helm.environment().put("HOME", folder.toString());
         Process running = helm.start();
         assertThat(running.waitFor(2, TimeUnit.MINUTES)).isTrue();
-        return new Printed(running.exitValue(), Files.readString(out));
+        return new Output(running.exitValue(), Files.readString(out));
     }
 
     @Test
     void waitsForDeploymentStatefulSetAndJob() throws Exception {
-        Printed installed = install("shop", "90s");
+        Output installed = install("shop", "90s");
 
-        assertThat(installed.exit()).as(installed.text()).isZero();
+        assertThat(installed.exitCode()).as(installed.text()).isZero();
         assertThat(installed.text()).contains("STATUS: deployed");
     }
 
@@ -81,8 +81,8 @@ class HelmInstallTest {
         assertTimedOut(install("slow", "6s", "--set", "annotations.simulated\\.davit\\.io/ready-after=1h"), "slow-web");
     }
 
-    private static void assertTimedOut(Printed printed, String deployment) {
-        assertThat(printed.exit()).as(printed.text()).isNotZero();
+    private static void assertTimedOut(Output printed, String deployment) {
+        assertThat(printed.exitCode()).as(printed.text()).isNotZero();
         assertThat(printed.text())
                 .contains("resource Deployment/default/" + deployment + " not ready. status: InProgress")
                 .contains("context deadline exceeded");

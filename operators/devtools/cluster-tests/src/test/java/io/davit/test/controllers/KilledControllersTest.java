@@ -43,7 +43,7 @@ class KilledControllersTest {
     private static final String NAMESPACE = "default";
     private static final int PODS = 6;
 
-    private static final Set<String> KILLED =
+    private static final Set<String> KILLED_CONTROLLERS =
             Set.of("deployment-controller", "replicaset-controller", "statefulset-controller", "job-controller");
 
     private static final String OBJECTS = """
@@ -81,15 +81,15 @@ class KilledControllersTest {
     private static List<Controller> controllers(WriteBudget writeBudget) {
         List<Controller> all = new ArrayList<>();
         ControlPlane.workloads().stream()
-                .filter(each -> KILLED.contains(each.name()))
+                .filter(each -> KILLED_CONTROLLERS.contains(each.name()))
                 .map(writeBudget::of)
                 .forEach(all::add);
-        all.add(writeBudget.of(new Scheduler(Scheduler.DEFAULT)));
+        all.add(writeBudget.of(new Scheduler(Scheduler.DEFAULT_SCHEDULER_NAME)));
         return all;
     }
 
     /** These live on. */
-    private static List<Controller> nodes() {
+    private static List<Controller> nodeControllers() {
         return Stream.concat(
                         Stream.of(KubeletController.impersonated(
                                 KubeletController.defaultNodes(1), new SimulatedRuntime())),
@@ -137,7 +137,7 @@ class KilledControllersTest {
     @Test
     void nothingIsCreatedOrCountedTwice(RunningDavit davit, KubernetesClient client) throws Exception {
         Random random = new Random(SEED);
-        try (ControlPlane nodes = ControlPlane.start(davit.config("admin"), nodes());
+        try (ControlPlane nodes = ControlPlane.start(davit.config("admin"), nodeControllers());
                 WorkloadHistory workloadHistory = WorkloadHistory.from(client, NAMESPACE)) {
             assertThat(nodes.running()).hasSize(2);
             List<HasMetadata> objects = client.load(new ByteArrayInputStream(OBJECTS.getBytes(StandardCharsets.UTF_8)))
@@ -145,7 +145,7 @@ class KilledControllersTest {
             objects.forEach(
                     object -> client.resource(object).inNamespace(NAMESPACE).create());
             for (int kill = 0; kill < KILLS; kill++) {
-                live(davit, client, new WriteBudget(1 + random.nextInt(25)));
+                runUntilKilled(davit, client, new WriteBudget(1 + random.nextInt(25)));
                 if (kill == KILLS / 2) {
                     client.apps()
                             .deployments()
@@ -162,9 +162,9 @@ class KilledControllersTest {
                             });
                 }
             }
-            live(davit, client, new WriteBudget(Integer.MAX_VALUE));
+            runUntilKilled(davit, client, new WriteBudget(Integer.MAX_VALUE));
 
-            workloadHistory.end();
+            workloadHistory.awaitSynced();
             assertThat(workloadHistory.createdPods("job"))
                     .as("pods of the Job, seed " + SEED)
                     .isEqualTo(PODS);
@@ -172,14 +172,14 @@ class KilledControllersTest {
             assertThat(workloadHistory.createdPods("db"))
                     .as("pods of the StatefulSet, seed " + SEED)
                     .isEqualTo(PODS);
-            workloadHistory.replay(now -> assertThat(now.surplus("web"))
+            workloadHistory.replay(now -> assertThat(now.replicaSetsWithSurplusPods("web"))
                     .as("pods that no ReplicaSet asked for, seed %d, revision %d", SEED, now.revision())
                     .isEmpty());
         }
     }
 
     /** Until the end of this life, or until there is nothing more to do. */
-    private static void live(RunningDavit davit, KubernetesClient client, WriteBudget writeBudget)
+    private static void runUntilKilled(RunningDavit davit, KubernetesClient client, WriteBudget writeBudget)
             throws InterruptedException {
         try (ControlPlane mortal = ControlPlane.start(davit.config("admin"), controllers(writeBudget))) {
             assertThat(mortal.running()).isNotEmpty();

@@ -54,12 +54,12 @@ class KubectlWorkloadsTest {
         kubectl = KubectlSession.of(davit.running(), folder);
         List<Controller> all = new ArrayList<>(ControlPlane.controllers());
         all.addAll(ControlPlane.workloads());
-        all.add(new Scheduler(Scheduler.DEFAULT));
+        all.add(new Scheduler(Scheduler.DEFAULT_SCHEDULER_NAME));
         all.add(KubeletController.impersonated(KubeletController.defaultNodes(3), new SimulatedRuntime()));
         all.add(new LocalVolumeProvisioner());
         controllers = ControlPlane.start(davit.running().config("admin"), all);
         for (String manifest : MANIFESTS) {
-            kubectl.withStdin(read(manifest), "apply", "-f", "-").ok();
+            kubectl.withStdin(read(manifest), "apply", "-f", "-").assertSuccess();
         }
     }
 
@@ -76,49 +76,51 @@ class KubectlWorkloadsTest {
         }
     }
 
-    private static String ok(String command) {
-        return kubectl.run(command.split(" ")).ok();
+    private static String runKubectl(String command) {
+        return kubectl.run(command.split(" ")).assertSuccess();
     }
 
     @Test
-    void everythingGetsReadyAndCanBeManaged() {
-        assertThat(ok("rollout status deployment/nginx-deployment --timeout=60s"))
+    void workloadsBecomeReadyAndCanBeManagedWithKubectl() {
+        assertThat(runKubectl("rollout status deployment/nginx-deployment --timeout=60s"))
                 .endsWith("deployment \"nginx-deployment\" successfully rolled out\n");
-        assertThat(ok("rollout status daemonset/fluentd-elasticsearch --timeout=60s"))
+        assertThat(runKubectl("rollout status daemonset/fluentd-elasticsearch --timeout=60s"))
                 .endsWith("daemon set \"fluentd-elasticsearch\" successfully rolled out\n");
-        assertThat(ok("rollout status statefulset/web --timeout=60s"))
+        assertThat(runKubectl("rollout status statefulset/web --timeout=60s"))
                 .contains("partitioned roll out complete: 3 new pods have been updated...");
-        ok("wait --for=condition=Ready pod/nginx-pod pod/resource-demo pod/security-context-demo --timeout=60s");
-        ok("wait --for=jsonpath={.status.phase}=Bound pvc/pvc-example pvc/www-web-2 --timeout=60s");
-        assertThat(ok("get pod custom-scheduled-pod -o jsonpath={.status.phase}"))
+        runKubectl(
+                "wait --for=condition=Ready pod/nginx-pod pod/resource-demo pod/security-context-demo --timeout=60s");
+        runKubectl("wait --for=jsonpath={.status.phase}=Bound pvc/pvc-example pvc/www-web-2 --timeout=60s");
+        assertThat(runKubectl("get pod custom-scheduled-pod -o jsonpath={.status.phase}"))
                 .as("its scheduler does not exist")
                 .isEqualTo("Pending");
 
-        ok("set image deployment/nginx-deployment nginx=nginx:1.21");
-        ok("rollout status deployment/nginx-deployment --timeout=60s");
-        ok("rollout undo deployment/nginx-deployment");
-        ok("rollout status deployment/nginx-deployment --timeout=60s");
-        assertThat(ok("rollout history deployment/nginx-deployment").lines())
+        runKubectl("set image deployment/nginx-deployment nginx=nginx:1.21");
+        runKubectl("rollout status deployment/nginx-deployment --timeout=60s");
+        runKubectl("rollout undo deployment/nginx-deployment");
+        runKubectl("rollout status deployment/nginx-deployment --timeout=60s");
+        assertThat(runKubectl("rollout history deployment/nginx-deployment").lines())
                 .as("revision 1 is back as 3")
                 .contains("2         <none>", "3         <none>")
                 .noneMatch(line -> line.startsWith("1 "));
 
-        ok("rollout pause deployment/nginx-deployment");
-        ok("rollout restart statefulset/web");
-        ok("scale deployment/nginx-deployment --replicas=5");
-        ok("wait --for=jsonpath={.status.availableReplicas}=5 deployment/nginx-deployment --timeout=60s");
-        ok("rollout resume deployment/nginx-deployment");
-        ok("rollout status statefulset/web --timeout=60s");
+        runKubectl("rollout pause deployment/nginx-deployment");
+        runKubectl("rollout restart statefulset/web");
+        runKubectl("scale deployment/nginx-deployment --replicas=5");
+        runKubectl("wait --for=jsonpath={.status.availableReplicas}=5 deployment/nginx-deployment --timeout=60s");
+        runKubectl("rollout resume deployment/nginx-deployment");
+        runKubectl("rollout status statefulset/web --timeout=60s");
 
-        assertThat(ok("drain node2 --ignore-daemonsets --force --timeout=60s"))
+        assertThat(runKubectl("drain node2 --ignore-daemonsets --force --timeout=60s"))
                 .startsWith("node/node2 cordoned\n")
                 .endsWith("node/node2 drained\n");
-        ok("wait --for=jsonpath={.status.availableReplicas}=5 deployment/nginx-deployment --timeout=60s");
-        assertThat(ok("get pods --field-selector=spec.nodeName=node2 -o name").lines())
+        runKubectl("wait --for=jsonpath={.status.availableReplicas}=5 deployment/nginx-deployment --timeout=60s");
+        assertThat(runKubectl("get pods --field-selector=spec.nodeName=node2 -o name")
+                        .lines())
                 .singleElement()
                 .asString()
                 .startsWith("pod/fluentd-elasticsearch-");
-        assertThat(ok("get events --field-selector=involvedObject.name=nginx-deployment"))
+        assertThat(runKubectl("get events --field-selector=involvedObject.name=nginx-deployment"))
                 .containsPattern("Normal +ScalingReplicaSet +deployment/nginx-deployment +Scaled up replica set"
                         + " nginx-deployment-\\w+ from 0 to 3");
     }

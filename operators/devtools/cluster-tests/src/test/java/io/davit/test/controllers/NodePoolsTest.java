@@ -57,14 +57,14 @@ class NodePoolsTest {
     void poolsScaleWithTheirPods() throws InterruptedException {
         KubernetesClient client = davit.client();
         KubeletController controller =
-                KubeletController.impersonated(KubeletController.read(POOL), new SimulatedRuntime());
+                KubeletController.impersonated(KubeletController.parseNodes(POOL), new SimulatedRuntime());
         List<Controller> controllers = new ArrayList<>(ControlPlane.controllers());
         controllers.addAll(ControlPlane.workloads());
-        controllers.add(new Scheduler(Scheduler.DEFAULT));
+        controllers.add(new Scheduler(Scheduler.DEFAULT_SCHEDULER_NAME));
         controllers.add(controller);
         controllers.add(new ClusterAutoscaler(
                 controller.pools().stream()
-                        .map(pool -> new NodeGroup(pool.name(), pool.min(), pool.nodes()))
+                        .map(pool -> new NodeGroup(pool.name(), pool.minSize(), pool.nodes()))
                         .toList(),
                 new CloudProvider() {
                     @Override
@@ -82,15 +82,15 @@ class NodePoolsTest {
             assertThat(plane.running()).isNotEmpty();
             Deployment web = client.resource(client.getKubernetesSerialization().unmarshal(WEB, Deployment.class))
                     .create();
-            advanceUntil(Duration.ofSeconds(10), () -> available(client) == 3);
-            assertThat(names(client)).containsExactly("worker1", "worker2", "worker3");
+            advanceUntil(Duration.ofSeconds(10), () -> availableReplicas(client) == 3);
+            assertThat(nodeNames(client)).containsExactly("worker1", "worker2", "worker3");
             assertThat(events(client))
                     .anyMatch(event -> event.startsWith("TriggeredScaleUp pod triggered scale-up: [{worker "));
 
             client.resource(web).scale(0);
             advanceUntil(
                     Duration.ofMinutes(1),
-                    () -> names(client).size() == 1
+                    () -> nodeNames(client).size() == 1
                             && events(client).contains("ScaleDown node removed by cluster autoscaler"));
         }
     }
@@ -105,13 +105,13 @@ class NodePoolsTest {
         });
     }
 
-    private static int available(KubernetesClient client) {
+    private static int availableReplicas(KubernetesClient client) {
         Integer available =
                 client.apps().deployments().withName("web").get().getStatus().getAvailableReplicas();
         return available == null ? 0 : available;
     }
 
-    private static List<String> names(KubernetesClient client) {
+    private static List<String> nodeNames(KubernetesClient client) {
         return client.nodes().list().getItems().stream()
                 .map(node -> node.getMetadata().getName())
                 .sorted()

@@ -27,7 +27,7 @@ import org.springframework.context.annotation.Configuration;
 @Tag("e2e")
 class RolloutsTest {
 
-    private static final String BROKEN = "nowhere.invalid/web:2";
+    private static final String BROKEN_IMAGE = "nowhere.invalid/web:2";
 
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
@@ -48,7 +48,7 @@ class RolloutsTest {
     }
 
     /** How many pods each image shall have. */
-    private static Map<String, Integer> sizes(TestCluster cluster) {
+    private static Map<String, Integer> replicasByImage(TestCluster cluster) {
         Map<String, Integer> sizes = new TreeMap<>();
         cluster.list(ReplicaSet.class)
                 .forEach(set -> sizes.put(
@@ -62,7 +62,7 @@ class RolloutsTest {
         return sizes;
     }
 
-    private static List<String> scaling(TestCluster cluster) {
+    private static List<String> scalingEvents(TestCluster cluster) {
         return cluster.list(Event.class).stream()
                 .filter(event -> "ScalingReplicaSet".equals(event.getReason()))
                 .map(event -> event.getMessage().replaceAll("Scaled | replica set web-\\w+", ""))
@@ -72,7 +72,7 @@ class RolloutsTest {
     /** Events come a little later than what they are about. */
     private static void awaitScaling(TestCluster cluster, int count) {
         Await.atMost(Duration.ofSeconds(10))
-                .untilAsserted(() -> assertThat(scaling(cluster)).hasSizeGreaterThanOrEqualTo(count));
+                .untilAsserted(() -> assertThat(scalingEvents(cluster)).hasSizeGreaterThanOrEqualTo(count));
     }
 
     private static Optional<String> progress(Deployment deployment) {
@@ -86,18 +86,20 @@ class RolloutsTest {
     void aStalledRolloutKeepsOldPodsUntilRolledBack(TestCluster cluster) throws Exception {
         cluster.awaitReady(deployment(cluster, 10, "web:1"));
 
-        deployment(cluster, 10, BROKEN);
+        deployment(cluster, 10, BROKEN_IMAGE);
         cluster.await(Deployment.class, "web", it -> it.getStatus().getUpdatedReplicas() == 5);
         cluster.awaitIdle();
-        assertThat(sizes(cluster)).isEqualTo(Map.of("web:1", 8, BROKEN, 5));
+        assertThat(replicasByImage(cluster)).isEqualTo(Map.of("web:1", 8, BROKEN_IMAGE, 5));
         awaitScaling(cluster, 4);
-        assertThat(scaling(cluster))
+        assertThat(scalingEvents(cluster))
                 .containsExactlyInAnyOrder("up from 0 to 10", "up from 0 to 3", "down from 10 to 8", "up from 3 to 5");
 
-        deployment(cluster, 15, BROKEN);
+        deployment(cluster, 15, BROKEN_IMAGE);
         cluster.await(Deployment.class, "web", it -> it.getStatus().getReplicas() == 19);
         cluster.awaitIdle();
-        assertThat(sizes(cluster)).as("both have their share").isEqualTo(Map.of("web:1", 12, BROKEN, 7));
+        assertThat(replicasByImage(cluster))
+                .as("both have their share")
+                .isEqualTo(Map.of("web:1", 12, BROKEN_IMAGE, 7));
 
         cluster.advance(Duration.ofSeconds(601));
         Deployment stuck = cluster.await(
@@ -108,7 +110,7 @@ class RolloutsTest {
 
         Deployment undone = cluster.awaitReady(deployment(cluster, 15, "web:1"));
         cluster.awaitIdle();
-        assertThat(sizes(cluster)).isEqualTo(Map.of("web:1", 15, BROKEN, 0));
+        assertThat(replicasByImage(cluster)).isEqualTo(Map.of("web:1", 15, BROKEN_IMAGE, 0));
         assertThat(undone.getMetadata().getAnnotations()).containsEntry("deployment.kubernetes.io/revision", "3");
     }
 

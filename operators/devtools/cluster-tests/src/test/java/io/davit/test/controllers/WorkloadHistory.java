@@ -68,7 +68,7 @@ final class WorkloadHistory implements AutoCloseable {
     }
 
     /** Waits until the watches have brought what there is now. */
-    void end() throws InterruptedException {
+    void awaitSynced() throws InterruptedException {
         Collection<HasMetadata> last =
                 new ArrayList<>(client.pods().inNamespace(namespace).list().getItems());
         last.addAll(client.apps().replicaSets().inNamespace(namespace).list().getItems());
@@ -108,7 +108,7 @@ final class WorkloadHistory implements AutoCloseable {
     record StateAtRevision(long revision, Collection<HasMetadata> objects) {
 
         /** Those with the label {@code app}. */
-        <T extends HasMetadata> List<T> all(Class<T> kind, String app) {
+        <T extends HasMetadata> List<T> list(Class<T> kind, String app) {
             return objects.stream()
                     .filter(kind::isInstance)
                     .map(kind::cast)
@@ -117,13 +117,13 @@ final class WorkloadHistory implements AutoCloseable {
         }
 
         /** ReplicaSets with more pods that stay than they want, by name. One that has just shrunk may take its time. */
-        List<String> surplus(String app) {
-            return all(ReplicaSet.class, app).stream()
+        List<String> replicaSetsWithSurplusPods(String app) {
+            return list(ReplicaSet.class, app).stream()
                     .filter(set -> set.getStatus() != null
                             && set.getMetadata()
                                     .getGeneration()
                                     .equals(set.getStatus().getObservedGeneration()))
-                    .filter(set -> all(Pod.class, app).stream()
+                    .filter(set -> list(Pod.class, app).stream()
                                     .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null
                                             && pod.getMetadata()
                                                     .getOwnerReferences()
@@ -137,8 +137,8 @@ final class WorkloadHistory implements AutoCloseable {
         }
 
         /** How many pods are ready and stay. */
-        int available(String app) {
-            return (int) all(Pod.class, app).stream()
+        int availablePods(String app) {
+            return (int) list(Pod.class, app).stream()
                     .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
                     .filter(pod -> pod.getStatus().getConditions().stream()
                             .anyMatch(each -> each.getType().equals("Ready")

@@ -14,20 +14,20 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** How many writes some controllers have left, together. After the last they can change nothing any more, as if their process had been killed. */
 final class WriteBudget implements Leadership {
 
-    private final AtomicInteger left;
+    private final AtomicInteger remaining;
 
     WriteBudget(int writes) {
-        left = new AtomicInteger(writes);
+        remaining = new AtomicInteger(writes);
     }
 
     /** Asked once before each write. */
     @Override
     public boolean isLeading() {
-        return left.getAndUpdate(writes -> Math.max(0, writes - 1)) > 0;
+        return remaining.getAndUpdate(writes -> Math.max(0, writes - 1)) > 0;
     }
 
     boolean isExhausted() {
-        return left.get() == 0;
+        return remaining.get() == 0;
     }
 
     @Override
@@ -45,12 +45,12 @@ final class WriteBudget implements Leadership {
 
             @Override
             public Reconciler start(Cluster cluster) {
-                return controller.start(mortal(cluster));
+                return controller.start(limitWrites(cluster));
             }
         };
     }
 
-    private Cluster mortal(Cluster cluster) {
+    private Cluster limitWrites(Cluster cluster) {
         KubernetesClient client = ClientVariant.of(cluster.client(), "leader", new LeaderWriteInterceptor(this));
         ClusterClient api = cluster.api().through(client);
         return (Cluster) Proxy.newProxyInstance(

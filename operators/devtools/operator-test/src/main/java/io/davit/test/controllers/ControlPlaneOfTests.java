@@ -39,7 +39,7 @@ public final class ControlPlaneOfTests implements TestControllers {
         if (!nodes.isEmpty()) {
             controllers.addAll(ControlPlane.workloads());
             controllers.add(new HpaController(HpaSettings.DEFAULT));
-            controllers.add(new Scheduler(Scheduler.DEFAULT));
+            controllers.add(new Scheduler(Scheduler.DEFAULT_SCHEDULER_NAME));
             controllers.add(KubeletController.impersonated(manifests(nodes), new SimulatedRuntime()));
             controllers.add(new LocalVolumeProvisioner());
         }
@@ -57,7 +57,7 @@ public final class ControlPlaneOfTests implements TestControllers {
         try {
             return nodes.manifests().isEmpty()
                     ? KubeletController.defaultNodes(nodes.count())
-                    : KubeletController.read(nodes.manifests());
+                    : KubeletController.parseNodes(nodes.manifests());
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("davit.test.nodes: " + e.getMessage(), e);
         }

@@ -55,13 +55,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CriClient implements AutoCloseable {
 
-    private static final String RUNTIME = "runtime.v1.RuntimeService/";
+    private static final String RUNTIME_SERVICE = "runtime.v1.RuntimeService/";
     private static final Empty EMPTY = Empty.getDefaultInstance();
     private static final int SANDBOX_READY = 0;
-    private static final String MANAGED = "davit.io/managed";
-    private static final String UID = "io.kubernetes.pod.uid";
-    private static final String NAME = "io.kubernetes.pod.name";
-    private static final String NAMESPACE = "io.kubernetes.pod.namespace";
+    private static final String MANAGED_LABEL = "davit.io/managed";
+    private static final String POD_UID_LABEL = "io.kubernetes.pod.uid";
+    private static final String POD_NAME_LABEL = "io.kubernetes.pod.name";
+    private static final String POD_NAMESPACE_LABEL = "io.kubernetes.pod.namespace";
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Duration PULL_TIMEOUT = Duration.ofHours(1);
 
@@ -89,7 +89,8 @@ public final class CriClient implements AutoCloseable {
 
         private static Owner of(Map<String, String> labels) {
             return new Owner(
-                    new Key(labels.get(NAMESPACE), labels.getOrDefault(NAME, "")), labels.getOrDefault(UID, ""));
+                    new Key(labels.get(POD_NAMESPACE_LABEL), labels.getOrDefault(POD_NAME_LABEL, "")),
+                    labels.getOrDefault(POD_UID_LABEL, ""));
         }
 
         /** Returns the name of the pod's directories, as the kubelet names them in {@code /var/log/pods}. */
@@ -99,7 +100,15 @@ public final class CriClient implements AutoCloseable {
 
         /** Returns the labels by which the agent and {@code crictl} find the pod. */
         public Map<String, String> labels() {
-            return Map.of(MANAGED, "true", UID, uid, NAME, pod.name(), NAMESPACE, String.valueOf(pod.namespace()));
+            return Map.of(
+                    MANAGED_LABEL,
+                    "true",
+                    POD_UID_LABEL,
+                    uid,
+                    POD_NAME_LABEL,
+                    pod.name(),
+                    POD_NAMESPACE_LABEL,
+                    String.valueOf(pod.namespace()));
         }
     }
 
@@ -109,13 +118,13 @@ public final class CriClient implements AutoCloseable {
             String id, Owner owner, String sandbox, String name, int attempt, Phase phase, String imageId) {}
 
     /**
-     * @param started the epoch if the container never started
+     * @param startedAt the epoch if the container never started
      */
     public record ContainerDetails(
             Phase phase,
-            Instant created,
-            Instant started,
-            Instant finished,
+            Instant createdAt,
+            Instant startedAt,
+            Instant finishedAt,
             int exitCode,
             String reason,
             String message,
@@ -129,18 +138,18 @@ public final class CriClient implements AutoCloseable {
      */
     public record Image(String id, List<String> names, long size, Optional<Long> uid, String userName) {}
 
-    public record ContainerStats(String id, Instant at, long cpuNanos, long workingSetBytes) {}
+    public record ContainerStats(String id, Instant timestamp, long cpuNanos, long workingSetBytes) {}
 
-    public record Executed(int exitCode, String output) {}
+    public record ExecResult(int exitCode, String output) {}
 
     /** Returns the runtime version, such as {@code containerd://2.1.0}. */
     public String version() {
-        var version = runtime("Version", Empty.newBuilder(), VersionResponse.getDefaultInstance());
+        var version = callRuntime("Version", Empty.newBuilder(), VersionResponse.getDefaultInstance());
         return version.getRuntimeName() + "://" + version.getRuntimeVersion();
     }
 
     /** Returns why the runtime or its network is not ready; empty if both are. */
-    public Optional<String> problem() {
+    public Optional<String> notReadyReason() {
         return status(false).getStatus().getConditionsList().stream()
                 .filter(condition -> !condition.getStatus()
                         && Set.of("RuntimeReady", "NetworkReady").contains(condition.getType()))
@@ -155,37 +164,41 @@ public final class CriClient implements AutoCloseable {
     }
 
     private StatusResponse status(boolean verbose) {
-        return runtime("Status", StatusRequest.newBuilder().setVerbose(verbose), StatusResponse.getDefaultInstance());
+        return callRuntime(
+                "Status", StatusRequest.newBuilder().setVerbose(verbose), StatusResponse.getDefaultInstance());
     }
 
     public String runSandbox(PodSandboxConfig config, String handler) {
         var request = RunPodSandboxRequest.newBuilder().setConfig(config).setRuntimeHandler(handler);
-        return runtime("RunPodSandbox", request, Id.getDefaultInstance()).getId();
+        return callRuntime("RunPodSandbox", request, Id.getDefaultInstance()).getId();
     }
 
     /** Returns a sandbox's IP address; empty if it uses the host network or is stopped. */
-    public String address(String sandbox) {
-        var response = runtime("PodSandboxStatus", id(sandbox), PodSandboxStatusResponse.getDefaultInstance());
+    public String sandboxIp(String sandbox) {
+        var response =
+                callRuntime("PodSandboxStatus", idRequest(sandbox), PodSandboxStatusResponse.getDefaultInstance());
         return response.getStatus().getNetwork().getIp();
     }
 
     /** Stops a sandbox: kills its containers and releases its IP address. */
     public void stopSandbox(String id) {
-        callIgnoringNotFound("StopPodSandbox", id(id), EMPTY, TIMEOUT);
+        callIgnoringNotFound("StopPodSandbox", idRequest(id), EMPTY, TIMEOUT);
     }
 
     /** Removes a sandbox and its containers. */
     public void removeSandbox(String id) {
-        callIgnoringNotFound("RemovePodSandbox", id(id), EMPTY, TIMEOUT);
+        callIgnoringNotFound("RemovePodSandbox", idRequest(id), EMPTY, TIMEOUT);
     }
 
     /**
      * @param uid a pod's UID; empty for all pods
      */
-    public List<SandboxItem> sandboxes(String uid) {
+    public List<SandboxItem> listSandboxes(String uid) {
         var request = ListPodSandboxRequest.newBuilder();
         request.getFilterBuilder().putAllLabelSelector(selector(uid));
-        return runtime("ListPodSandbox", request, ListPodSandboxResponse.getDefaultInstance()).getItemsList().stream()
+        return callRuntime("ListPodSandbox", request, ListPodSandboxResponse.getDefaultInstance())
+                .getItemsList()
+                .stream()
                 .map(item -> new SandboxItem(
                         item.getId(),
                         Owner.of(item.getLabelsMap()),
@@ -199,10 +212,10 @@ public final class CriClient implements AutoCloseable {
     /**
      * @param uid a pod's UID; empty for all pods
      */
-    public List<ContainerItem> containers(String uid) {
+    public List<ContainerItem> listContainers(String uid) {
         var request = ListContainersRequest.newBuilder();
         request.getFilterBuilder().putAllLabelSelector(selector(uid));
-        return runtime("ListContainers", request, ListContainersResponse.getDefaultInstance())
+        return callRuntime("ListContainers", request, ListContainersResponse.getDefaultInstance())
                 .getContainersList()
                 .stream()
                 .map(item -> new ContainerItem(
@@ -222,11 +235,11 @@ public final class CriClient implements AutoCloseable {
                 .setPodSandboxId(sandbox)
                 .setConfig(config)
                 .setSandboxConfig(sandboxConfig);
-        return runtime("CreateContainer", request, Id.getDefaultInstance()).getId();
+        return callRuntime("CreateContainer", request, Id.getDefaultInstance()).getId();
     }
 
     public void startContainer(String id) {
-        runtime("StartContainer", id(id), EMPTY);
+        callRuntime("StartContainer", idRequest(id), EMPTY);
     }
 
     /** Sends the stop signal, then SIGKILL after the grace period, and returns once the container has exited. */
@@ -236,11 +249,12 @@ public final class CriClient implements AutoCloseable {
     }
 
     public void removeContainer(String id) {
-        callIgnoringNotFound("RemoveContainer", id(id), EMPTY, TIMEOUT);
+        callIgnoringNotFound("RemoveContainer", idRequest(id), EMPTY, TIMEOUT);
     }
 
-    public Optional<ContainerDetails> container(String id) {
-        return callIgnoringNotFound("ContainerStatus", id(id), ContainerStatusResponse.getDefaultInstance(), TIMEOUT)
+    public Optional<ContainerDetails> containerStatus(String id) {
+        return callIgnoringNotFound(
+                        "ContainerStatus", idRequest(id), ContainerStatusResponse.getDefaultInstance(), TIMEOUT)
                 .map(ContainerStatusResponse::getStatus)
                 .map(status -> new ContainerDetails(
                         phase(status.getState()),
@@ -257,18 +271,18 @@ public final class CriClient implements AutoCloseable {
     }
 
     public void reopenLog(String id) {
-        runtime("ReopenContainerLog", id(id), EMPTY);
+        callRuntime("ReopenContainerLog", idRequest(id), EMPTY);
     }
 
     public void updateResources(String id, LinuxContainerResources.Builder resources) {
-        runtime(
+        callRuntime(
                 "UpdateContainerResources",
                 UpdateContainerResourcesRequest.newBuilder().setContainerId(id).setLinux(resources),
                 EMPTY);
     }
 
     /** Returns the bytes in each container's writable layer, by ID. containerd measures them every ten seconds. */
-    public Map<String, Long> writableLayers() {
+    public Map<String, Long> writableLayerBytes() {
         return listStats()
                 .collect(Collectors.toMap(
                         stats -> stats.getAttributes().getId(),
@@ -278,7 +292,7 @@ public final class CriClient implements AutoCloseable {
     private Stream<CriProto.ContainerStats> listStats() {
         var request = ListContainerStatsRequest.newBuilder();
         request.getFilterBuilder().putAllLabelSelector(selector(""));
-        return runtime("ListContainerStats", request, ListContainerStatsResponse.getDefaultInstance())
+        return callRuntime("ListContainerStats", request, ListContainerStatsResponse.getDefaultInstance())
                 .getStatsList()
                 .stream();
     }
@@ -295,14 +309,14 @@ public final class CriClient implements AutoCloseable {
     }
 
     /** Runs a command in a container until it exits or times out. */
-    public Executed execSync(String id, List<String> command, Duration timeout) {
+    public ExecResult execSync(String id, List<String> command, Duration timeout) {
         var request = ExecSyncRequest.newBuilder()
                 .setContainerId(id)
                 .addAllCmd(command)
                 .setTimeout(Math.max(1, timeout.toSeconds()));
-        var response =
-                grpc.call(RUNTIME + "ExecSync", request, ExecSyncResponse.getDefaultInstance(), TIMEOUT.plus(timeout));
-        return new Executed(
+        var response = grpc.call(
+                RUNTIME_SERVICE + "ExecSync", request, ExecSyncResponse.getDefaultInstance(), TIMEOUT.plus(timeout));
+        return new ExecResult(
                 response.getExitCode(),
                 response.getStdout().toStringUtf8() + response.getStderr().toStringUtf8());
     }
@@ -310,16 +324,18 @@ public final class CriClient implements AutoCloseable {
     /** Returns the single-use streaming URL of a new process. A TTY has no separate stderr. */
     URI exec(String id, List<String> command, boolean stdin, boolean tty) {
         var request = ExecRequest.newBuilder().setContainerId(id).addAllCmd(command);
-        return url("Exec", request.setTty(tty).setStdin(stdin).setStdout(true).setStderr(!tty));
+        return streamingUrl(
+                "Exec", request.setTty(tty).setStdin(stdin).setStdout(true).setStderr(!tty));
     }
 
     URI attach(String id, boolean stdin, boolean tty) {
         var request = AttachRequest.newBuilder().setContainerId(id);
-        return url("Attach", request.setTty(tty).setStdin(stdin).setStdout(true).setStderr(!tty));
+        return streamingUrl(
+                "Attach", request.setTty(tty).setStdin(stdin).setStdout(true).setStderr(!tty));
     }
 
     URI portForward(String sandbox) {
-        return url("PortForward", id(sandbox));
+        return streamingUrl("PortForward", idRequest(sandbox));
     }
 
     public Optional<Image> image(String name) {
@@ -372,10 +388,10 @@ public final class CriClient implements AutoCloseable {
     }
 
     private static Map<String, String> selector(String uid) {
-        return uid.isEmpty() ? Map.of(MANAGED, "true") : Map.of(MANAGED, "true", UID, uid);
+        return uid.isEmpty() ? Map.of(MANAGED_LABEL, "true") : Map.of(MANAGED_LABEL, "true", POD_UID_LABEL, uid);
     }
 
-    private static Id.Builder id(String id) {
+    private static Id.Builder idRequest(String id) {
         return Id.newBuilder().setId(id);
     }
 
@@ -383,15 +399,15 @@ public final class CriClient implements AutoCloseable {
         return ImageRequest.newBuilder().setImage(ImageSpec.newBuilder().setImage(image));
     }
 
-    private URI url(String method, Message.Builder request) {
-        return URI.create(
-                runtime(method, request, StreamingResponse.getDefaultInstance()).getUrl());
+    private URI streamingUrl(String method, Message.Builder request) {
+        return URI.create(callRuntime(method, request, StreamingResponse.getDefaultInstance())
+                .getUrl());
     }
 
     private <R extends Message> Optional<R> callIgnoringNotFound(
             String method, Message.Builder request, R responseType, Duration timeout) {
         try {
-            return Optional.of(grpc.call(RUNTIME + method, request, responseType, timeout));
+            return Optional.of(grpc.call(RUNTIME_SERVICE + method, request, responseType, timeout));
         } catch (CriException e) {
             if (e.isNotFound()) {
                 return Optional.empty();
@@ -400,8 +416,8 @@ public final class CriClient implements AutoCloseable {
         }
     }
 
-    private <R extends Message> R runtime(String method, Message.Builder request, R responseType) {
-        return grpc.call(RUNTIME + method, request, responseType, TIMEOUT);
+    private <R extends Message> R callRuntime(String method, Message.Builder request, R responseType) {
+        return grpc.call(RUNTIME_SERVICE + method, request, responseType, TIMEOUT);
     }
 
     private <R extends Message> R images(String method, Message.Builder request, R responseType, Duration timeout) {

@@ -35,16 +35,16 @@ final class SpdyClient implements AutoCloseable {
     private static final int SYN_REPLY = 2;
     private static final int RST_STREAM = 3;
     private static final int FIN = 1 << 24;
-    private static final int CONNECT_MILLIS = 10_000;
+    private static final int CONNECT_TIMEOUT_MILLIS = 10_000;
 
     private final Socket socket;
     private final DataInputStream in;
     private final DataOutputStream out;
-    private final ByteArrayOutputStream compressed = new ByteArrayOutputStream();
-    private final DataOutputStream headers = new DataOutputStream(new DeflaterOutputStream(compressed, true));
+    private final ByteArrayOutputStream compressedHeaders = new ByteArrayOutputStream();
+    private final DataOutputStream headers = new DataOutputStream(new DeflaterOutputStream(compressedHeaders, true));
     private final Map<Integer, OutputStream> receivers = new HashMap<>();
-    private final Set<Integer> unconfirmed = new HashSet<>();
-    private int nextStream = 1;
+    private final Set<Integer> awaitingReply = new HashSet<>();
+    private int nextStreamId = 1;
 
     private SpdyClient(Socket socket) throws IOException {
         this.socket = socket;
@@ -56,7 +56,7 @@ final class SpdyClient implements AutoCloseable {
         Socket socket = new Socket(Proxy.NO_PROXY);
         try {
             socket.setTcpNoDelay(true);
-            socket.connect(new InetSocketAddress(url.getHost(), url.getPort()), CONNECT_MILLIS);
+            socket.connect(new InetSocketAddress(url.getHost(), url.getPort()), CONNECT_TIMEOUT_MILLIS);
             SpdyClient client = new SpdyClient(socket);
             client.upgrade(url, protocol);
             return client;
@@ -88,8 +88,8 @@ final class SpdyClient implements AutoCloseable {
      * @return the stream for sending data; closing it half-closes the SPDY stream
      */
     OutputStream open(Map<String, String> names, @Nullable OutputStream receiver) throws IOException {
-        int stream = nextStream;
-        nextStream += 2;
+        int stream = nextStreamId;
+        nextStreamId += 2;
         if (receiver != null) {
             receivers.put(stream, receiver);
         }
@@ -102,16 +102,16 @@ final class SpdyClient implements AutoCloseable {
         }
         headers.flush();
         // The stream ID is followed by the associated stream and the priority, both unset.
-        byte[] frame = ByteBuffer.allocate(10 + compressed.size())
+        byte[] frame = ByteBuffer.allocate(10 + compressedHeaders.size())
                 .putInt(stream)
                 .putInt(0)
                 .putShort((short) 0)
-                .put(compressed.toByteArray())
+                .put(compressedHeaders.toByteArray())
                 .array();
-        compressed.reset();
+        compressedHeaders.reset();
         send(CONTROL_VERSION_3 | SYN_STREAM, 0, frame, 0, frame.length);
-        unconfirmed.add(stream);
-        while (!unconfirmed.isEmpty()) {
+        awaitingReply.add(stream);
+        while (!awaitingReply.isEmpty()) {
             receive();
         }
         return new Sender(stream);
@@ -134,10 +134,10 @@ final class SpdyClient implements AutoCloseable {
         byte[] payload = new byte[second & 0xff_ffff];
         in.readFully(payload);
         if (first == (CONTROL_VERSION_3 | SYN_REPLY)) {
-            unconfirmed.remove(ByteBuffer.wrap(payload).getInt());
+            awaitingReply.remove(ByteBuffer.wrap(payload).getInt());
         } else if (first == (CONTROL_VERSION_3 | RST_STREAM)) {
             int stream = ByteBuffer.wrap(payload).getInt();
-            unconfirmed.remove(stream);
+            awaitingReply.remove(stream);
             receivers.remove(stream);
         } else if (first > 0) {
             OutputStream receiver = (second & FIN) == 0 ? receivers.get(first) : receivers.remove(first);
@@ -157,10 +157,10 @@ final class SpdyClient implements AutoCloseable {
 
     private final class Sender extends OutputStream {
 
-        private final int stream;
+        private final int streamId;
 
-        Sender(int stream) {
-            this.stream = stream;
+        Sender(int streamId) {
+            this.streamId = streamId;
         }
 
         @Override
@@ -170,12 +170,12 @@ final class SpdyClient implements AutoCloseable {
 
         @Override
         public void write(byte[] bytes, int offset, int length) throws IOException {
-            send(stream, 0, bytes, offset, length);
+            send(streamId, 0, bytes, offset, length);
         }
 
         @Override
         public void close() throws IOException {
-            send(stream, FIN, new byte[0], 0, 0);
+            send(streamId, FIN, new byte[0], 0, 0);
         }
     }
 

@@ -22,7 +22,7 @@ public final class StreamingClient {
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration RESIZE_INTERVAL = Duration.ofMillis(100);
-    private static final String TYPE = "streamtype";
+    private static final String STREAM_TYPE_HEADER = "streamtype";
 
     private final CriClient cri;
 
@@ -32,24 +32,27 @@ public final class StreamingClient {
 
     /** Runs a command and returns its exit code. */
     public int exec(String container, List<String> command, ExecStreams streams) throws IOException {
-        return join(cri.exec(container, command, streams.input(), streams.terminal()), streams, streams.input());
+        return runSession(
+                cri.exec(container, command, streams.stdinRequested(), streams.tty()),
+                streams,
+                streams.stdinRequested());
     }
 
     /**
      * @param stdin whether the container's stdin is open
      */
     public void attach(String container, ExecStreams streams, boolean stdin) throws IOException {
-        boolean input = stdin && streams.input();
-        join(cri.attach(container, input, streams.terminal()), streams, input);
+        boolean input = stdin && streams.stdinRequested();
+        runSession(cri.attach(container, input, streams.tty()), streams, input);
     }
 
     public void forward(String sandbox, int port, InputStream in, OutputStream out) throws IOException {
         ByteArrayOutputStream error = new ByteArrayOutputStream();
         try (SpdyClient client = SpdyClient.connect(cri.portForward(sandbox), "portforward.k8s.io")) {
-            client.open(Map.of(TYPE, "error", "port", Integer.toString(port), "requestid", "0"), error)
+            client.open(Map.of(STREAM_TYPE_HEADER, "error", "port", Integer.toString(port), "requestid", "0"), error)
                     .close();
-            OutputStream data =
-                    client.open(Map.of(TYPE, "data", "port", Integer.toString(port), "requestid", "0"), out);
+            OutputStream data = client.open(
+                    Map.of(STREAM_TYPE_HEADER, "data", "port", Integer.toString(port), "requestid", "0"), out);
             receive(client, List.of(() -> copy(in, data)));
         }
         if (error.size() > 0) {
@@ -58,21 +61,21 @@ public final class StreamingClient {
         }
     }
 
-    private static int join(URI url, ExecStreams streams, boolean input) throws IOException {
+    private static int runSession(URI url, ExecStreams streams, boolean input) throws IOException {
         ByteArrayOutputStream outcome = new ByteArrayOutputStream();
         try (SpdyClient client = SpdyClient.connect(url, "v4.channel.k8s.io")) {
             List<Runnable> senders = new ArrayList<>();
-            client.open(Map.of(TYPE, "error"), outcome);
+            client.open(Map.of(STREAM_TYPE_HEADER, "error"), outcome);
             if (input) {
-                OutputStream stdin = client.open(Map.of(TYPE, "stdin"), null);
+                OutputStream stdin = client.open(Map.of(STREAM_TYPE_HEADER, "stdin"), null);
                 senders.add(() -> copy(streams.in(), stdin));
             }
-            client.open(Map.of(TYPE, "stdout"), streams.out());
-            if (streams.terminal()) {
-                OutputStream sizes = client.open(Map.of(TYPE, "resize"), null);
-                senders.add(() -> resize(streams.size(), sizes));
+            client.open(Map.of(STREAM_TYPE_HEADER, "stdout"), streams.out());
+            if (streams.tty()) {
+                OutputStream sizes = client.open(Map.of(STREAM_TYPE_HEADER, "resize"), null);
+                senders.add(() -> resize(streams.terminalSize(), sizes));
             } else {
-                client.open(Map.of(TYPE, "stderr"), streams.err());
+                client.open(Map.of(STREAM_TYPE_HEADER, "stderr"), streams.err());
             }
             receive(client, senders);
         }

@@ -27,12 +27,12 @@ public final class HostInfo {
     }
 
     public static boolean isRoot() {
-        return value("/proc/self/status", "Uid:").split("\\s+")[1].equals("0");
+        return readValue("/proc/self/status", "Uid:").split("\\s+")[1].equals("0");
     }
 
     /** Returns the host name in lower case, as kubelet does. */
     public static String name() {
-        return text("/proc/sys/kernel/hostname").toLowerCase(Locale.ROOT);
+        return readFile("/proc/sys/kernel/hostname").toLowerCase(Locale.ROOT);
     }
 
     /** Returns the CPU architecture under its Go name, such as {@code amd64}. */
@@ -42,24 +42,24 @@ public final class HostInfo {
     }
 
     public static String operatingSystem() {
-        return value("/etc/os-release", "PRETTY_NAME=").replace("\"", "");
+        return readValue("/etc/os-release", "PRETTY_NAME=").replace("\"", "");
     }
 
     public static long totalMemory() {
-        return kibibytes("MemTotal:");
+        return readMeminfo("MemTotal:");
     }
 
     public static long availableMemory() {
-        return kibibytes("MemAvailable:");
+        return readMeminfo("MemAvailable:");
     }
 
     public static Instant bootTime() {
-        return Instant.ofEpochSecond(Long.parseLong(value("/proc/stat", "btime ")));
+        return Instant.ofEpochSecond(Long.parseLong(readValue("/proc/stat", "btime ")));
     }
 
     /** Returns the non-idle CPU time of all cores since boot. */
     public static long busyNanos() {
-        String[] ticks = value("/proc/stat", "cpu ").split("\\s+");
+        String[] ticks = readValue("/proc/stat", "cpu ").split("\\s+");
         return IntStream.of(0, 1, 2, 5, 6)
                         .mapToLong(i -> Long.parseLong(ticks[i]))
                         .sum()
@@ -71,7 +71,7 @@ public final class HostInfo {
      * is up.
      */
     public static Optional<String> address() {
-        String preferred = text("/proc/net/route")
+        String preferred = readFile("/proc/net/route")
                 .lines()
                 .map(line -> line.split("\\s+"))
                 .filter(route -> route[1].equals("00000000"))
@@ -105,7 +105,7 @@ public final class HostInfo {
     }
 
     /** Returns a file's trimmed content, or an empty string if it cannot be read. */
-    public static String text(String file) {
+    public static String readFile(String file) {
         try {
             return Files.readString(Path.of(file)).strip();
         } catch (IOException e) {
@@ -113,12 +113,12 @@ public final class HostInfo {
         }
     }
 
-    private static long kibibytes(String name) {
-        return Long.parseLong(value("/proc/meminfo", name).split(" ")[0]) * 1024;
+    private static long readMeminfo(String name) {
+        return Long.parseLong(readValue("/proc/meminfo", name).split(" ")[0]) * 1024;
     }
 
-    private static String value(String file, String prefix) {
-        return text(file)
+    private static String readValue(String file, String prefix) {
+        return readFile(file)
                 .lines()
                 .filter(line -> line.startsWith(prefix))
                 .findFirst()

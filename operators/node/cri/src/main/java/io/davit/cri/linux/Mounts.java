@@ -38,20 +38,20 @@ public final class Mounts {
 
     private static final ValueLayout INT = ValueLayout.JAVA_INT;
     private static final ValueLayout LONG = ValueLayout.JAVA_LONG;
-    private static final ValueLayout TEXT = ValueLayout.ADDRESS;
-    private static final StructLayout STATE = Linker.Option.captureStateLayout();
+    private static final ValueLayout POINTER = ValueLayout.ADDRESS;
+    private static final StructLayout CALL_STATE_LAYOUT = Linker.Option.captureStateLayout();
 
     private static final MethodHandle MOUNT =
-            function("mount", FunctionDescriptor.of(INT, TEXT, TEXT, TEXT, LONG, TEXT));
-    private static final MethodHandle UMOUNT = function("umount2", FunctionDescriptor.of(INT, TEXT, INT));
-    private static final MethodHandle CLOSE = function("close", FunctionDescriptor.of(INT, INT));
+            downcallHandle("mount", FunctionDescriptor.of(INT, POINTER, POINTER, POINTER, LONG, POINTER));
+    private static final MethodHandle UMOUNT = downcallHandle("umount2", FunctionDescriptor.of(INT, POINTER, INT));
+    private static final MethodHandle CLOSE = downcallHandle("close", FunctionDescriptor.of(INT, INT));
     private static final MethodHandle OPENAT2 =
-            function("syscall", FunctionDescriptor.of(LONG, LONG, LONG, TEXT, TEXT, LONG));
+            downcallHandle("syscall", FunctionDescriptor.of(LONG, LONG, LONG, POINTER, POINTER, LONG));
 
     private Mounts() {}
 
     /** Mounts a tmpfs on a directory, unless one is already mounted. A size of 0 uses the kernel's default. */
-    public static void tmpfs(Path directory, long bytes) throws IOException {
+    public static void mountTmpfs(Path directory, long bytes) throws IOException {
         if (Files.getAttribute(directory, "unix:dev").equals(Files.getAttribute(directory.resolve(".."), "unix:dev"))) {
             call(
                     "mount tmpfs on " + directory,
@@ -148,7 +148,7 @@ public final class Mounts {
                 3L * Long.BYTES);
     }
 
-    private static MethodHandle function(String name, FunctionDescriptor signature) {
+    private static MethodHandle downcallHandle(String name, FunctionDescriptor signature) {
         Linker linker = Linker.nativeLinker();
         return linker.downcallHandle(
                 linker.defaultLookup().findOrThrow(name), signature, Linker.Option.captureCallState("errno"));
@@ -156,7 +156,7 @@ public final class Mounts {
 
     private static long call(String action, MethodHandle function, Object... arguments) throws IOException {
         try (Arena arena = Arena.ofConfined()) {
-            MemorySegment state = arena.allocate(STATE);
+            MemorySegment state = arena.allocate(CALL_STATE_LAYOUT);
             List<Object> passed = new ArrayList<>(List.of(state));
             for (Object argument : arguments) {
                 passed.add(
@@ -170,8 +170,8 @@ public final class Mounts {
             if (result >= 0) {
                 return result;
             }
-            int errno =
-                    state.get(ValueLayout.JAVA_INT, STATE.byteOffset(MemoryLayout.PathElement.groupElement("errno")));
+            int errno = state.get(
+                    ValueLayout.JAVA_INT, CALL_STATE_LAYOUT.byteOffset(MemoryLayout.PathElement.groupElement("errno")));
             throw errno == ENOENT ? new NoSuchFileException(action) : new IOException(action + ": " + describe(errno));
         }
     }

@@ -12,7 +12,7 @@ public record ResolvConf(List<String> servers, List<String> searches, List<Strin
 
     /** Parses the file. A missing file is treated as empty, as the C library does. */
     public static ResolvConf read(Path file) {
-        return parse(HostInfo.text(file.toString()));
+        return parse(HostInfo.readFile(file.toString()));
     }
 
     static ResolvConf parse(String text) {

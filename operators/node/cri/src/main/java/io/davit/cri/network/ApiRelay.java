@@ -20,7 +20,7 @@ final class ApiRelay implements AutoCloseable {
 
     private final ServerSocket serverSocket;
     private final URI server;
-    private final Semaphore free = new Semaphore(MAX_CONNECTIONS);
+    private final Semaphore connectionPermits = new Semaphore(MAX_CONNECTIONS);
 
     ApiRelay(String address, URI server) throws IOException {
         this.serverSocket = new ServerSocket(0, MAX_CONNECTIONS, InetAddress.ofLiteral(address));
@@ -36,7 +36,7 @@ final class ApiRelay implements AutoCloseable {
         while (!serverSocket.isClosed()) {
             try {
                 Socket client = serverSocket.accept();
-                if (free.tryAcquire()) {
+                if (connectionPermits.tryAcquire()) {
                     Thread.ofVirtual().name("api-relay").start(() -> relay(client));
                 } else {
                     client.close();
@@ -57,7 +57,7 @@ final class ApiRelay implements AutoCloseable {
         } catch (IOException e) {
             LOG.debug("The API server was not reached: {}", e.toString());
         } finally {
-            free.release();
+            connectionPermits.release();
         }
     }
 

@@ -16,11 +16,11 @@ import java.util.stream.Stream;
 /** Writes the CNI configuration for pods: a routed veth pair each, so that every packet passes the node's rules. */
 final class CniConfigWriter {
 
-    private static final String NAME = "10-davit.conflist";
+    private static final String FILE_NAME = "10-davit.conflist";
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Container engines keep the networks of their own containers in the same directory. */
-    private static final List<String> ENGINES = List.of("podman", "nerdctl", "\"crio\"");
+    private static final List<String> CONTAINER_ENGINES = List.of("podman", "nerdctl", "\"crio\"");
 
     private final Path directory;
 
@@ -44,12 +44,12 @@ final class CniConfigWriter {
         ipam.putArray("ranges").addArray().addObject().put("subnet", podRange);
         ipam.putArray("routes").addObject().put("dst", "0.0.0.0/0");
         plugins.addObject().put("type", "portmap").putObject("capabilities").put("portMappings", true);
-        Path file = directory.resolve(NAME);
+        Path file = directory.resolve(FILE_NAME);
         try (Stream<Path> existing = Files.list(Files.createDirectories(directory))) {
             boolean other = existing.anyMatch(each -> !each.equals(file)
                     && each.toString().matches(".*\\.(conf|conflist|json)")
-                    && ENGINES.stream().noneMatch(HostInfo.text(each.toString())::contains));
-            if (!other && !HostInfo.text(file.toString()).equals(config.toPrettyString())) {
+                    && CONTAINER_ENGINES.stream().noneMatch(HostInfo.readFile(each.toString())::contains));
+            if (!other && !HostInfo.readFile(file.toString()).equals(config.toPrettyString())) {
                 Files.move(
                         Files.writeString(directory.resolve(".davit.tmp"), config.toPrettyString()),
                         file,
@@ -61,6 +61,6 @@ final class CniConfigWriter {
     }
 
     void remove() throws IOException {
-        Files.deleteIfExists(directory.resolve(NAME));
+        Files.deleteIfExists(directory.resolve(FILE_NAME));
     }
 }

@@ -27,29 +27,29 @@ final class ConntrackCleaner {
             Pattern.compile("dst=(\\S+) sport=\\d+ dport=(\\d+) .*?src=(\\S+) dst=\\S+ sport=(\\d+)");
 
     /** Stands for every address of the node in the target of a node port. */
-    static final String NODE = "";
+    static final String ANY_NODE_ADDRESS = "";
 
     record Target(String address, int port) {}
 
     /** @param endpoint the destination after NAT */
     record Flow(Target service, Target endpoint) {}
 
-    private Map<Target, Set<Target>> cleaned = Map.of();
+    private Map<Target, Set<Target>> lastEndpoints = Map.of();
     private boolean failing;
 
     /** Must be called after the rules for these ports are applied. A failure is retried by the next call. */
     void clean(List<PortRules> ports) {
         Map<Target, Set<Target>> current = endpoints(ports);
-        if (current.equals(cleaned)) {
+        if (current.equals(lastEndpoints)) {
             return;
         }
         Map<Target, Set<Target>> all = new HashMap<>(current);
-        cleaned.keySet().forEach(removed -> all.putIfAbsent(removed, Set.of()));
+        lastEndpoints.keySet().forEach(removed -> all.putIfAbsent(removed, Set.of()));
         try {
             String table = ProcessRunner.run("conntrack", "-L", "-f", "ipv4", "-p", "udp");
-            stale(table, all, address -> HostInfo.interfaceOf(address).isPresent())
+            staleFlows(table, all, address -> HostInfo.interfaceOf(address).isPresent())
                     .forEach(ConntrackCleaner::delete);
-            cleaned = current;
+            lastEndpoints = current;
             failing = false;
         } catch (NodeException e) {
             if (!failing) {
@@ -63,12 +63,12 @@ final class ConntrackCleaner {
      * Makes the next call check the table even if no Service has changed, for flows that began while the rules were
      * lost.
      */
-    void recheck() {
-        cleaned = cleaned.keySet().stream().collect(Collectors.toMap(service -> service, any -> Set.of()));
+    void requestRecheck() {
+        lastEndpoints = lastEndpoints.keySet().stream().collect(Collectors.toMap(service -> service, any -> Set.of()));
     }
 
     /** @param table the output of {@code conntrack -L} */
-    static List<Flow> stale(String table, Map<Target, Set<Target>> endpoints, Predicate<String> isLocal) {
+    static List<Flow> staleFlows(String table, Map<Target, Set<Target>> endpoints, Predicate<String> isLocal) {
         return ENTRY.matcher(table)
                 .results()
                 .map(entry -> new Flow(
@@ -77,7 +77,8 @@ final class ConntrackCleaner {
                 .distinct()
                 .filter(flow -> {
                     Set<Target> valid = endpoints.get(flow.service());
-                    Target nodePort = new Target(NODE, flow.service().port());
+                    Target nodePort =
+                            new Target(ANY_NODE_ADDRESS, flow.service().port());
                     if (valid == null
                             && endpoints.containsKey(nodePort)
                             && isLocal.test(flow.service().address())) {
@@ -93,14 +94,15 @@ final class ConntrackCleaner {
         for (PortRules port : ports) {
             Frontend frontend = port.frontend();
             if (frontend.protocol().equals("UDP") && !frontend.six()) {
-                Set<Target> endpoints = Stream.concat(port.usable().cluster().stream(), port.usable().local().stream())
+                Set<Target> endpoints = Stream.concat(
+                                port.usableEndpoints().cluster().stream(), port.usableEndpoints().local().stream())
                         .map(each -> new Target(each.address(), each.port()))
                         .collect(Collectors.toSet());
                 frontend.addresses()
                         .forEach(address ->
                                 all.put(new Target(address, frontend.port().getPort()), endpoints));
                 if (frontend.nodePort() > 0) {
-                    all.put(new Target(NODE, frontend.nodePort()), endpoints);
+                    all.put(new Target(ANY_NODE_ADDRESS, frontend.nodePort()), endpoints);
                 }
             }
         }

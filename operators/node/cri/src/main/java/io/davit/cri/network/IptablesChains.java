@@ -30,29 +30,30 @@ final class IptablesChains {
             "nat", Set.of("PREROUTING", "OUTPUT", "POSTROUTING"),
             "filter", Set.of("INPUT", "OUTPUT", "FORWARD")));
 
-    private static final String MARK = NftablesRuleset.MARK + "/" + NftablesRuleset.MARK;
+    private static final String MASQUERADE_MARK =
+            NftablesRuleset.MASQUERADE_MARK + "/" + NftablesRuleset.MASQUERADE_MARK;
 
     private final Map<String, Map<String, List<String>>> tables = new TreeMap<>();
-    private final String pods;
+    private final String podCidrs;
 
     private IptablesChains(PacketFilterState state) {
-        this.pods = String.join(",", state.podRanges());
+        this.podCidrs = String.join(",", state.podCidrs());
     }
 
     /** Returns the rules by table and chain. */
     static Map<String, Map<String, List<String>>> of(PacketFilterState state) {
         IptablesChains chains = new IptablesChains(state);
-        state.ports().stream().filter(port -> !port.frontend().six()).forEach(chains::service);
-        chains.add("raw", "PREROUTING", "-i veth+ -s " + chains.pods + " -m rpfilter --invert -j DROP");
-        chains.nat();
-        chains.filter(state);
-        state.isolated()
+        state.ports().stream().filter(port -> !port.frontend().six()).forEach(chains::addServiceRules);
+        chains.add("raw", "PREROUTING", "-i veth+ -s " + chains.podCidrs + " -m rpfilter --invert -j DROP");
+        chains.addNatRules();
+        chains.addFilterRules(state);
+        state.isolatedPods()
                 .forEach((direction, pods) ->
-                        pods.forEach((address, allowed) -> chains.isolate(direction, address, allowed)));
+                        pods.forEach((address, allowed) -> chains.addPolicyChains(direction, address, allowed)));
         return chains.tables;
     }
 
-    private void service(PortRules port) {
+    private void addServiceRules(PortRules port) {
         String table = "";
         for (String line : RuleFormat.IPTABLES.lines(port)) {
             if (line.startsWith("*")) {
@@ -73,27 +74,31 @@ final class IptablesChains {
         if (rule.startsWith(fromOthers)) {
             return rule.substring(fromOthers.length()) + "-OTHERS";
         }
-        String ranged = rule.replace(RuleFormat.PODS, pods);
+        String ranged = rule.replace(RuleFormat.PODS, podCidrs);
         return rule.contains("-p tcp ") ? ranged.replace("icmp-port-unreachable", "tcp-reset") : ranged;
     }
 
-    private void nat() {
+    private void addNatRules() {
         add("nat", "PREROUTING", "-j DAVIT-SERVICES");
         add("nat", "OUTPUT", "-j DAVIT-SERVICES");
         add("nat", "SERVICES", "! -d 127.0.0.0/8 -m addrtype --dst-type LOCAL -j DAVIT-NODEPORTS");
         add("nat", "NODEPORTS");
-        add("nat", "MARK-MASQ", "-j MARK --set-xmark " + MARK);
-        add("nat", "MARK-MASQ-OTHERS", "-s " + pods + " -j RETURN", "-j DAVIT-MARK-MASQ");
-        add("nat", "MASQUERADE", "-j MARK --set-xmark 0x0/" + NftablesRuleset.MARK, "-j MASQUERADE --random-fully");
+        add("nat", "MARK-MASQ", "-j MARK --set-xmark " + MASQUERADE_MARK);
+        add("nat", "MARK-MASQ-OTHERS", "-s " + podCidrs + " -j RETURN", "-j DAVIT-MARK-MASQ");
+        add(
+                "nat",
+                "MASQUERADE",
+                "-j MARK --set-xmark 0x0/" + NftablesRuleset.MASQUERADE_MARK,
+                "-j MASQUERADE --random-fully");
         add(
                 "nat",
                 "POSTROUTING",
-                "-m mark --mark " + MARK + " -j DAVIT-MASQUERADE",
-                "-d " + pods + " -j RETURN",
-                "-s " + pods + " -m addrtype ! --src-type LOCAL -j DAVIT-MASQUERADE");
+                "-m mark --mark " + MASQUERADE_MARK + " -j DAVIT-MASQUERADE",
+                "-d " + podCidrs + " -j RETURN",
+                "-s " + podCidrs + " -m addrtype ! --src-type LOCAL -j DAVIT-MASQUERADE");
     }
 
-    private void filter(PacketFilterState state) {
+    private void addFilterRules(PacketFilterState state) {
         String established = "-m conntrack --ctstate ESTABLISHED,RELATED -j RETURN";
         String external = "! -d 127.0.0.0/8 -j DAVIT-EXTERNAL-SERVICES";
         add("filter", "INPUT", established, "-d " + state.gateway() + " ! -i lo -j DAVIT-PODS-ONLY", external);
@@ -102,8 +107,8 @@ final class IptablesChains {
         for (String hook : List.of("INPUT", "OUTPUT", "FORWARD")) {
             add("filter", hook, "-j DAVIT-PROXY-FIREWALL", "-j DAVIT-SERVICES");
         }
-        state.otherPods().forEach(address -> add("filter", "PODS-ONLY", "-s " + address + " -j RETURN"));
-        add("filter", "PODS-ONLY", "-s " + pods + " -j RETURN", "-j DROP");
+        state.foreignPodIps().forEach(address -> add("filter", "PODS-ONLY", "-s " + address + " -j RETURN"));
+        add("filter", "PODS-ONLY", "-s " + podCidrs + " -j RETURN", "-j DROP");
         add("filter", "REJECT", "-p tcp -j REJECT --reject-with tcp-reset", "-j REJECT");
         List.of("SERVICES", "EXTERNAL-SERVICES", "PROXY-FIREWALL").forEach(chain -> add("filter", chain));
         state.clusterIps().forEach(address -> add("filter", "SERVICES", "-d " + address + " -j DAVIT-REJECT"));
@@ -113,7 +118,7 @@ final class IptablesChains {
      * Adds the policy chains of an isolated pod. An allowed packet returns. A packet in an {@code except} block
      * continues in the next chain, which holds the remaining allowances.
      */
-    private void isolate(Direction direction, String address, List<AllowedTraffic> allowed) {
+    private void addPolicyChains(Direction direction, String address, List<AllowedTraffic> allowed) {
         boolean ingress = direction == Direction.INGRESS;
         String peer = ingress ? "-s " : "-d ";
         String name = (ingress ? "IN-" : "OUT-")
@@ -130,7 +135,7 @@ final class IptablesChains {
             if (peers.isEmpty()) {
                 continue;
             }
-            String allow = peer + peers + ports(each) + " -j RETURN";
+            String allow = peer + peers + portMatch(each) + " -j RETURN";
             if (except.isEmpty()) {
                 add("filter", name + part, allow);
             } else {
@@ -141,7 +146,7 @@ final class IptablesChains {
         add("filter", name + part, "-j DROP");
     }
 
-    private static String ports(AllowedTraffic allowedTraffic) {
+    private static String portMatch(AllowedTraffic allowedTraffic) {
         String protocol = allowedTraffic.protocol().toLowerCase(Locale.ROOT);
         return protocol.isEmpty()
                 ? ""

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class IptablesFilter implements PacketFilter {
 
-    static final String SAVE = "iptables-save";
-    static final String RESTORE = "iptables-restore";
+    static final String IPTABLES_SAVE = "iptables-save";
+    static final String IPTABLES_RESTORE = "iptables-restore";
 
-    private @Nullable Map<String, Map<String, List<String>>> applied;
+    private @Nullable Map<String, Map<String, List<String>>> appliedChains;
 
     static void remove() {
         restore(Map.of());
@@ -26,28 +26,28 @@ final class IptablesFilter implements PacketFilter {
     @Override
     public void apply(PacketFilterState state) {
         Map<String, Map<String, List<String>>> desired = IptablesChains.of(state);
-        if (!desired.equals(applied)) {
-            applied = null;
+        if (!desired.equals(appliedChains)) {
+            appliedChains = null;
             restore(desired);
-            applied = desired;
+            appliedChains = desired;
         }
     }
 
     @Override
-    public void forgetIfLost() {
-        Map<String, List<String>> existing = byTable(ProcessRunner.run(SAVE));
+    public void invalidateIfFlushed() {
+        Map<String, List<String>> existing = byTable(ProcessRunner.run(IPTABLES_SAVE));
         IptablesChains.HOOKS.forEach((table, hooks) -> {
             if (!hooks.stream()
-                    .allMatch(hook -> existing.getOrDefault(table, List.of()).contains("-A " + jump(hook)))) {
-                applied = null;
+                    .allMatch(hook -> existing.getOrDefault(table, List.of()).contains("-A " + jumpRule(hook)))) {
+                appliedChains = null;
             }
         });
     }
 
     private static void restore(Map<String, Map<String, List<String>>> desired) {
-        String script = script(desired, ProcessRunner.run(SAVE));
+        String script = script(desired, ProcessRunner.run(IPTABLES_SAVE));
         if (!script.isEmpty()) {
-            ProcessRunner.runWithInput(script, RESTORE, "--noflush", "--wait");
+            ProcessRunner.runWithInput(script, IPTABLES_RESTORE, "--noflush", "--wait");
         }
     }
 
@@ -86,15 +86,15 @@ final class IptablesFilter implements PacketFilter {
         stale.forEach(chain -> lines.add(":" + chain + " - [0:0]"));
         desired.forEach((chain, rules) -> rules.forEach(rule -> lines.add("-A " + chain + " " + rule)));
         for (String hook : hooks) {
-            if (existing.contains("-A " + jump(hook)) == desired.isEmpty()) {
-                lines.add((desired.isEmpty() ? "-D " : "-I ") + jump(hook));
+            if (existing.contains("-A " + jumpRule(hook)) == desired.isEmpty()) {
+                lines.add((desired.isEmpty() ? "-D " : "-I ") + jumpRule(hook));
             }
         }
         stale.forEach(chain -> lines.add("-X " + chain));
         return lines;
     }
 
-    private static String jump(String hook) {
+    private static String jumpRule(String hook) {
         return hook + " -j " + IptablesChains.PREFIX + hook;
     }
 

@@ -22,7 +22,7 @@ final class NftablesFilter implements PacketFilter {
         ServiceRules services = new ServiceRules();
         state.ports().forEach(services::add);
         NftablesRuleset desired = new NftablesRuleset(state, services);
-        state.isolated().forEach(desired::isolate);
+        state.isolatedPods().forEach(desired::addPolicyRules);
         if (!desired.isSameAs(applied)) {
             NftablesRuleset before = applied;
             applied = null; // after a failure the entire table is replaced
@@ -32,7 +32,7 @@ final class NftablesFilter implements PacketFilter {
     }
 
     @Override
-    public void forgetIfLost() {
+    public void invalidateIfFlushed() {
         if (!ProcessRunner.run("nft", "list", "tables", "ip")
                 .lines()
                 .toList()

@@ -24,68 +24,71 @@ final class NftablesRuleset {
 
     private static final String BY_ADDRESS = "ipv4_addr . inet_proto . inet_service : verdict";
     private static final String BY_PORT = "inet_proto . inet_service : verdict";
-    private static final String DESTINATION = "ip daddr . meta l4proto . th dport vmap @";
+    private static final String DESTINATION_LOOKUP = "ip daddr . meta l4proto . th dport vmap @";
 
     /**
      * The masquerade mark. It differs from kube-proxy's 0x4000 and the portmap plugin's 0x2000, whose rules may also be
      * present.
      */
-    static final String MARK = "0x1000";
+    static final String MASQUERADE_MARK = "0x1000";
 
     /** The table's objects, keyed by {@code map NAME}, {@code set NAME} or {@code chain NAME}. */
     private final Map<String, List<String>> objects = new LinkedHashMap<>();
 
     NftablesRuleset(PacketFilterState state, ServiceRules services) {
-        collection("set pod-ranges", "ipv4_addr; flags interval; auto-merge", state.podRanges());
-        collection("set other-pods", "ipv4_addr", state.otherPods());
-        collection("set cluster-ips", "ipv4_addr", state.clusterIps());
+        addCollection("set pod-ranges", "ipv4_addr; flags interval; auto-merge", state.podCidrs());
+        addCollection("set other-pods", "ipv4_addr", state.foreignPodIps());
+        addCollection("set cluster-ips", "ipv4_addr", state.clusterIps());
         List.of("service-ips", "no-endpoint-services", "firewall-ips")
-                .forEach(name -> map(name, BY_ADDRESS, services.map(name)));
-        List.of("service-nodeports", "no-endpoint-nodeports").forEach(name -> map(name, BY_PORT, services.map(name)));
+                .forEach(name -> addMap(name, BY_ADDRESS, services.map(name)));
+        List.of("service-nodeports", "no-endpoint-nodeports")
+                .forEach(name -> addMap(name, BY_PORT, services.map(name)));
         services.affinitySets()
                 .forEach((name, seconds) -> objects.put(
-                        affinity(name, seconds),
+                        affinitySetName(name, seconds),
                         List.of("type ipv4_addr; flags dynamic,timeout; timeout " + seconds + "s")));
         services.chains()
                 .forEach((name, rules) -> objects.put(
                         "chain " + name,
                         rules.stream().map(rule -> withTimeouts(rule, services)).toList()));
-        chain("mark-for-masquerade", "meta mark set meta mark | " + MARK);
-        chain("reject-chain", "meta l4proto tcp reject with tcp reset", "reject");
-        chain(
+        addChain("mark-for-masquerade", "meta mark set meta mark | " + MASQUERADE_MARK);
+        addChain("reject-chain", "meta l4proto tcp reject with tcp reset", "reject");
+        addChain(
                 "services",
-                DESTINATION + "service-ips",
+                DESTINATION_LOOKUP + "service-ips",
                 "fib daddr type local ip daddr != 127.0.0.0/8 meta l4proto . th dport vmap @service-nodeports");
-        chain("no-endpoints", DESTINATION + "no-endpoint-services", "ip daddr @cluster-ips goto reject-chain");
-        chain(
+        addChain(
+                "no-endpoints", DESTINATION_LOOKUP + "no-endpoint-services", "ip daddr @cluster-ips goto reject-chain");
+        addChain(
                 "filter-prerouting",
                 "type filter hook prerouting priority -110",
                 "iifname \"veth*\" ip saddr @pod-ranges fib saddr . iif oif missing drop",
-                "ct state new " + DESTINATION + "firewall-ips");
-        chain("nat-prerouting", "type nat hook prerouting priority -100", "jump services");
-        chain("nat-output", "type nat hook output priority -100", "jump services");
-        chain(
+                "ct state new " + DESTINATION_LOOKUP + "firewall-ips");
+        addChain("nat-prerouting", "type nat hook prerouting priority -100", "jump services");
+        addChain("nat-output", "type nat hook output priority -100", "jump services");
+        addChain(
                 "nat-postrouting",
                 "type nat hook postrouting priority 100",
-                "meta mark & %s != 0 meta mark set meta mark ^ %s masquerade fully-random".formatted(MARK, MARK),
+                "meta mark & %s != 0 meta mark set meta mark ^ %s masquerade fully-random"
+                        .formatted(MASQUERADE_MARK, MASQUERADE_MARK),
                 "ip saddr @pod-ranges ip daddr != @pod-ranges fib saddr type != local masquerade fully-random");
-        chain(
+        addChain(
                 "filter-input",
                 "type filter hook input priority 0",
                 "ct state != new accept",
                 "ip daddr %s ip saddr != @pod-ranges ip saddr != @other-pods iif != lo drop".formatted(state.gateway()),
                 "ip daddr != 127.0.0.0/8 meta l4proto . th dport vmap @no-endpoint-nodeports",
                 "jump no-endpoints");
-        chain("filter-output", "type filter hook output priority 0", "ct state new jump no-endpoints");
-        chain(
+        addChain("filter-output", "type filter hook output priority 0", "ct state new jump no-endpoints");
+        addChain(
                 "filter-forward",
                 "type filter hook forward priority 0",
                 "ct state established,related accept",
                 "jump no-endpoints",
                 "ip saddr vmap @egress",
                 "ip daddr vmap @ingress");
-        isolate(Direction.INGRESS, Map.of());
-        isolate(Direction.EGRESS, Map.of());
+        addPolicyRules(Direction.INGRESS, Map.of());
+        addPolicyRules(Direction.EGRESS, Map.of());
     }
 
     /**
@@ -94,7 +97,7 @@ final class NftablesRuleset {
      *
      * @param pods the allowances of this node's isolated pods, by address
      */
-    void isolate(Direction direction, Map<String, List<AllowedTraffic>> pods) {
+    void addPolicyRules(Direction direction, Map<String, List<AllowedTraffic>> pods) {
         String peer = direction == Direction.INGRESS ? "ip saddr " : "ip daddr ";
         Map<String, String> verdicts = new TreeMap<>();
         pods.forEach((address, allowed) -> {
@@ -104,7 +107,7 @@ final class NftablesRuleset {
             objects.put("chain " + direction + "-" + address, rules);
             verdicts.put(address, "jump " + direction + "-" + address);
         });
-        map(direction.toString(), "ipv4_addr : verdict", verdicts);
+        addMap(direction.toString(), "ipv4_addr : verdict", verdicts);
     }
 
     private static Optional<String> rule(String peer, AllowedTraffic allowedTraffic) {
@@ -157,7 +160,7 @@ final class NftablesRuleset {
     }
 
     /** Returns the name of an affinity set. It includes the timeout, because a set's timeout is immutable. */
-    private static String affinity(String name, int seconds) {
+    private static String affinitySetName(String name, int seconds) {
         return "set " + name + "/" + seconds;
     }
 
@@ -175,12 +178,12 @@ final class NftablesRuleset {
         return verb + " " + object.replaceFirst(" ", " " + TABLE + " ") + "\n";
     }
 
-    private void chain(String name, String... lines) {
+    private void addChain(String name, String... lines) {
         objects.put("chain " + name, List.of(lines));
     }
 
-    private void map(String name, String type, Map<String, String> verdicts) {
-        collection(
+    private void addMap(String name, String type, Map<String, String> verdicts) {
+        addCollection(
                 "map " + name,
                 type,
                 verdicts.entrySet().stream()
@@ -188,7 +191,7 @@ final class NftablesRuleset {
                         .toList());
     }
 
-    private void collection(String name, String type, Collection<String> elements) {
+    private void addCollection(String name, String type, Collection<String> elements) {
         objects.put(
                 name,
                 elements.isEmpty()

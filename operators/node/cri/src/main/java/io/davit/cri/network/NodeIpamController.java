@@ -19,9 +19,9 @@ import java.util.stream.IntStream;
 /** Allocates a {@code /24} pod CIDR from the cluster CIDR to each Node, like the node IPAM controller. */
 public final class NodeIpamController implements Controller {
 
-    private static final int LENGTH = 24;
+    private static final int NODE_CIDR_MASK_SIZE = 24;
 
-    private static final Key ALL = new Key(null, "nodes");
+    private static final Key QUEUE_KEY = new Key(null, "nodes");
 
     private final Supplier<Cidr> clusterCidr;
 
@@ -37,11 +37,11 @@ public final class NodeIpamController implements Controller {
 
     @Override
     public Reconciler start(Cluster cluster) {
-        Cache<Node> nodes = cluster.watch(Node.class, any -> ALL);
+        Cache<Node> nodes = cluster.watch(Node.class, any -> QUEUE_KEY);
         return key -> {
             for (Node node : nodes.all()) {
                 if (node.getSpec().getPodCIDR() == null) {
-                    free(nodes.all())
+                    nextFreeCidr(nodes.all())
                             .ifPresentOrElse(
                                     block -> nodes.wrote(assign(cluster.api(), node, block)),
                                     () -> cluster.events()
@@ -56,12 +56,13 @@ public final class NodeIpamController implements Controller {
         };
     }
 
-    Optional<String> free(List<Node> nodes) {
+    Optional<String> nextFreeCidr(List<Node> nodes) {
         Cidr range = clusterCidr.get();
         Set<String> used =
                 nodes.stream().map(node -> node.getSpec().getPodCIDR()).collect(Collectors.toSet());
-        return IntStream.range(0, 1 << (LENGTH - range.length()))
-                .mapToObj(index -> range.addressAt(index << (Integer.SIZE - LENGTH)) + "/" + LENGTH)
+        return IntStream.range(0, 1 << (NODE_CIDR_MASK_SIZE - range.length()))
+                .mapToObj(index ->
+                        range.addressAt(index << (Integer.SIZE - NODE_CIDR_MASK_SIZE)) + "/" + NODE_CIDR_MASK_SIZE)
                 .filter(block -> !used.contains(block))
                 .findFirst();
     }

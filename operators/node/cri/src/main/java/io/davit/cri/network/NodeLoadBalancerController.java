@@ -24,16 +24,16 @@ import java.util.Set;
 public final class NodeLoadBalancerController implements Controller {
 
     private static final String COMPONENT = "service-controller";
-    private static final Key ALL = new Key(null, "services");
-    private static final String EXCLUDED = "node.kubernetes.io/exclude-from-external-load-balancers";
+    private static final Key QUEUE_KEY = new Key(null, "services");
+    private static final String EXCLUDE_LABEL = "node.kubernetes.io/exclude-from-external-load-balancers";
 
-    private final Set<Integer> reserved;
+    private final Set<Integer> reservedPorts;
 
     /**
-     * @param reserved the node TCP ports that Services may not use
+     * @param reservedPorts the node TCP ports that Services may not use
      */
-    public NodeLoadBalancerController(Set<Integer> reserved) {
-        this.reserved = reserved;
+    public NodeLoadBalancerController(Set<Integer> reservedPorts) {
+        this.reservedPorts = reservedPorts;
     }
 
     @Override
@@ -43,35 +43,35 @@ public final class NodeLoadBalancerController implements Controller {
 
     @Override
     public Reconciler start(Cluster cluster) {
-        Cache<Service> services = cluster.watch(Service.class, any -> ALL);
-        Cache<Node> nodes = cluster.watch(Node.class, any -> ALL);
+        Cache<Service> services = cluster.watch(Service.class, any -> QUEUE_KEY);
+        Cache<Node> nodes = cluster.watch(Node.class, any -> QUEUE_KEY);
         return key -> {
             List<String> addresses = nodes.all().stream()
-                    .filter(NodeLoadBalancerController::serves)
+                    .filter(NodeLoadBalancerController::isEligible)
                     .flatMap(node -> IpAddresses.of(node).stream().limit(1))
                     .toList();
             Map<String, String> owners = new HashMap<>();
-            reserved.forEach(port -> owners.put(port + "/TCP", "the node itself"));
+            reservedPorts.forEach(port -> owners.put(port + "/TCP", "the node itself"));
             services.all().stream()
                     .filter(each -> "LoadBalancer".equals(each.getSpec().getType())
                             && each.getSpec().getLoadBalancerClass() == null)
                     .sorted(Comparator.comparing((Service each) ->
-                                    IpAddresses.ofBalancer(each).isEmpty())
+                                    IpAddresses.loadBalancerIps(each).isEmpty())
                             .thenComparing(each -> each.getMetadata().getCreationTimestamp()))
-                    .forEach(service ->
-                            report(cluster, service, claim(cluster, service, owners) ? addresses : List.of()));
+                    .forEach(service -> updateStatus(
+                            cluster, service, tryReservePorts(cluster, service, owners) ? addresses : List.of()));
             return Result.done();
         };
     }
 
-    private static boolean serves(Node node) {
-        return !node.getMetadata().getLabels().containsKey(EXCLUDED)
+    private static boolean isEligible(Node node) {
+        return !node.getMetadata().getLabels().containsKey(EXCLUDE_LABEL)
                 && node.getStatus().getConditions().stream()
                         .anyMatch(each -> each.getType().equals("Ready")
                                 && each.getStatus().equals("True"));
     }
 
-    private static boolean claim(Cluster cluster, Service service, Map<String, String> owners) {
+    private static boolean tryReservePorts(Cluster cluster, Service service, Map<String, String> owners) {
         List<String> ports = service.getSpec().getPorts().stream()
                 .map(port -> port.getPort() + "/" + port.getProtocol())
                 .toList();
@@ -87,8 +87,8 @@ public final class NodeLoadBalancerController implements Controller {
         return true;
     }
 
-    private static void report(Cluster cluster, Service service, List<String> addresses) {
-        if (!IpAddresses.ofBalancer(service).equals(Set.copyOf(addresses))) {
+    private static void updateStatus(Cluster cluster, Service service, List<String> addresses) {
+        if (!IpAddresses.loadBalancerIps(service).equals(Set.copyOf(addresses))) {
             ObjectNode patch = JsonNodeFactory.instance.objectNode();
             ArrayNode ingress =
                     patch.putObject("status").putObject("loadBalancer").putArray("ingress");

@@ -59,7 +59,7 @@ public final class NodeNetwork implements AutoCloseable {
     /** The key under which the controller reconciles the network. */
     public static final Key KEY = new Key(null, "network");
 
-    private static final List<Class<? extends HasMetadata>> KINDS =
+    private static final List<Class<? extends HasMetadata>> WATCHED_KINDS =
             List.of(Namespace.class, Node.class, Pod.class, Service.class, EndpointSlice.class, NetworkPolicy.class);
     private static final Key API_SERVER = new Key("default", "kubernetes");
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(30);
@@ -69,17 +69,17 @@ public final class NodeNetwork implements AutoCloseable {
     private final Cluster cluster;
     private final NodeSettings settings;
     private final CriClient cri;
-    private final PacketFilter filter = PacketFilter.ofMachine();
+    private final PacketFilter syncPacketFilter = PacketFilter.detect();
     private final ConntrackCleaner conntrack = new ConntrackCleaner();
     private final Consumer<InetSocketAddress> onRelayAddress;
-    private final NetworkInformers live;
+    private final NetworkInformers informers;
     private final Cache<NetworkPolicy> policies;
 
     /** The addresses of this node's sandboxes by pod UID, which are known before they appear in the pods' status. */
     private final Map<String, String> podAddresses = new ConcurrentHashMap<>();
 
     private volatile String gateway = "";
-    private volatile String problem = "the node has no podCIDR yet";
+    private volatile String notReadyReason = "the node has no podCIDR yet";
     private @Nullable PodDns dns;
     private @Nullable ApiRelay relay;
     private @Nullable Map<String, String> routes;
@@ -92,7 +92,7 @@ public final class NodeNetwork implements AutoCloseable {
         this.settings = settings;
         this.cri = cri;
         this.onRelayAddress = onRelayAddress;
-        this.live = NetworkInformers.of(cluster, KINDS, new NetworkState());
+        this.informers = NetworkInformers.of(cluster, WATCHED_KINDS, new NetworkState());
         this.policies = cluster.watch(NetworkPolicy.class, any -> KEY);
         cluster.watch(Service.class, any -> KEY);
         cluster.watch(EndpointSlice.class, any -> KEY);
@@ -104,18 +104,18 @@ public final class NodeNetwork implements AutoCloseable {
     /** Removes the node's rules, routes and network files after its pods have been removed. */
     public static void remove(CriClient cri) throws IOException {
         PacketFilter.removeAll();
-        NodeRoutes.set(Map.of());
+        NodeRoutes.syncRoutes(Map.of());
         NodeRoutes.removeGateway();
         new CniConfigWriter(cri).remove();
     }
 
     public NetworkState state() {
-        return live.state();
+        return informers.state();
     }
 
     /** Returns why the pod network is not ready. */
-    public Optional<String> problem() {
-        return Optional.of(problem).filter(text -> !text.isEmpty());
+    public Optional<String> notReadyReason() {
+        return Optional.of(notReadyReason).filter(text -> !text.isEmpty());
     }
 
     /** Returns the address of the pods' DNS server. */
@@ -141,9 +141,10 @@ public final class NodeNetwork implements AutoCloseable {
         return ip != null
                 && ip.isV4()
                 && !address.equals(settings.address())
-                && live.state()
+                && informers
+                        .state()
                         .node(settings.name())
-                        .map(NodeNetwork::podRange)
+                        .map(NodeNetwork::podCidr)
                         .filter(range -> !range.contains(ip))
                         .isPresent();
     }
@@ -154,30 +155,30 @@ public final class NodeNetwork implements AutoCloseable {
     }
 
     public synchronized Result reconcile() {
-        NetworkState network = live.state();
+        NetworkState network = informers.state();
         Node node = network.node(settings.name()).orElse(null);
-        Cidr range = node == null ? null : podRange(node);
+        Cidr range = node == null ? null : podCidr(node);
         if (node == null || range == null) {
             return Result.done();
         }
         try {
             if (dns == null) {
-                connect(range);
+                setUpPodNetwork(range);
             }
             if (cluster.now().isAfter(lastCheck.plus(CHECK_INTERVAL))) {
                 invalidateLostState();
             }
-            route(network);
+            syncRoutes(network);
             filter(network, node);
-            problem = "";
+            notReadyReason = "";
         } catch (NodeException e) {
-            problem = String.valueOf(e.getMessage());
+            notReadyReason = String.valueOf(e.getMessage());
             throw e;
         }
         return Result.requeueAfter(CHECK_INTERVAL);
     }
 
-    private void connect(Cidr range) {
+    private void setUpPodNetwork(Cidr range) {
         gateway = range.addressAt(1).toString();
         NodeRoutes.setGateway(gateway);
         try {
@@ -192,7 +193,7 @@ public final class NodeNetwork implements AutoCloseable {
                     .filter(server -> !server.equals(gateway))
                     .map(server -> new InetSocketAddress(server, DNS_PORT))
                     .toList();
-            dns = PodDns.open(new InetSocketAddress(gateway, DNS_PORT), live.state(), upstream);
+            dns = PodDns.open(new InetSocketAddress(gateway, DNS_PORT), informers.state(), upstream);
         } catch (IOException e) {
             throw NodeException.of("cannot serve DNS at " + gateway + ":" + DNS_PORT, e);
         }
@@ -205,14 +206,14 @@ public final class NodeNetwork implements AutoCloseable {
     private void invalidateLostState() {
         lastCheck = cluster.now();
         routes = null;
-        filter.forgetIfLost();
-        conntrack.recheck();
+        syncPacketFilter.invalidateIfFlushed();
+        conntrack.requestRecheck();
     }
 
-    private void route(NetworkState network) {
+    private void syncRoutes(NetworkState network) {
         Map<String, String> desired = new TreeMap<>();
         for (Node other : network.nodes()) {
-            Cidr range = podRange(other);
+            Cidr range = podCidr(other);
             if (range != null && !other.getMetadata().getName().equals(settings.name())) {
                 IpAddresses.of(other).stream()
                         .filter(NodeNetwork::isV4)
@@ -221,7 +222,7 @@ public final class NodeNetwork implements AutoCloseable {
             }
         }
         if (!desired.equals(routes)) {
-            NodeRoutes.set(desired);
+            NodeRoutes.syncRoutes(desired);
             routes = desired;
         }
     }
@@ -232,10 +233,10 @@ public final class NodeNetwork implements AutoCloseable {
         Set<String> clusterIps = new TreeSet<>();
         for (Service service : network.services()) {
             rules.of(Key.of(service)).forEach(port -> ports.add(withRelay(port)));
-            IpAddresses.ofCluster(service).stream().filter(NodeNetwork::isV4).forEach(clusterIps::add);
+            IpAddresses.clusterIps(service).stream().filter(NodeNetwork::isV4).forEach(clusterIps::add);
         }
         List<String> ranges = network.nodes().stream()
-                .map(NodeNetwork::podRange)
+                .map(NodeNetwork::podCidr)
                 .filter(Objects::nonNull)
                 .map(Cidr::toString)
                 .sorted()
@@ -245,7 +246,7 @@ public final class NodeNetwork implements AutoCloseable {
                 .distinct()
                 .sorted()
                 .toList();
-        filter.apply(new PacketFilterState(
+        syncPacketFilter.apply(new PacketFilterState(
                 gateway, ranges, others, clusterIps, ports, policies.size() > 0 ? isolatedPods(network) : Map.of()));
         conntrack.clean(ports);
     }
@@ -253,7 +254,7 @@ public final class NodeNetwork implements AutoCloseable {
     private Map<Direction, Map<String, List<AllowedTraffic>>> isolatedPods(NetworkState network) {
         Map<Direction, Map<String, List<AllowedTraffic>>> all = new EnumMap<>(Direction.class);
         List<Pod> pods = network.pods().stream()
-                .filter(pod -> !IpAddresses.isFinished(pod) && !IpAddresses.sharesNodesNetwork(pod))
+                .filter(pod -> !IpAddresses.isFinished(pod) && !IpAddresses.isHostNetwork(pod))
                 .map(this::withAddress)
                 .toList();
         for (Direction direction : Direction.values()) {
@@ -286,7 +287,7 @@ public final class NodeNetwork implements AutoCloseable {
     /** Adds the relay as the endpoint of an API server on loopback, which publishes no other. */
     private PortRules withRelay(PortRules port) {
         if (!port.frontend().key().equals(API_SERVER)
-                || port.usable().cluster().stream()
+                || port.usableEndpoints().cluster().stream()
                         .anyMatch(each -> !each.address().equals(gateway))) {
             return port;
         }
@@ -306,7 +307,7 @@ public final class NodeNetwork implements AutoCloseable {
         return new PortRules(port.frontend(), new UsableEndpoints(localEndpoints, localEndpoints, true, ""));
     }
 
-    private static @Nullable Cidr podRange(Node node) {
+    private static @Nullable Cidr podCidr(Node node) {
         return node.getSpec().getPodCIDRs().stream()
                 .map(Cidr::strict)
                 .filter(range -> range != null && range.isV4())

@@ -17,16 +17,16 @@ import org.slf4j.LoggerFactory;
 final class NodeRoutes {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeRoutes.class);
-    private static final String PROTOCOL = "77";
-    private static final String LABEL = "lo:davit";
+    private static final String ROUTE_PROTOCOL = "77";
+    private static final String ADDRESS_LABEL = "lo:davit";
 
     private NodeRoutes() {}
 
     static void setGateway(String address) {
-        if (!ProcessRunner.run("ip", "-4", "-o", "address", "show", "dev", "lo", "label", LABEL)
+        if (!ProcessRunner.run("ip", "-4", "-o", "address", "show", "dev", "lo", "label", ADDRESS_LABEL)
                 .contains(" " + address + "/")) {
             removeGateway();
-            ProcessRunner.run("ip", "address", "add", address + "/32", "dev", "lo", "label", LABEL);
+            ProcessRunner.run("ip", "address", "add", address + "/32", "dev", "lo", "label", ADDRESS_LABEL);
         }
         Path forwarding = Path.of("/proc/sys/net/ipv4/ip_forward");
         try {
@@ -37,7 +37,7 @@ final class NodeRoutes {
     }
 
     static void removeGateway() {
-        ProcessRunner.run("ip", "-4", "address", "flush", "dev", "lo", "label", LABEL);
+        ProcessRunner.run("ip", "-4", "address", "flush", "dev", "lo", "label", ADDRESS_LABEL);
     }
 
     /**
@@ -45,21 +45,21 @@ final class NodeRoutes {
      *
      * @param desired the node address for each pod CIDR
      */
-    static void set(Map<String, String> desired) {
+    static void syncRoutes(Map<String, String> desired) {
         Map<String, String> existing = new HashMap<>();
-        ProcessRunner.run("ip", "-4", "route", "show", "table", "all", "proto", PROTOCOL)
+        ProcessRunner.run("ip", "-4", "route", "show", "table", "all", "proto", ROUTE_PROTOCOL)
                 .lines()
                 .map(line -> line.split(" "))
                 .forEach(words -> existing.put(words[0], words[2]));
         existing.forEach((range, node) -> {
             if (!node.equals(desired.get(range))) {
-                ProcessRunner.run("ip", "route", "delete", range, "proto", PROTOCOL);
+                ProcessRunner.run("ip", "route", "delete", range, "proto", ROUTE_PROTOCOL);
             }
         });
         desired.forEach((range, node) -> {
             try {
                 if (!node.equals(existing.get(range))) {
-                    ProcessRunner.run("ip", "route", "add", range, "via", node, "proto", PROTOCOL);
+                    ProcessRunner.run("ip", "route", "add", range, "via", node, "proto", ROUTE_PROTOCOL);
                 }
             } catch (NodeException e) {
                 LOG.warn(

@@ -7,24 +7,24 @@ import io.davit.cri.linux.ProcessRunner;
 sealed interface PacketFilter permits NftablesFilter, IptablesFilter {
 
     /** Returns the nftables backend, or the iptables backend if {@code nft} or kernel support is missing. */
-    static PacketFilter ofMachine() {
-        return works("nft", "list", "tables")
-                        || ProcessRunner.find(IptablesFilter.RESTORE).isEmpty()
+    static PacketFilter detect() {
+        return succeeds("nft", "list", "tables")
+                        || ProcessRunner.find(IptablesFilter.IPTABLES_RESTORE).isEmpty()
                 ? new NftablesFilter()
                 : new IptablesFilter();
     }
 
     /** Removes the rules of both backends, because an earlier agent may have used either. */
     static void removeAll() {
-        if (works("nft", "list", "tables")) {
+        if (succeeds("nft", "list", "tables")) {
             NftablesFilter.remove();
         }
-        if (works(IptablesFilter.SAVE)) {
+        if (succeeds(IptablesFilter.IPTABLES_SAVE)) {
             IptablesFilter.remove();
         }
     }
 
-    private static boolean works(String... command) {
+    private static boolean succeeds(String... command) {
         try {
             ProcessRunner.run(command);
             return true;
@@ -37,5 +37,5 @@ sealed interface PacketFilter permits NftablesFilter, IptablesFilter {
     void apply(PacketFilterState state);
 
     /** Makes the next {@link #apply} rewrite the rules if they were removed externally. */
-    void forgetIfLost();
+    void invalidateIfFlushed();
 }

@@ -31,7 +31,7 @@ final class CriAccess implements PodAccess {
     /** The shortest window for CPU rates; shorter ones are too noisy. */
     private static final Duration MIN_WINDOW = Duration.ofSeconds(1);
 
-    private static final String MACHINE = "";
+    private static final String NODE_SAMPLE_KEY = "";
 
     private final CriClient cri;
     private final StreamingClient streaming;
@@ -47,8 +47,8 @@ final class CriAccess implements PodAccess {
     }
 
     @Override
-    public void logs(ContainerInstance run, LogConsumer lines) throws IOException, InterruptedException {
-        Optional<CriClient.ContainerDetails> details = cri.container(CriRuntime.stripRuntimePrefix(run.id()));
+    public void streamLogs(ContainerInstance run, LogConsumer lines) throws IOException, InterruptedException {
+        Optional<CriClient.ContainerDetails> details = cri.containerStatus(CriRuntime.stripRuntimePrefix(run.id()));
         if (details.isPresent()) {
             new CriLogFile(details.get().log()).read(lines);
         }
@@ -68,9 +68,9 @@ final class CriAccess implements PodAccess {
     }
 
     @Override
-    public void forward(Pod pod, int port, InputStream in, OutputStream out) throws IOException {
+    public void portForward(Pod pod, int port, InputStream in, OutputStream out) throws IOException {
         try {
-            CriClient.SandboxItem sandbox = cri.sandboxes(pod.getMetadata().getUid()).stream()
+            CriClient.SandboxItem sandbox = cri.listSandboxes(pod.getMetadata().getUid()).stream()
                     .filter(CriClient.SandboxItem::ready)
                     .findFirst()
                     .orElseThrow(() -> new ConnectException("the pod has no sandbox"));
@@ -88,9 +88,12 @@ final class CriAccess implements PodAccess {
             Map<String, CriClient.ContainerStats> current = new HashMap<>();
             cri.stats().forEach(each -> current.put(each.id(), each));
             current.put(
-                    MACHINE,
+                    NODE_SAMPLE_KEY,
                     new CriClient.ContainerStats(
-                            MACHINE, now, HostInfo.busyNanos(), HostInfo.totalMemory() - HostInfo.availableMemory()));
+                            NODE_SAMPLE_KEY,
+                            now,
+                            HostInfo.busyNanos(),
+                            HostInfo.totalMemory() - HostInfo.availableMemory()));
             usage = new Window(samples, current);
             samples = current;
             lastSampleTime = now;
@@ -113,15 +116,15 @@ final class CriAccess implements PodAccess {
 
         @Override
         public Optional<Amount> ofNode() {
-            return of(MACHINE, HostInfo.bootTime());
+            return of(NODE_SAMPLE_KEY, HostInfo.bootTime());
         }
 
         private Optional<Amount> of(String id, Instant started) {
             return Optional.ofNullable(after.get(id)).map(last -> {
                 CriClient.ContainerStats first =
                         before.getOrDefault(id, new CriClient.ContainerStats(id, started, 0, 0));
-                long millis =
-                        Math.max(1, Duration.between(first.at(), last.at()).toMillis());
+                long millis = Math.max(
+                        1, Duration.between(first.timestamp(), last.timestamp()).toMillis());
                 return new Amount(
                         (long) (Math.max(0, last.cpuNanos() - first.cpuNanos()) * 1_000.0 / millis),
                         last.workingSetBytes(),

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 record CriLogFile(Path path) {
 
     private static final long MAX_BYTES = 10 << 20;
-    private static final int END_BYTES = 2048;
-    private static final int END_LINES = 80;
+    private static final int TAIL_BYTES = 2048;
+    private static final int TAIL_LINES = 80;
 
     /** Receives log lines. */
     private interface Sink {
@@ -40,7 +40,7 @@ record CriLogFile(Path path) {
     /** Reads from the oldest line, and follows the log across rotations until the reader stops. */
     void read(LogConsumer lines) throws IOException, InterruptedException {
         try (Reader reader = new Reader(lines::write)) {
-            for (Optional<Instant> until = lines.next(); until.isPresent(); until = lines.next()) {
+            for (Optional<Instant> until = lines.nextCutoff(); until.isPresent(); until = lines.nextCutoff()) {
                 reader.readToEnd();
             }
         }
@@ -51,7 +51,7 @@ record CriLogFile(Path path) {
         Deque<byte[]> lines = new ArrayDeque<>();
         try (Reader reader = new Reader((time, content) -> {
             lines.add(content);
-            if (lines.size() > END_LINES) {
+            if (lines.size() > TAIL_LINES) {
                 lines.remove();
             }
         })) {
@@ -59,7 +59,7 @@ record CriLogFile(Path path) {
         }
         ByteArrayOutputStream end = new ByteArrayOutputStream();
         lines.forEach(end::writeBytes);
-        int length = Math.min(end.size(), END_BYTES);
+        int length = Math.min(end.size(), TAIL_BYTES);
         return new String(end.toByteArray(), end.size() - length, length, UTF_8);
     }
 
@@ -88,7 +88,7 @@ record CriLogFile(Path path) {
         private final ByteBuffer buffer = ByteBuffer.allocate(64 * 1024);
         private final ByteArrayOutputStream entry = new ByteArrayOutputStream();
         private @Nullable FileChannel file;
-        private @Nullable Object identity;
+        private @Nullable Object fileKey;
 
         Reader(Sink sink) throws IOException {
             this.sink = sink;
@@ -97,24 +97,24 @@ record CriLogFile(Path path) {
 
         /** Reads up to the current end of the log. */
         void readToEnd() throws IOException {
-            Object current = identity(path);
+            Object current = fileKeyOf(path);
             drain();
-            if (current != null && !current.equals(identity)) {
+            if (current != null && !current.equals(fileKey)) {
                 open(path);
                 drain();
             }
         }
 
         private void open(Path next) throws IOException {
-            Object found = identity(next);
+            Object found = fileKeyOf(next);
             if (found != null) {
                 close();
                 file = FileChannel.open(next);
-                identity = found;
+                fileKey = found;
             }
         }
 
-        private static @Nullable Object identity(Path file) throws IOException {
+        private static @Nullable Object fileKeyOf(Path file) throws IOException {
             try {
                 return Files.readAttributes(file, BasicFileAttributes.class).fileKey();
             } catch (NoSuchFileException e) {

@@ -35,7 +35,7 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(CriRuntime.class);
     private static final Duration HOUSEKEEPING_INTERVAL = Duration.ofSeconds(10);
-    private static final long ORPHAN_GRACE = 2;
+    private static final long ORPHAN_GRACE_SECONDS = 2;
 
     private final NodeContext node;
     private final CriClient cri;
@@ -48,8 +48,8 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
     /** The pods that may have containers or files on the node. */
     private final Set<Owner> knownPods = ConcurrentHashMap.newKeySet();
 
-    private final Set<Owner> finished = ConcurrentHashMap.newKeySet();
-    private final ExecutorService background = Executors.newVirtualThreadPerTaskExecutor();
+    private final Set<Owner> finishedPods = ConcurrentHashMap.newKeySet();
+    private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
 
     public CriRuntime(NodeContext node) {
         this.node = node;
@@ -57,23 +57,26 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
         this.version = cri.version();
         this.pulledImages = new PulledImages(node.settings().directory().resolve("pulled"), cri);
         this.access = new CriAccess(cri, node.cluster()::now);
-        this.generator = new PodLifecycleEventGenerator(cri, this::notice, () -> knownPods.forEach(this::notice));
+        this.generator = new PodLifecycleEventGenerator(
+                cri, this::trackAndEnqueue, () -> knownPods.forEach(this::trackAndEnqueue));
         knownPods.addAll(node.directory().owners());
     }
 
     /** Starts watching the runtime. Call it once the pod cache has synced. */
     public void startWatching() {
-        knownPods.forEach(this::notice);
-        var _ = background.submit(() -> {
+        knownPods.forEach(this::trackAndEnqueue);
+        var _ = executor.submit(() -> {
             generator.run();
             return null;
         });
-        repeat("update volumes", () -> {
+        runPeriodically("update volumes", () -> {
             VolumeSourceCache sources = new VolumeSourceCache(node.cluster().api());
             pods.values().forEach(pod -> pod.refreshVolumes(sources));
         });
-        repeat("rotate logs", this::rotateLogs);
-        repeat("remove unused images", () -> pulledImages.collect(node.cluster().now()));
+        runPeriodically("rotate logs", this::rotateLogs);
+        runPeriodically(
+                "remove unused images",
+                () -> pulledImages.garbageCollect(node.cluster().now()));
     }
 
     /** Strips the runtime's prefix from a container ID. */
@@ -97,8 +100,8 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
     }
 
     @Override
-    public Sandbox sandbox(Pod pod, String proposed) {
-        return of(pod).sandbox(pod);
+    public SandboxState ensureSandbox(Pod pod, String proposed) {
+        return of(pod).ensureSandbox(pod);
     }
 
     @Override
@@ -107,8 +110,8 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
     }
 
     @Override
-    public Start start(Pod pod, Container container, int attempt, Instant now) {
-        Start start = of(pod).start(pod, container, attempt, now);
+    public StartResult start(Pod pod, Container container, int attempt, Instant now) {
+        StartResult start = of(pod).start(pod, container, attempt, now);
         if (start instanceof Started
                 && (!"Always".equals(pod.getSpec().getRestartPolicy())
                         || pod.getSpec().getInitContainers().contains(container))) {
@@ -124,35 +127,35 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
 
     @Override
     public Exited stop(Pod pod, Container container, Instant requestedAt, Instant deadline) {
-        return of(pod).stop(pod, container, id(pod, container), deadline);
+        return of(pod).stop(pod, container, containerId(pod, container), deadline);
     }
 
     @Override
-    public void preStop(Pod pod, Container container, Instant deadline) {
-        of(pod).running(pod, container, id(pod, container))
-                .preStop("Stopping container " + container.getName(), deadline);
+    public void startPreStop(Pod pod, Container container, Instant deadline) {
+        of(pod).runningContainer(pod, container, containerId(pod, container))
+                .startPreStop("Stopping container " + container.getName(), deadline);
     }
 
     /** Stops a container gracefully, so that its restart policy starts it again. */
     void restart(Pod pod, Container container, String message) {
-        of(pod).running(pod, container, id(pod, container)).restart(message, null);
+        of(pod).runningContainer(pod, container, containerId(pod, container)).restart(message, null);
     }
 
     /** Removes all unused images that the agent pulled. */
     public void reclaimImages() throws IOException {
-        pulledImages.free(Long.MAX_VALUE, node.cluster().now());
+        pulledImages.freeSpace(Long.MAX_VALUE, node.cluster().now());
     }
 
-    private String id(Pod pod, Container container) {
+    private String containerId(Pod pod, Container container) {
         return PodContainers.status(pod, container.getName())
                 .filter(status -> status.getState().getRunning() != null)
                 .map(status -> stripRuntimePrefix(status.getContainerID()))
-                .orElseGet(() -> latest(pod, container));
+                .orElseGet(() -> latestContainerId(pod, container));
     }
 
     /** Returns the ID of a container whose start has not been reported yet. */
-    private String latest(Pod pod, Container container) {
-        return cri.containers(pod.getMetadata().getUid()).stream()
+    private String latestContainerId(Pod pod, Container container) {
+        return cri.listContainers(pod.getMetadata().getUid()).stream()
                 .filter(each -> each.name().equals(container.getName()))
                 .map(CriClient.ContainerItem::id)
                 .reduce("missing", (previous, later) -> later);
@@ -162,8 +165,8 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
      * Records the Events of started containers. They are deferred until now so that they do not delay the start and its
      * status update.
      */
-    public void recordStarts(Pod pod) {
-        Optional.ofNullable(pods.get(Owner.of(pod))).ifPresent(each -> each.recordStarts(pod));
+    public void recordStartEvents(Pod pod) {
+        Optional.ofNullable(pods.get(Owner.of(pod))).ifPresent(each -> each.recordStartEvents(pod));
     }
 
     /**
@@ -173,15 +176,15 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
     public void finish(Pod pod) throws IOException {
         Owner owner = Owner.of(pod);
         knownPods.add(owner);
-        if (!finished.contains(owner)) {
+        if (!finishedPods.contains(owner)) {
             forget(owner);
-            cri.sandboxes(owner.uid()).forEach(sandbox -> cri.stopSandbox(sandbox.id()));
+            cri.listSandboxes(owner.uid()).forEach(sandbox -> cri.stopSandbox(sandbox.id()));
             Mounts.remove(node.directory().of(owner).resolve("subpaths"));
             Mounts.remove(node.directory().of(owner).resolve("volumes"));
             if (TerminationReason.isEviction(pod.getStatus().getReason())) {
                 remove(cri, node.directory(), owner);
             }
-            finished.add(owner);
+            finishedPods.add(owner);
         }
     }
 
@@ -190,27 +193,27 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
      *
      * @param current the UID of the current pod with this name; empty if there is none
      */
-    public void removeOthers(Key name, String current) throws IOException {
+    public void removePreviousPods(Key name, String current) throws IOException {
         for (Owner owner : List.copyOf(knownPods)) {
             if (owner.pod().equals(name) && !owner.uid().equals(current)) {
                 forget(owner);
                 remove(cri, node.directory(), owner);
                 knownPods.remove(owner);
-                finished.remove(owner);
+                finishedPods.remove(owner);
             }
         }
     }
 
     /** Removes a pod's containers, sandboxes, mounts and files. */
     public static void remove(CriClient cri, NodeDirectory directory, Owner owner) throws IOException {
-        cri.containers(owner.uid()).stream()
+        cri.listContainers(owner.uid()).stream()
                 .filter(each -> each.phase() == CriClient.Phase.RUNNING)
-                .forEach(each -> cri.stopContainer(each.id(), ORPHAN_GRACE));
-        for (CriClient.SandboxItem sandbox : cri.sandboxes(owner.uid())) {
+                .forEach(each -> cri.stopContainer(each.id(), ORPHAN_GRACE_SECONDS));
+        for (CriClient.SandboxItem sandbox : cri.listSandboxes(owner.uid())) {
             cri.stopSandbox(sandbox.id());
             cri.removeSandbox(sandbox.id());
         }
-        cri.containers(owner.uid()).forEach(each -> cri.removeContainer(each.id()));
+        cri.listContainers(owner.uid()).forEach(each -> cri.removeContainer(each.id()));
         PodLogs.removeAll(owner);
         Mounts.remove(directory.of(owner));
     }
@@ -228,13 +231,13 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
                 any -> new RunningPod(node, pulledImages, version.substring(0, version.lastIndexOf('/') + 1), isNew));
     }
 
-    private void notice(Owner owner) {
+    private void trackAndEnqueue(Owner owner) {
         knownPods.add(owner);
         node.cluster().enqueue(owner.pod());
     }
 
     private void rotateLogs() throws IOException {
-        for (CriClient.ContainerItem container : cri.containers("")) {
+        for (CriClient.ContainerItem container : cri.listContainers("")) {
             if (container.phase() == CriClient.Phase.RUNNING) {
                 Path file = Path.of(container.name(), container.attempt() + ".log");
                 // A container that an earlier release started still logs to the pod's directory.
@@ -250,12 +253,12 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
         }
     }
 
-    private interface Chore {
+    private interface HousekeepingTask {
         void run() throws IOException;
     }
 
-    private void repeat(String description, Chore chore) {
-        var _ = background.submit(() -> {
+    private void runPeriodically(String description, HousekeepingTask chore) {
+        var _ = executor.submit(() -> {
             while (true) {
                 Thread.sleep(HOUSEKEEPING_INTERVAL);
                 try {
@@ -271,7 +274,7 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
 
     @Override
     public void close() {
-        background.shutdownNow();
+        executor.shutdownNow();
         pods.values().forEach(RunningPod::close);
     }
 }

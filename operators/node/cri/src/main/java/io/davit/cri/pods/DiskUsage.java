@@ -25,13 +25,14 @@ import java.util.stream.Stream;
 public final class DiskUsage {
 
     private final NodeContext node;
-    private final Predicate<Path> counts;
-    private final Map<String, Long> layers;
+    private final Predicate<Path> pathFilter;
+    private final Map<String, Long> writableLayerBytes;
 
-    private DiskUsage(NodeContext node, Predicate<Path> counts) {
+    private DiskUsage(NodeContext node, Predicate<Path> pathFilter) {
         this.node = node;
-        this.counts = counts;
-        this.layers = counts.test(node.cri().imageDirectory()) ? node.cri().writableLayers() : Map.of();
+        this.pathFilter = pathFilter;
+        this.writableLayerBytes =
+                pathFilter.test(node.cri().imageDirectory()) ? node.cri().writableLayerBytes() : Map.of();
     }
 
     public static DiskUsage onAllFilesystems(NodeContext node) {
@@ -46,13 +47,14 @@ public final class DiskUsage {
 
     public EphemeralStorage of(Pod pod) {
         Map<String, Long> containers = sizes(
-                PodLogs.directory(Owner.of(pod)), PodContainers.declared(pod).map(Container::getName));
-        PodContainers.declared(pod)
+                PodLogs.directory(Owner.of(pod)),
+                PodContainers.initAndAppContainers(pod).map(Container::getName));
+        PodContainers.initAndAppContainers(pod)
                 .flatMap(container -> PodContainers.status(pod, container.getName()).stream())
                 .filter(status -> status.getContainerID() != null)
                 .forEach(status -> containers.merge(
                         status.getName(),
-                        layers.getOrDefault(CriRuntime.stripRuntimePrefix(status.getContainerID()), 0L),
+                        writableLayerBytes.getOrDefault(CriRuntime.stripRuntimePrefix(status.getContainerID()), 0L),
                         Long::sum));
         Stream<String> volumes = pod.getSpec().getVolumes().stream()
                 .filter(volume -> volume.getEmptyDir() != null
@@ -66,8 +68,10 @@ public final class DiskUsage {
      * skipped.
      */
     private Map<String, Long> sizes(Path parent, Stream<String> names) {
-        List<String> paths =
-                names.map(parent::resolve).filter(counts).map(Path::toString).toList();
+        List<String> paths = names.map(parent::resolve)
+                .filter(pathFilter)
+                .map(Path::toString)
+                .toList();
         Map<String, Long> sizes = new HashMap<>();
         if (!paths.isEmpty()) {
             try (InputStream output = ProcessRunner.outputOf(

@@ -23,23 +23,23 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the probes and lifecycle hooks of one container. */
-record HandlerRunner(CriClient cri, Container container, String id, String podAddress) {
+record HandlerRunner(CriClient cri, Container container, String containerId, String podAddress) {
 
     private static final int MAX_OUTPUT = 10 * 1024;
 
     /**
      * @throws CriException if the runtime is unavailable, which does not count as a probe failure
      */
-    ProbeResult probe(Probe probe) throws InterruptedException {
+    ProbeResult runProbe(Probe probe) throws InterruptedException {
         Duration timeout = Duration.ofSeconds(Objects.requireNonNullElse(probe.getTimeoutSeconds(), 1));
         try {
             if (probe.getExec() != null) {
                 return exec(ContainerEnvironment.expandStatic(probe.getExec().getCommand(), container), timeout);
             }
             if (probe.getHttpGet() != null) {
-                return get(probe.getHttpGet(), "kube-probe", timeout);
+                return httpGet(probe.getHttpGet(), "kube-probe", timeout);
             }
-            return probe.getGrpc() != null ? grpc(probe.getGrpc(), timeout) : connect(probe.getTcpSocket(), timeout);
+            return probe.getGrpc() != null ? grpc(probe.getGrpc(), timeout) : tcpSocket(probe.getTcpSocket(), timeout);
         } catch (IOException e) {
             return ProbeResult.failure(String.valueOf(e.getMessage()));
         } catch (NodeException e) {
@@ -48,13 +48,13 @@ record HandlerRunner(CriClient cri, Container container, String id, String podAd
     }
 
     /** Runs a hook, and returns whether it succeeded. An HTTP hook succeeds with any status code. */
-    boolean hook(LifecycleHandler hook, Duration timeout) throws InterruptedException {
+    boolean runHook(LifecycleHandler hook, Duration timeout) throws InterruptedException {
         try {
             if (hook.getExec() != null) {
                 return exec(hook.getExec().getCommand(), timeout).equals(ProbeResult.SUCCESS);
             }
             if (hook.getHttpGet() != null) {
-                var _ = get(hook.getHttpGet(), "kube-lifecycle", timeout);
+                var _ = httpGet(hook.getHttpGet(), "kube-lifecycle", timeout);
             } else if (hook.getSleep() != null) {
                 Thread.sleep(Duration.ofSeconds(Math.min(hook.getSleep().getSeconds(), timeout.toSeconds())));
             }
@@ -66,7 +66,7 @@ record HandlerRunner(CriClient cri, Container container, String id, String podAd
 
     private ProbeResult exec(List<String> command, Duration timeout) {
         try {
-            CriClient.Executed result = cri.execSync(id, command, timeout);
+            CriClient.ExecResult result = cri.execSync(containerId, command, timeout);
             String output = result.output();
             return result.exitCode() == 0
                     ? ProbeResult.SUCCESS
@@ -94,14 +94,14 @@ record HandlerRunner(CriClient cri, Container container, String id, String podAd
         }
     }
 
-    private ProbeResult get(HTTPGetAction action, String agent, Duration timeout)
+    private ProbeResult httpGet(HTTPGetAction action, String agent, Duration timeout)
             throws IOException, InterruptedException {
-        return new HttpProbe(action, host(action.getHost()), number(action.getPort()), agent).run(timeout);
+        return new HttpProbe(action, resolveHost(action.getHost()), resolvePort(action.getPort()), agent).run(timeout);
     }
 
-    private ProbeResult connect(TCPSocketAction action, Duration timeout) {
-        String host = host(action.getHost());
-        int port = number(action.getPort());
+    private ProbeResult tcpSocket(TCPSocketAction action, Duration timeout) {
+        String host = resolveHost(action.getHost());
+        int port = resolvePort(action.getPort());
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
             socket.connect(new InetSocketAddress(host, port), (int) Math.min(Integer.MAX_VALUE, timeout.toMillis()));
             return ProbeResult.SUCCESS;
@@ -111,11 +111,11 @@ record HandlerRunner(CriClient cri, Container container, String id, String podAd
         }
     }
 
-    private String host(@Nullable String host) {
+    private String resolveHost(@Nullable String host) {
         return host == null || host.isEmpty() ? podAddress : host;
     }
 
-    private int number(IntOrString port) {
+    private int resolvePort(IntOrString port) {
         return port.getIntVal() != null
                 ? port.getIntVal()
                 : container.getPorts().stream()

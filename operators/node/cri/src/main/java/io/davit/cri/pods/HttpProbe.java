@@ -39,14 +39,14 @@ import org.jspecify.annotations.Nullable;
  * The request of an HTTP probe or hook. It follows redirects on the same host, verifies no certificate, and reads at
  * most 10 KiB of the body.
  *
- * @param agent the product in the {@code User-Agent} header
+ * @param userAgent the product in the {@code User-Agent} header
  * @see <a href="https://kubernetes.io/docs/concepts/workloads/pods/probes/">Probes</a>
  */
-record HttpProbe(HTTPGetAction action, String host, int port, String agent) {
+record HttpProbe(HTTPGetAction action, String host, int port, String userAgent) {
 
-    private static final int MAX_BODY = 10 * 1024;
+    private static final int MAX_BODY_BYTES = 10 * 1024;
     private static final int MAX_REQUESTS = 10;
-    private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
+    private static final Set<Integer> REDIRECT_CODES = Set.of(301, 302, 303, 307, 308);
     private static final Pattern UNESCAPED = Pattern.compile("[^-\\w.~:/?#@!$&'()*+,;=%]|%(?!\\p{XDigit}{2})");
 
     private static final CloseableHttpClient CLIENT = HttpClients.custom()
@@ -135,13 +135,13 @@ record HttpProbe(HTTPGetAction action, String host, int port, String agent) {
         HttpGet request = request(url, customHost);
         try {
             ClassicHttpResponse response = CLIENT.executeOpen(null, request, null);
-            Header location = REDIRECTS.contains(response.getCode()) ? response.getFirstHeader("Location") : null;
+            Header location = REDIRECT_CODES.contains(response.getCode()) ? response.getFirstHeader("Location") : null;
             return new Response(
                     response.getCode(),
                     location == null ? null : URI.create(escape(location.getValue())),
                     response.getEntity() == null
                             ? ""
-                            : new String(response.getEntity().getContent().readNBytes(MAX_BODY), UTF_8));
+                            : new String(response.getEntity().getContent().readNBytes(MAX_BODY_BYTES), UTF_8));
         } finally {
             request.cancel(); // closing the response would read the rest of it
         }
@@ -154,7 +154,7 @@ record HttpProbe(HTTPGetAction action, String host, int port, String agent) {
                 request.addHeader(header.getName(), Objects.toString(header.getValue(), ""));
             }
         }
-        Map.of("User-Agent", agent + "/1.36", "Accept", "*/*").forEach((name, value) -> {
+        Map.of("User-Agent", userAgent + "/1.36", "Accept", "*/*").forEach((name, value) -> {
             if (!request.containsHeader(name)) {
                 request.addHeader(name, value);
             } else if (request.getFirstHeader(name).getValue().isEmpty()) {

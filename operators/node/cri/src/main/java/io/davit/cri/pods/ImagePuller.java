@@ -5,8 +5,8 @@ import io.davit.cri.api.CriException;
 import io.davit.cri.api.CriProto.AuthConfig;
 import io.davit.cri.linux.NodeException;
 import io.davit.kubelet.ContainerRuntime.Preparing;
-import io.davit.kubelet.ContainerRuntime.Start;
 import io.davit.kubelet.ContainerRuntime.StartFailed;
+import io.davit.kubelet.ContainerRuntime.StartResult;
 import io.davit.model.image.DockerKeyring;
 import io.davit.model.image.ImageReference;
 import io.davit.operator.cache.Key;
@@ -36,17 +36,17 @@ final class ImagePuller {
     private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(10);
     private static final Duration MAX_BACKOFF = Duration.ofMinutes(5);
 
-    private sealed interface Pull {}
+    private sealed interface PullState {}
 
-    private record Running(Thread thread) implements Pull {}
+    private record Running(Thread thread) implements PullState {}
 
-    private record Done() implements Pull {}
+    private record Done() implements PullState {}
 
-    private record Failed(String message, Duration delay, Instant at) implements Pull {}
+    private record Failed(String message, Duration delay, Instant failedAt) implements PullState {}
 
     private final NodeContext node;
     private final PulledImages pulledImages;
-    private final Map<String, Pull> pulls = new HashMap<>();
+    private final Map<String, PullState> pulls = new HashMap<>();
 
     ImagePuller(NodeContext node, PulledImages pulledImages) {
         this.node = node;
@@ -57,12 +57,12 @@ final class ImagePuller {
      * Calls {@code then} once the image is present; until then, returns why the container is waiting. {@code events}
      * receives a reason and a message.
      */
-    Start with(
+    StartResult ensureImage(
             Pod pod,
             Container container,
             Instant now,
             Consumer<Map.Entry<String, String>> events,
-            Function<CriClient.Image, Start> then) {
+            Function<CriClient.Image, StartResult> then) {
         String name = container.getImage();
         String policy = Objects.requireNonNullElse(container.getImagePullPolicy(), "IfNotPresent");
         boolean fresh = consumeCompleted(name);
@@ -89,9 +89,9 @@ final class ImagePuller {
         return pulls.remove(name, new Done());
     }
 
-    private synchronized Start pull(Pod pod, String name, Instant now) {
-        Pull last = pulls.get(name);
-        if (last instanceof Failed failed && now.isBefore(failed.at().plus(failed.delay()))) {
+    private synchronized StartResult pull(Pod pod, String name, Instant now) {
+        PullState last = pulls.get(name);
+        if (last instanceof Failed failed && now.isBefore(failed.failedAt().plus(failed.delay()))) {
             return new StartFailed(
                     failed.message().contains("failed to parse image reference") ? "InvalidImageName" : "ErrImagePull",
                     failed.message());
@@ -108,10 +108,10 @@ final class ImagePuller {
         PodEvents events = node.events(pod);
         Instant start = node.cluster().now();
         events.normal("Pulling", "Pulling image \"%s\"".formatted(name));
-        Pull result = new Done();
+        PullState result = new Done();
         try {
             Optional<String> before = node.cri().image(name).map(CriClient.Image::id);
-            pullWithAny(name, credentials(pod, name));
+            pullWithCredentials(name, credentials(pod, name));
             CriClient.Image image = node.cri()
                     .image(name)
                     .orElseThrow(() -> new NodeException("the runtime does not list the image that it has pulled"));
@@ -136,7 +136,7 @@ final class ImagePuller {
 
     private List<AuthConfig> credentials(Pod pod, String image) {
         DockerKeyring keyring = new DockerKeyring();
-        for (Secret secret : secrets(pod)) {
+        for (Secret secret : pullSecrets(pod)) {
             if (!keyring.add(key -> secret.getData().getOrDefault(key, ""))) {
                 throw new NodeException(
                         "the pull secret " + secret.getMetadata().getName() + " is not a valid Docker configuration");
@@ -151,7 +151,7 @@ final class ImagePuller {
                 .toList();
     }
 
-    private List<Secret> secrets(Pod pod) {
+    private List<Secret> pullSecrets(Pod pod) {
         List<Secret> secrets = new ArrayList<>();
         List<String> missing = new ArrayList<>();
         for (LocalObjectReference reference : pod.getSpec().getImagePullSecrets()) {
@@ -174,7 +174,7 @@ final class ImagePuller {
     }
 
     /** Tries each of the credentials in turn. The pull is anonymous only if there are none. */
-    private void pullWithAny(String name, List<AuthConfig> credentials) {
+    private void pullWithCredentials(String name, List<AuthConfig> credentials) {
         if (credentials.isEmpty()) {
             node.cri().pull(name, null);
             return;

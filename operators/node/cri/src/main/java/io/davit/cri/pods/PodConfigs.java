@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 final class PodConfigs {
 
     /** The annotation that holds the image name from the pod spec. */
-    static final String IMAGE = "davit.io/image";
+    static final String IMAGE_ANNOTATION = "davit.io/image";
 
     private static final long CPU_PERIOD = 100_000;
 
@@ -55,10 +55,10 @@ final class PodConfigs {
     }
 
     /** Returns the {@code PodSandboxConfig}. */
-    PodSandboxConfig sandbox(int attempt) {
+    PodSandboxConfig sandboxConfig(int attempt) {
         ObjectMeta meta = pod.getMetadata();
         PodDnsSettings names = new PodDnsSettings(pod);
-        ResolvConf resolver = names.resolver(
+        ResolvConf resolver = names.resolvConf(
                 node.network().dnsAddress(), ResolvConf.read(node.settings().resolvConf()));
         Map<String, String> labels = new TreeMap<>(meta.getLabels());
         labels.putAll(Owner.of(pod).labels());
@@ -81,21 +81,21 @@ final class PodConfigs {
                 .setCgroupParent(node.cgroupParent())
                 .setSecurityContext(security.ofSandbox())
                 .putAllSysctls(security.sysctls());
-        DestinationPort.declared(pod)
+        DestinationPort.containerPorts(pod)
                 .filter(port -> port.getHostPort() != null)
-                .forEach(port -> config.addPortMappings(mapping(port)));
+                .forEach(port -> config.addPortMappings(portMapping(port)));
         return config.build();
     }
 
     /** Returns the {@code ContainerConfig}. */
-    ContainerConfig container(Container container, int attempt, CriClient.Image image, PodVolumes volumes) {
+    ContainerConfig containerConfig(Container container, int attempt, CriClient.Image image, PodVolumes volumes) {
         ContainerEnvironment environment = ContainerEnvironment.of(
                 node.cluster().api(), pod, container, node.network().state().services(), node.allocatable());
         Map<String, String> labels = new TreeMap<>(Owner.of(pod).labels());
         labels.put("io.kubernetes.container.name", container.getName());
         var linux = LinuxContainerConfig.newBuilder()
                 .setResources(resources(container))
-                .setSecurityContext(security.of(container, image, target(container)));
+                .setSecurityContext(security.of(container, image, targetContainer(container)));
         var config = ContainerConfig.newBuilder()
                 .addAllCommand(
                         container.getCommand().stream().map(environment::expand).toList())
@@ -103,7 +103,7 @@ final class PodConfigs {
                         container.getArgs().stream().map(environment::expand).toList())
                 .setWorkingDir(Objects.requireNonNullElse(container.getWorkingDir(), ""))
                 .putAllLabels(labels)
-                .putAnnotations(IMAGE, container.getImage())
+                .putAnnotations(IMAGE_ANNOTATION, container.getImage())
                 .setLogPath(container.getName() + "/" + attempt + ".log")
                 .setStdin(Boolean.TRUE.equals(container.getStdin()))
                 .setStdinOnce(Boolean.TRUE.equals(container.getStdinOnce()))
@@ -136,7 +136,7 @@ final class PodConfigs {
             if (subPath.startsWith("/") || List.of(subPath.split("/")).contains("..")) {
                 throw new NodeException("subPath \"" + subPath + "\" must be a relative path without '..'");
             }
-            PodVolumes.Source source =
+            PodVolumes.MountSource source =
                     volumes.source(pod, mount.getName(), subPath, container.getName() + "/" + mounts.size());
             String path = mount.getMountPath().startsWith("/") ? mount.getMountPath() : "/" + mount.getMountPath();
             int propagation =
@@ -160,7 +160,8 @@ final class PodConfigs {
             Path hosts = message.resolveSibling("hosts");
             Files.setAttribute(
                     Files.writeString(
-                            hosts, new PodDnsSettings(pod).hosts(pod.getStatus().getPodIP())),
+                            hosts,
+                            new PodDnsSettings(pod).hostsFile(pod.getStatus().getPodIP())),
                     "unix:mode",
                     0644);
             mounts.putIfAbsent("/etc/hosts", mount("/etc/hosts", hosts, false));
@@ -177,7 +178,7 @@ final class PodConfigs {
                 .setReadonly(readOnly);
     }
 
-    private static PortMapping.Builder mapping(ContainerPort port) {
+    private static PortMapping.Builder portMapping(ContainerPort port) {
         return PortMapping.newBuilder()
                 .setProtocol(List.of("TCP", "UDP", "SCTP").indexOf(DestinationPort.protocol(port)))
                 .setContainerPort(port.getContainerPort())
@@ -186,7 +187,7 @@ final class PodConfigs {
     }
 
     /** Returns the target container of an ephemeral container. */
-    private String target(Container container) {
+    private String targetContainer(Container container) {
         return pod.getSpec().getEphemeralContainers().stream()
                 .filter(each -> each.getName().equals(container.getName()) && each.getTargetContainerName() != null)
                 .flatMap(each -> PodContainers.status(pod, each.getTargetContainerName()).stream())

@@ -19,23 +19,23 @@ import java.util.stream.Stream;
  */
 record PodDnsSettings(Pod pod) {
 
-    private static final String DOMAIN = "cluster.local";
+    private static final String CLUSTER_DOMAIN = "cluster.local";
     private static final int MAX_HOSTNAME_LENGTH = 63;
     private static final int MAX_SERVERS = 3;
 
     /** Returns the host name; empty for a {@code hostNetwork} pod, which uses the node's. */
     String hostname() {
-        if (IpAddresses.sharesNodesNetwork(pod)) {
+        if (IpAddresses.isHostNetwork(pod)) {
             return "";
         }
         return Boolean.TRUE.equals(pod.getSpec().getSetHostnameAsFQDN()) ? fqdn().orElse(shortName()) : shortName();
     }
 
-    String hosts(String address) {
+    String hostsFile(String address) {
         StringBuilder hosts = new StringBuilder();
-        if (IpAddresses.sharesNodesNetwork(pod)) {
+        if (IpAddresses.isHostNetwork(pod)) {
             hosts.append("# Kubernetes-managed hosts file (host network).\n")
-                    .append(HostInfo.text("/etc/hosts"))
+                    .append(HostInfo.readFile("/etc/hosts"))
                     .append('\n');
         } else {
             hosts.append("""
@@ -66,16 +66,18 @@ record PodDnsSettings(Pod pod) {
     }
 
     /** @param server the cluster's DNS server on this node */
-    ResolvConf resolver(String server, ResolvConf node) {
+    ResolvConf resolvConf(String server, ResolvConf node) {
         String policy = Objects.requireNonNullElse(pod.getSpec().getDnsPolicy(), "ClusterFirst");
         ResolvConf base;
         if (policy.equals("None")) {
             base = ResolvConf.EMPTY;
-        } else if (policy.equals("Default") || (policy.equals("ClusterFirst") && IpAddresses.sharesNodesNetwork(pod))) {
-            base = IpAddresses.sharesNodesNetwork(pod) ? node : reachable(node, server);
+        } else if (policy.equals("Default") || (policy.equals("ClusterFirst") && IpAddresses.isHostNetwork(pod))) {
+            base = IpAddresses.isHostNetwork(pod) ? node : replaceLoopbackServers(node, server);
         } else {
-            List<String> clusterSearches =
-                    List.of(pod.getMetadata().getNamespace() + ".svc." + DOMAIN, "svc." + DOMAIN, DOMAIN);
+            List<String> clusterSearches = List.of(
+                    pod.getMetadata().getNamespace() + ".svc." + CLUSTER_DOMAIN,
+                    "svc." + CLUSTER_DOMAIN,
+                    CLUSTER_DOMAIN);
             base = new ResolvConf(List.of(server), join(clusterSearches, node.searches()), List.of("ndots:5"));
         }
         PodDNSConfig more = Objects.requireNonNullElseGet(pod.getSpec().getDnsConfig(), PodDNSConfig::new);
@@ -97,7 +99,7 @@ record PodDnsSettings(Pod pod) {
      * Replaces loopback resolvers, such as systemd-resolved, which a pod cannot reach, with the node's DNS server,
      * which forwards to them.
      */
-    private static ResolvConf reachable(ResolvConf node, String server) {
+    private static ResolvConf replaceLoopbackServers(ResolvConf node, String server) {
         return new ResolvConf(
                 node.servers().stream()
                         .map(each -> each.startsWith("127.") ? server : each)
@@ -117,7 +119,7 @@ record PodDnsSettings(Pod pod) {
     private Optional<String> fqdn() {
         return Optional.ofNullable(pod.getSpec().getSubdomain())
                 .map(subdomain -> String.join(
-                        ".", shortName(), subdomain, pod.getMetadata().getNamespace(), "svc", DOMAIN));
+                        ".", shortName(), subdomain, pod.getMetadata().getNamespace(), "svc", CLUSTER_DOMAIN));
     }
 
     private static List<String> join(List<String> first, List<String> second) {

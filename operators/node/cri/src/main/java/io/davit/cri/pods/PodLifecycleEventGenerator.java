@@ -26,10 +26,10 @@ final class PodLifecycleEventGenerator {
     private static final Logger LOG = LoggerFactory.getLogger(PodLifecycleEventGenerator.class);
     private static final Duration RELIST_PERIOD = Duration.ofSeconds(1);
     private static final Duration FAST_RELIST_PERIOD = Duration.ofMillis(100);
-    private static final int FAST_ROUNDS = 10;
+    private static final int FAST_RELIST_COUNT = 10;
 
     private final CriClient cri;
-    private final Consumer<Owner> changed;
+    private final Consumer<Owner> onChange;
     private final Runnable onRecovered;
     private final Semaphore relistSignal = new Semaphore(0);
     private Map<Owner, Set<Object>> lastStates = Map.of();
@@ -38,9 +38,9 @@ final class PodLifecycleEventGenerator {
     /**
      * @param onRecovered called when the runtime becomes available again
      */
-    PodLifecycleEventGenerator(CriClient cri, Consumer<Owner> changed, Runnable onRecovered) {
+    PodLifecycleEventGenerator(CriClient cri, Consumer<Owner> onChange, Runnable onRecovered) {
         this.cri = cri;
-        this.changed = changed;
+        this.onChange = onChange;
         this.onRecovered = onRecovered;
     }
 
@@ -52,23 +52,23 @@ final class PodLifecycleEventGenerator {
     /** Polls until the thread is interrupted. */
     void run() throws InterruptedException {
         for (int fast = 0; ; ) {
-            compare();
+            relist();
             if (fast > 0) {
                 Thread.sleep(FAST_RELIST_PERIOD);
-                fast = relistSignal.drainPermits() > 0 ? FAST_ROUNDS : fast - 1;
+                fast = relistSignal.drainPermits() > 0 ? FAST_RELIST_COUNT : fast - 1;
             } else if (relistSignal.tryAcquire(RELIST_PERIOD.toMillis(), TimeUnit.MILLISECONDS)) {
-                fast = FAST_ROUNDS;
+                fast = FAST_RELIST_COUNT;
             }
         }
     }
 
-    private void compare() {
+    private void relist() {
         Map<Owner, Set<Object>> now = new HashMap<>();
         try {
-            cri.sandboxes("")
+            cri.listSandboxes("")
                     .forEach(each -> now.computeIfAbsent(each.owner(), any -> new HashSet<>())
                             .add(each));
-            cri.containers("")
+            cri.listContainers("")
                     .forEach(each -> now.computeIfAbsent(each.owner(), any -> new HashSet<>())
                             .add(each));
         } catch (CriException | NodeException e) {
@@ -81,7 +81,7 @@ final class PodLifecycleEventGenerator {
         Stream.concat(now.keySet().stream(), lastStates.keySet().stream())
                 .distinct()
                 .filter(owner -> !Objects.equals(now.get(owner), lastStates.get(owner)))
-                .forEach(changed);
+                .forEach(onChange);
         lastStates = now;
         if (failing) {
             failing = false;

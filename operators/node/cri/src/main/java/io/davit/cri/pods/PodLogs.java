@@ -18,22 +18,22 @@ import org.slf4j.LoggerFactory;
 final class PodLogs {
 
     private static final Logger LOG = LoggerFactory.getLogger(PodLogs.class);
-    private static final Path PODS = Path.of("/var/log/pods");
-    private static final Path LINKS = Path.of("/var/log/containers");
+    private static final Path POD_LOG_DIRECTORY = Path.of("/var/log/pods");
+    private static final Path CONTAINER_LOG_DIRECTORY = Path.of("/var/log/containers");
     private static final int MAX_LINK_NAME = 255 - ".log".length();
 
     private PodLogs() {}
 
     static Path directory(Owner owner) {
-        return PODS.resolve(owner.directoryName());
+        return POD_LOG_DIRECTORY.resolve(owner.directoryName());
     }
 
     /** Links a log from {@code /var/log/containers}. The container runs even if that fails. */
     static void link(Owner owner, String container, String id, int attempt) {
         String name = "%s_%s_%s-%s".formatted(owner.pod().name(), owner.pod().namespace(), container, id);
-        Path link = LINKS.resolve(name.substring(0, Math.min(name.length(), MAX_LINK_NAME)) + ".log");
+        Path link = CONTAINER_LOG_DIRECTORY.resolve(name.substring(0, Math.min(name.length(), MAX_LINK_NAME)) + ".log");
         try {
-            Files.createDirectories(LINKS);
+            Files.createDirectories(CONTAINER_LOG_DIRECTORY);
             Files.deleteIfExists(link);
             Files.createSymbolicLink(link, directory(owner).resolve(container).resolve(attempt + ".log"));
         } catch (IOException e) {
@@ -54,7 +54,8 @@ final class PodLogs {
     }
 
     private static void unlink(Path target) {
-        for (File link : Objects.requireNonNullElse(LINKS.toFile().listFiles(), new File[0])) {
+        for (File link :
+                Objects.requireNonNullElse(CONTAINER_LOG_DIRECTORY.toFile().listFiles(), new File[0])) {
             try {
                 if (Files.readSymbolicLink(link.toPath()).startsWith(target)) {
                     Files.delete(link.toPath());

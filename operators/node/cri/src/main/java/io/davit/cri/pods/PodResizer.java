@@ -27,8 +27,8 @@ import java.util.stream.Stream;
  */
 public final class PodResizer {
 
-    private static final String PENDING = "PodResizePending";
-    private static final String IN_PROGRESS = "PodResizeInProgress";
+    private static final String RESIZE_PENDING = "PodResizePending";
+    private static final String RESIZE_IN_PROGRESS = "PodResizeInProgress";
 
     private final NodeContext node;
     private final CriRuntime runtime;
@@ -39,10 +39,10 @@ public final class PodResizer {
     }
 
     /** Returns whether a resize must be retried. */
-    public static boolean isUnfinished(Pod pod) {
+    public static boolean needsRetry(Pod pod) {
         return pod.getStatus().getConditions().stream()
                 .map(PodCondition::getType)
-                .anyMatch(Set.of(PENDING, IN_PROGRESS)::contains);
+                .anyMatch(Set.of(RESIZE_PENDING, RESIZE_IN_PROGRESS)::contains);
     }
 
     /**
@@ -72,11 +72,11 @@ public final class PodResizer {
                 inProgress = new PodConditionBuilder().withReason("Error").withMessage(e.getMessage());
             }
         }
-        setCondition(pod, next, IN_PROGRESS, Optional.ofNullable(inProgress));
+        setCondition(pod, next, RESIZE_IN_PROGRESS, Optional.ofNullable(inProgress));
         setCondition(
                 pod,
                 next,
-                PENDING,
+                RESIZE_PENDING,
                 pending.map(reason ->
                         new PodConditionBuilder().withReason(reason.reason()).withMessage(reason.message())));
     }

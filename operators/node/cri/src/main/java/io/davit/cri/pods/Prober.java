@@ -34,7 +34,7 @@ final class Prober implements AutoCloseable {
         void onChange();
 
         /** Called when a failed probe requires the container to be killed. */
-        void unhealthy(String name, Probe probe);
+        void onUnhealthy(String name, Probe probe);
     }
 
     private final Container container;
@@ -66,7 +66,7 @@ final class Prober implements AutoCloseable {
         if (started) {
             afterStartup();
         } else {
-            runPeriodically("Startup", container.getStartupProbe(), this::startup);
+            runPeriodically("Startup", container.getStartupProbe(), this::onStartupResult);
         }
     }
 
@@ -78,13 +78,13 @@ final class Prober implements AutoCloseable {
         return started && ready && !closed;
     }
 
-    private boolean startup(boolean passed) {
+    private boolean onStartupResult(boolean passed) {
         if (passed) {
             started = true;
             afterStartup();
             listener.onChange();
         } else {
-            listener.unhealthy("startup", container.getStartupProbe());
+            listener.onUnhealthy("startup", container.getStartupProbe());
         }
         return false;
     }
@@ -99,7 +99,7 @@ final class Prober implements AutoCloseable {
         });
         runPeriodically("Liveness", container.getLivenessProbe(), passed -> {
             if (!passed) {
-                listener.unhealthy("liveness", container.getLivenessProbe());
+                listener.onUnhealthy("liveness", container.getLivenessProbe());
             }
             return passed;
         });
@@ -114,7 +114,7 @@ final class Prober implements AutoCloseable {
         if (probe != null && !closed) {
             threads.add(Thread.ofVirtual().name("probe").start(() -> {
                 try {
-                    repeat(name, probe, verdict);
+                    runProbeLoop(name, probe, verdict);
                 } catch (InterruptedException e) {
                     LOG.trace("Stopped probing a terminated container");
                 }
@@ -122,7 +122,7 @@ final class Prober implements AutoCloseable {
         }
     }
 
-    private void repeat(String name, Probe probe, Predicate<Boolean> verdict) throws InterruptedException {
+    private void runProbeLoop(String name, Probe probe, Predicate<Boolean> verdict) throws InterruptedException {
         Instant next = startTime.plusSeconds(Objects.requireNonNullElse(probe.getInitialDelaySeconds(), 0));
         int successes = 0;
         int failures = 0;
@@ -134,7 +134,7 @@ final class Prober implements AutoCloseable {
             }
             ProbeResult result;
             try {
-                result = runner.probe(probe);
+                result = runner.runProbe(probe);
             } catch (CriException e) {
                 continue;
             }

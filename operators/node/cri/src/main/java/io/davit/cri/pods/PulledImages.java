@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
 final class PulledImages {
 
     private static final Logger LOG = LoggerFactory.getLogger(PulledImages.class);
-    private static final double HIGH = 0.85;
-    private static final double LOW = 0.80;
+    private static final double HIGH_THRESHOLD = 0.85;
+    private static final double LOW_THRESHOLD = 0.80;
     private static final Duration MINIMUM_AGE = Duration.ofMinutes(2);
 
     private final Path directory;
@@ -44,21 +44,21 @@ final class PulledImages {
     }
 
     /** Removes unused images, oldest first, when the image file system is 85% full, until it is 80% full. */
-    void collect(Instant now) throws IOException {
+    void garbageCollect(Instant now) throws IOException {
         if (Files.isDirectory(directory)) {
             FileStore disk = Files.getFileStore(cri.imageDirectory());
             long used = disk.getTotalSpace() - disk.getUsableSpace();
-            if (used >= HIGH * disk.getTotalSpace()) {
-                free(used - (long) (LOW * disk.getTotalSpace()), now);
+            if (used >= HIGH_THRESHOLD * disk.getTotalSpace()) {
+                freeSpace(used - (long) (LOW_THRESHOLD * disk.getTotalSpace()), now);
             }
         }
     }
 
-    synchronized void free(long bytes, Instant now) throws IOException {
-        Set<String> inUse = cri.containers("").stream()
+    synchronized void freeSpace(long bytes, Instant now) throws IOException {
+        Set<String> inUse = cri.listContainers("").stream()
                 .map(CriClient.ContainerItem::imageId)
                 .collect(Collectors.toSet());
-        for (CriClient.Image image : unused(cri.images(), inUse, bytes, now)) {
+        for (CriClient.Image image : imagesToRemove(cri.images(), inUse, bytes, now)) {
             LOG.info("Removing image {} to free {} bytes", image.names(), image.size());
             cri.removeImage(image.id());
             Files.delete(directory.resolve(image.id()));
@@ -66,7 +66,7 @@ final class PulledImages {
     }
 
     /** Returns the images to remove to free the given number of bytes. */
-    List<CriClient.Image> unused(List<CriClient.Image> all, Set<String> inUse, long bytes, Instant now) {
+    List<CriClient.Image> imagesToRemove(List<CriClient.Image> all, Set<String> inUse, long bytes, Instant now) {
         ToLongFunction<CriClient.Image> pulledAt =
                 image -> directory.resolve(image.id()).toFile().lastModified();
         List<CriClient.Image> selected = new ArrayList<>();

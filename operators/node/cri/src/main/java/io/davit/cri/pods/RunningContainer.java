@@ -31,8 +31,8 @@ final class RunningContainer implements Prober.Listener, AutoCloseable {
     private final String id;
     private final HandlerRunner handlerRunner;
     private final List<Thread> stopThreads = new ArrayList<>();
-    private @Nullable Prober probes;
-    private volatile @Nullable Thread preStop;
+    private @Nullable Prober prober;
+    private volatile @Nullable Thread preStopThread;
     private volatile boolean postStartFailed;
     private Instant deadline = Instant.MAX;
 
@@ -50,24 +50,24 @@ final class RunningContainer implements Prober.Listener, AutoCloseable {
 
     /** Returns the container's state. The first call starts the probes. */
     synchronized ContainerRuntime.Running state(ContainerStatus reported) {
-        if (probes == null) {
-            probes = new Prober(container, reported, handlerRunner, this, node.cluster()::now);
+        if (prober == null) {
+            prober = new Prober(container, reported, handlerRunner, this, node.cluster()::now);
         }
         boolean finishes =
                 pod.getSpec().getInitContainers().contains(container) && !"Always".equals(container.getRestartPolicy());
         return new ContainerRuntime.Running(
-                probes.isStarted(),
-                probes.isReady() && !finishes && !postStartFailed,
+                prober.isStarted(),
+                prober.isReady() && !finishes && !postStartFailed,
                 Optional.empty(),
                 Optional.empty());
     }
 
     /** Runs the {@code postStart} hook and waits for it. The container is stopped if the hook fails. */
-    void postStart() throws InterruptedException {
+    void runPostStart() throws InterruptedException {
         LifecycleHandler hook = container.getLifecycle() == null
                 ? null
                 : container.getLifecycle().getPostStart();
-        if (hook != null && !handlerRunner.hook(hook, Duration.ofMinutes(10))) {
+        if (hook != null && !handlerRunner.runHook(hook, Duration.ofMinutes(10))) {
             node.events(pod).warning("FailedPostStartHook", "PostStartHook failed");
             postStartFailed = true;
             restart("FailedPostStartHook", null);
@@ -91,19 +91,19 @@ final class RunningContainer implements Prober.Listener, AutoCloseable {
     synchronized void stop(String message, Instant by) {
         if (by.isBefore(deadline)) {
             deadline = by;
-            Thread hook = preStop(message, by);
+            Thread hook = startPreStop(message, by);
             stopThreads.add(Thread.ofVirtual().name("stop-container").start(() -> terminate(hook, by)));
         }
     }
 
     /** Starts the {@code preStop} hook unless it was started before, and returns its thread. */
-    synchronized Thread preStop(String message, Instant by) {
-        if (preStop == null) {
+    synchronized Thread startPreStop(String message, Instant by) {
+        if (preStopThread == null) {
             node.events(pod).normal("Killing", message);
-            preStop = Thread.ofVirtual().name("pre-stop").start(() -> runPreStop(by));
-            stopThreads.add(preStop);
+            preStopThread = Thread.ofVirtual().name("pre-stop").start(() -> runPreStop(by));
+            stopThreads.add(preStopThread);
         }
-        return preStop;
+        return preStopThread;
     }
 
     private void runPreStop(Instant by) {
@@ -112,8 +112,8 @@ final class RunningContainer implements Prober.Listener, AutoCloseable {
                 : container.getLifecycle().getPreStop();
         try {
             if (hook != null
-                    && left(by) > 0
-                    && !handlerRunner.hook(hook, Duration.ofSeconds(left(by)))
+                    && secondsUntil(by) > 0
+                    && !handlerRunner.runHook(hook, Duration.ofSeconds(secondsUntil(by)))
                     && !Thread.interrupted()) {
                 node.events(pod).warning("FailedPreStopHook", "PreStopHook failed");
             }
@@ -125,7 +125,7 @@ final class RunningContainer implements Prober.Listener, AutoCloseable {
     private void terminate(Thread hook, Instant by) {
         try {
             var _ = hook.join(Duration.between(node.cluster().now(), by));
-            while (!signal(by)) {
+            while (!tryStop(by)) {
                 Thread.sleep(RETRY_DELAY);
             }
             onChange();
@@ -134,9 +134,9 @@ final class RunningContainer implements Prober.Listener, AutoCloseable {
         }
     }
 
-    private boolean signal(Instant by) {
+    private boolean tryStop(Instant by) {
         try {
-            node.cri().stopContainer(id, Math.max(MIN_GRACE_SECONDS, left(by)));
+            node.cri().stopContainer(id, Math.max(MIN_GRACE_SECONDS, secondsUntil(by)));
             return true;
         } catch (CriException e) {
             LOG.debug("Container {} of {} was not stopped: {}", container.getName(), Key.of(pod), e.getMessage());
@@ -144,7 +144,7 @@ final class RunningContainer implements Prober.Listener, AutoCloseable {
         }
     }
 
-    private long left(Instant by) {
+    private long secondsUntil(Instant by) {
         return Math.ceilDiv(Duration.between(node.cluster().now(), by).toMillis(), 1_000);
     }
 
@@ -155,7 +155,7 @@ final class RunningContainer implements Prober.Listener, AutoCloseable {
 
     @Override
     public boolean isTerminating() {
-        return preStop != null;
+        return preStopThread != null;
     }
 
     @Override
@@ -164,7 +164,7 @@ final class RunningContainer implements Prober.Listener, AutoCloseable {
     }
 
     @Override
-    public void unhealthy(String name, Probe probe) {
+    public void onUnhealthy(String name, Probe probe) {
         String then = "Never".equals(pod.getSpec().getRestartPolicy()) ? "" : ", will be restarted";
         restart(
                 "Container %s failed %s probe%s".formatted(container.getName(), name, then),
@@ -175,8 +175,8 @@ final class RunningContainer implements Prober.Listener, AutoCloseable {
     @Override
     public synchronized void close() {
         stopThreads.forEach(Thread::interrupt);
-        if (probes != null) {
-            probes.close();
+        if (prober != null) {
+            prober.close();
         }
     }
 }

@@ -13,9 +13,9 @@ import io.davit.cri.volumes.PodVolumes;
 import io.davit.cri.volumes.VolumeSourceCache;
 import io.davit.kubelet.ContainerRuntime.Exited;
 import io.davit.kubelet.ContainerRuntime.Prepared;
-import io.davit.kubelet.ContainerRuntime.Sandbox;
-import io.davit.kubelet.ContainerRuntime.Start;
+import io.davit.kubelet.ContainerRuntime.SandboxState;
 import io.davit.kubelet.ContainerRuntime.StartFailed;
+import io.davit.kubelet.ContainerRuntime.StartResult;
 import io.davit.kubelet.ContainerRuntime.Started;
 import io.davit.kubelet.ContainerRuntime.State;
 import io.davit.kubelet.ContainerRuntime.Unprepared;
@@ -60,18 +60,18 @@ final class RunningPod implements AutoCloseable {
     private final CriClient cri;
     private final String scheme;
     private final PodVolumes volumes;
-    private final ImagePuller pulls;
-    private final Map<String, RunningContainer> running = new ConcurrentHashMap<>();
+    private final ImagePuller imagePuller;
+    private final Map<String, RunningContainer> runningContainers = new ConcurrentHashMap<>();
 
     /** The last seen state of the pod, once its volumes are set up. */
-    private volatile @Nullable Pod mounted;
+    private volatile @Nullable Pod mountedPod;
 
     private @Nullable SandboxItem sandbox;
     private List<SandboxItem> sandboxes = List.of();
     private List<ContainerItem> containers = List.of();
 
     /** The reasons and messages of Events that are not recorded yet. */
-    private final Queue<Map.Entry<String, String>> starts = new ArrayDeque<>();
+    private final Queue<Map.Entry<String, String>> pendingStartEvents = new ArrayDeque<>();
 
     /** The status of just-started containers by ID, which saves a runtime call in the sync that follows immediately. */
     private final Map<String, ContainerDetails> justStarted = new HashMap<>();
@@ -88,37 +88,37 @@ final class RunningPod implements AutoCloseable {
         this.cri = node.cri();
         this.scheme = scheme;
         this.volumes = new PodVolumes(node.cluster().api(), node.directory(), node.allocatable());
-        this.pulls = new ImagePuller(node, pulled);
+        this.imagePuller = new ImagePuller(node, pulled);
     }
 
     /**
      * Sets up the volumes, then the sandbox. The token takes two requests, so it is fetched while the sandbox starts;
      * no container runs without it.
      */
-    Sandbox sandbox(Pod pod) {
-        if (mounted != null) {
-            mounted = pod;
+    SandboxState ensureSandbox(Pod pod) {
+        if (mountedPod != null) {
+            mountedPod = pod;
             return readySandbox(pod);
         }
         Instant now = node.cluster().now();
-        Optional<Sandbox> failed = failedMount(() -> volumes.setUpDeclared(pod, now));
+        Optional<SandboxState> failed = tryMount(() -> volumes.setUpDeclared(pod, now));
         if (failed.isPresent()) {
             return failed.get();
         }
-        CompletableFuture<Optional<Sandbox>> rest = CompletableFuture.supplyAsync(
-                () -> failedMount(() -> volumes.setUp(pod, now)),
+        CompletableFuture<Optional<SandboxState>> rest = CompletableFuture.supplyAsync(
+                () -> tryMount(() -> volumes.setUp(pod, now)),
                 Thread.ofVirtual().name("mount")::start);
-        Sandbox ready;
+        SandboxState ready;
         try {
             ready = readySandbox(pod);
         } finally {
             failed = rest.join();
         }
-        mounted = failed.isEmpty() ? pod : null;
+        mountedPod = failed.isEmpty() ? pod : null;
         return failed.orElse(ready);
     }
 
-    private static Optional<Sandbox> failedMount(Runnable mount) {
+    private static Optional<SandboxState> tryMount(Runnable mount) {
         try {
             mount.run();
             return Optional.empty();
@@ -127,18 +127,18 @@ final class RunningPod implements AutoCloseable {
         }
     }
 
-    private Sandbox readySandbox(Pod pod) {
+    private SandboxState readySandbox(Pod pod) {
         String uid = pod.getMetadata().getUid();
-        sandboxes = isNew && pod.getStatus().getPodIP() == null ? List.of() : cri.sandboxes(uid);
+        sandboxes = isNew && pod.getStatus().getPodIP() == null ? List.of() : cri.listSandboxes(uid);
         isNew = false;
-        containers = sandboxes.isEmpty() ? List.of() : cri.containers(uid);
+        containers = sandboxes.isEmpty() ? List.of() : cri.listContainers(uid);
         Optional<String> existing = sandboxes.isEmpty() || !sandboxes.getLast().ready()
                 ? Optional.empty()
                 : address(pod, sandboxes.getLast());
         if (existing.isPresent()) {
             return prepare(pod, sandboxes.getLast(), existing.get());
         }
-        Optional<String> problem = node.network().problem();
+        Optional<String> problem = node.network().notReadyReason();
         if (problem.isPresent()) {
             return new Unprepared("NetworkNotReady", "network is not ready: " + problem.get());
         }
@@ -151,14 +151,14 @@ final class RunningPod implements AutoCloseable {
         }
     }
 
-    private Sandbox prepare(Pod pod, SandboxItem current, String address) {
+    private SandboxState prepare(Pod pod, SandboxItem current, String address) {
         sandbox = current;
         node.network().admit(pod, address);
         return new Prepared(address);
     }
 
     private Optional<String> address(Pod pod, SandboxItem of) {
-        return Optional.of(IpAddresses.sharesNodesNetwork(pod) ? node.settings().address() : cri.address(of.id()))
+        return Optional.of(IpAddresses.isHostNetwork(pod) ? node.settings().address() : cri.sandboxIp(of.id()))
                 .filter(text -> !text.isEmpty());
     }
 
@@ -168,11 +168,11 @@ final class RunningPod implements AutoCloseable {
             sandboxes.forEach(old -> cri.stopSandbox(old.id()));
         }
         int attempt = sandboxes.isEmpty() ? 0 : sandboxes.getLast().attempt() + 1;
-        String id = cri.runSandbox(new PodConfigs(pod, node).sandbox(attempt), handler(pod));
+        String id = cri.runSandbox(new PodConfigs(pod, node).sandboxConfig(attempt), runtimeHandler(pod));
         return new SandboxItem(id, CriClient.Owner.of(pod), attempt, true, Map.of());
     }
 
-    private String handler(Pod pod) {
+    private String runtimeHandler(Pod pod) {
         String name = pod.getSpec().getRuntimeClassName();
         return name == null
                 ? ""
@@ -191,28 +191,29 @@ final class RunningPod implements AutoCloseable {
         return sandbox != null && container.sandbox().equals(sandbox.id());
     }
 
-    Start start(Pod pod, Container container, int attempt, Instant now) {
-        ContainerItem unreported = runs(container).stream()
+    StartResult start(Pod pod, Container container, int attempt, Instant now) {
+        ContainerItem unreported = instances(container).stream()
                 .filter(each -> each.attempt() >= attempt)
                 .findFirst()
                 .orElse(null);
         ContainerDetails details =
-                unreported == null ? null : cri.container(unreported.id()).orElse(null);
+                unreported == null ? null : cri.containerStatus(unreported.id()).orElse(null);
         if (unreported != null && details != null) {
             if (details.phase() == Phase.CREATED && isInSandbox(unreported)) {
                 return run(pod, container, unreported.id());
             }
             if (!wasInterrupted(details)) {
-                return started(unreported.id(), details);
+                return markStarted(unreported.id(), details);
             }
             cri.removeContainer(unreported.id());
         }
-        return pulls.with(pod, container, now, starts::add, image -> create(pod, container, attempt, image));
+        return imagePuller.ensureImage(
+                pod, container, now, pendingStartEvents::add, image -> create(pod, container, attempt, image));
     }
 
-    void recordStarts(Pod pod) {
+    void recordStartEvents(Pod pod) {
         justStarted.clear();
-        for (var event = starts.poll(); event != null; event = starts.poll()) {
+        for (var event = pendingStartEvents.poll(); event != null; event = pendingStartEvents.poll()) {
             node.events(pod).normal(event.getKey(), event.getValue());
         }
     }
@@ -221,20 +222,20 @@ final class RunningPod implements AutoCloseable {
      * Returns whether the container never ran because the agent, the runtime or its sandbox stopped during its start.
      */
     private static boolean wasInterrupted(ContainerDetails details) {
-        return details.started().equals(Instant.EPOCH)
+        return details.startedAt().equals(Instant.EPOCH)
                 && details.phase() != Phase.RUNNING
                 && (!details.reason().equals("StartError") || details.message().contains("context canceled"));
     }
 
-    private Start create(Pod pod, Container container, int attempt, CriClient.Image image) {
+    private StartResult create(Pod pod, Container container, int attempt, CriClient.Image image) {
         SandboxItem current = Objects.requireNonNull(sandbox, "the agent asks for the sandbox first");
         PodConfigs configs = new PodConfigs(pod, node);
         String id;
         try {
             id = cri.createContainer(
                     current.id(),
-                    configs.container(container, attempt, image, volumes),
-                    configs.sandbox(current.attempt()));
+                    configs.containerConfig(container, attempt, image, volumes),
+                    configs.sandboxConfig(current.attempt()));
         } catch (NodeException e) {
             return new StartFailed("CreateContainerConfigError", String.valueOf(e.getMessage()));
         } catch (CriException e) {
@@ -244,50 +245,51 @@ final class RunningPod implements AutoCloseable {
             return new StartFailed("CreateContainerError", String.valueOf(e.getMessage()));
         }
         PodLogs.link(CriClient.Owner.of(pod), container.getName(), id, attempt);
-        starts.add(Map.entry("Created", "Container created"));
-        Start start = run(pod, container, id);
-        removeOldRuns(pod, container);
+        pendingStartEvents.add(Map.entry("Created", "Container created"));
+        StartResult start = run(pod, container, id);
+        removeOldInstances(pod, container);
         return start;
     }
 
-    private Start run(Pod pod, Container container, String id) {
+    private StartResult run(Pod pod, Container container, String id) {
         try {
             cri.startContainer(id);
-            starts.add(Map.entry("Started", "Container started"));
+            pendingStartEvents.add(Map.entry("Started", "Container started"));
             if (container.getLifecycle() != null) {
-                recordStarts(pod); // a hook may take minutes
+                recordStartEvents(pod); // a hook may take minutes
             }
-            running(pod, container, id).postStart();
+            runningContainer(pod, container, id).runPostStart();
         } catch (CriException e) {
             if (e.isUnavailable()) {
                 throw e;
             }
-            if (cri.container(id)
+            if (cri.containerStatus(id)
                     .filter(details -> details.phase() == Phase.CREATED)
                     .isPresent()) {
                 return new StartFailed("RunContainerError", String.valueOf(e.getMessage()));
             }
-            recordStarts(pod);
+            recordStartEvents(pod);
             node.events(pod).warning("Failed", "Error: " + e.getMessage()); // it has terminated with StartError
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        return started(id, cri.container(id).orElseThrow(() -> new NodeException("container " + id + " has vanished")));
+        return markStarted(
+                id, cri.containerStatus(id).orElseThrow(() -> new NodeException("container " + id + " has vanished")));
     }
 
-    private Started started(String id, ContainerDetails details) {
+    private Started markStarted(String id, ContainerDetails details) {
         justStarted.put(id, details);
         return new Started(
                 scheme + id,
                 details.imageId(),
-                details.started().equals(Instant.EPOCH) ? details.created() : details.started());
+                details.startedAt().equals(Instant.EPOCH) ? details.createdAt() : details.startedAt());
     }
 
     /** Removes old container instances after a new one was created. */
-    private void removeOldRuns(Pod pod, Container container) {
-        List<ContainerItem> before = runs(container);
+    private void removeOldInstances(Pod pod, Container container) {
+        List<ContainerItem> before = instances(container);
         for (ContainerItem old : before.subList(0, Math.max(0, before.size() - (RETAINED_INSTANCES - 1)))) {
-            Optional<ContainerDetails> details = cri.container(old.id());
+            Optional<ContainerDetails> details = cri.containerStatus(old.id());
             cri.removeContainer(old.id());
             details.ifPresent(containerDetails -> PodLogs.remove(containerDetails.log()));
             var _ = PodConfigs.terminationLog(node.directory().of(pod), old.name(), old.attempt())
@@ -300,7 +302,7 @@ final class RunningPod implements AutoCloseable {
                 .forEach(old -> cri.removeSandbox(old.id()));
     }
 
-    private List<ContainerItem> runs(Container container) {
+    private List<ContainerItem> instances(Container container) {
         return containers.stream()
                 .filter(each -> each.name().equals(container.getName()))
                 .toList();
@@ -309,15 +311,15 @@ final class RunningPod implements AutoCloseable {
     State inspect(Pod pod, Container container, ContainerStatus reported, Instant now) {
         String id = CriRuntime.stripRuntimePrefix(reported.getContainerID());
         ContainerDetails details = Optional.ofNullable(justStarted.remove(id))
-                .or(() -> cri.container(id))
+                .or(() -> cri.containerStatus(id))
                 .orElse(null);
         if (details == null || details.phase() == Phase.EXITED) {
             return terminatedState(pod, container, id, details, now);
         }
-        RunningContainer run = running(pod, container, id);
+        RunningContainer run = runningContainer(pod, container, id);
         if (details.phase() == Phase.UNKNOWN) {
             run.restart("Container is in 'unknown' state, try killing it before restart", 0L);
-        } else if (!container.getImage().equals(details.annotations().get(PodConfigs.IMAGE))) {
+        } else if (!container.getImage().equals(details.annotations().get(PodConfigs.IMAGE_ANNOTATION))) {
             run.restart("Container %s definition changed, will be restarted".formatted(container.getName()), null);
         }
         return run.state(reported);
@@ -326,18 +328,18 @@ final class RunningPod implements AutoCloseable {
     /** Stops the container. While it is still running, the result has a time in the future. */
     Exited stop(Pod pod, Container container, String id, Instant deadline) {
         Instant now = node.cluster().now();
-        ContainerDetails details = cri.container(id).orElse(null);
+        ContainerDetails details = cri.containerStatus(id).orElse(null);
         if (details == null || details.phase() == Phase.EXITED) {
             return terminatedState(
                     pod, container, id, details, deadline.isBefore(now) ? deadline : now.minusSeconds(1));
         }
-        running(pod, container, id).stop("Stopping container " + container.getName(), deadline);
-        return Exited.with(SIGKILL_EXIT_CODE, now.plusSeconds(10));
+        runningContainer(pod, container, id).stop("Stopping container " + container.getName(), deadline);
+        return Exited.of(SIGKILL_EXIT_CODE, now.plusSeconds(10));
     }
 
     private Exited terminatedState(
             Pod pod, Container container, String id, @Nullable ContainerDetails details, Instant noticed) {
-        Optional.ofNullable(running.remove(id)).ifPresent(RunningContainer::close);
+        Optional.ofNullable(runningContainers.remove(id)).ifPresent(RunningContainer::close);
         if (details == null) {
             return new Exited(
                     SIGKILL_EXIT_CODE,
@@ -354,12 +356,12 @@ final class RunningPod implements AutoCloseable {
                         + spec.getInitContainers().size()
                         + spec.getEphemeralContainers().size());
         String reason = details.reason().isEmpty()
-                ? Exited.with(details.exitCode(), noticed).reason()
+                ? Exited.of(details.exitCode(), noticed).reason()
                 : details.reason();
         return new Exited(
                 details.exitCode(),
                 reason,
-                details.finished(),
+                details.finishedAt(),
                 Optional.of(message.substring(0, Math.min(message.length(), share)))
                         .filter(text -> !text.isEmpty()));
     }
@@ -378,13 +380,13 @@ final class RunningPod implements AutoCloseable {
         }
     }
 
-    RunningContainer running(Pod pod, Container container, String id) {
-        return running.computeIfAbsent(id, any -> new RunningContainer(node, pod, container, id));
+    RunningContainer runningContainer(Pod pod, Container container, String id) {
+        return runningContainers.computeIfAbsent(id, any -> new RunningContainer(node, pod, container, id));
     }
 
     /** Refreshes the pod's volumes. Thread-safe. */
     void refreshVolumes(VolumeSourceCache sources) {
-        Pod pod = mounted;
+        Pod pod = mountedPod;
         if (pod != null) {
             volumes.refresh(pod, sources, node.cluster().now())
                     .forEach(failure -> node.events(pod).warning("FailedMount", failure));
@@ -395,7 +397,7 @@ final class RunningPod implements AutoCloseable {
     @Override
     public void close() {
         volumes.close();
-        pulls.cancel();
-        running.values().forEach(RunningContainer::close);
+        imagePuller.cancel();
+        runningContainers.values().forEach(RunningContainer::close);
     }
 }

@@ -31,13 +31,13 @@ import org.jspecify.annotations.Nullable;
 /** Translates security contexts to CRI. Container settings override pod settings. */
 public final class SecurityContextMapper {
 
-    private static final int POD = 0;
-    private static final int CONTAINER = 1;
-    private static final int NODE = 2;
-    private static final int TARGET = 3;
+    private static final int NAMESPACE_MODE_POD = 0;
+    private static final int NAMESPACE_MODE_CONTAINER = 1;
+    private static final int NAMESPACE_MODE_NODE = 2;
+    private static final int NAMESPACE_MODE_TARGET = 3;
 
     /** The masked paths of {@code procMount: Default}; the runtime has no default of its own. */
-    private static final List<String> MASKED = List.of(
+    private static final List<String> MASKED_PATHS = List.of(
             "/proc/asound",
             "/proc/acpi",
             "/proc/interrupts",
@@ -51,7 +51,7 @@ public final class SecurityContextMapper {
             "/sys/firmware",
             "/sys/devices/virtual/powercap");
 
-    private static final List<String> READ_ONLY =
+    private static final List<String> READ_ONLY_PATHS =
             List.of("/proc/bus", "/proc/fs", "/proc/irq", "/proc/sys", "/proc/sysrq-trigger");
 
     /** The sysctls that affect no other pod. */
@@ -71,15 +71,15 @@ public final class SecurityContextMapper {
 
     private final ObjectMeta meta;
     private final PodSpec spec;
-    private final PodSecurityContext shared;
-    private final Path profiles;
+    private final PodSecurityContext podContext;
+    private final Path seccompProfileRoot;
 
-    /** @param profiles the directory of seccomp profiles of type {@code Localhost} */
-    public SecurityContextMapper(Pod pod, Path profiles) {
+    /** @param seccompProfileRoot the directory of seccomp profiles of type {@code Localhost} */
+    public SecurityContextMapper(Pod pod, Path seccompProfileRoot) {
         this.meta = pod.getMetadata();
         this.spec = pod.getSpec();
-        this.shared = Objects.requireNonNullElseGet(spec.getSecurityContext(), PodSecurityContext::new);
-        this.profiles = profiles;
+        this.podContext = Objects.requireNonNullElseGet(spec.getSecurityContext(), PodSecurityContext::new);
+        this.seccompProfileRoot = seccompProfileRoot;
     }
 
     /** Returns the {@code LinuxSandboxSecurityContext}. */
@@ -90,11 +90,11 @@ public final class SecurityContextMapper {
         boolean privileged = Stream.concat(spec.getInitContainers().stream(), spec.getContainers().stream())
                 .anyMatch(each -> Boolean.TRUE.equals(contextOf(each).getPrivileged()));
         var context = LinuxSandboxSecurityContext.newBuilder()
-                .setNamespaceOptions(namespaces(""))
-                .addAllSupplementalGroups(groups())
+                .setNamespaceOptions(namespaceOptions(""))
+                .addAllSupplementalGroups(supplementalGroups())
                 .setPrivileged(privileged)
                 .setSeccomp(profile("RuntimeDefault", null));
-        selinux(shared.getSeLinuxOptions()).ifPresent(context::setSelinuxOptions);
+        selinux(podContext.getSeLinuxOptions()).ifPresent(context::setSelinuxOptions);
         return context.build();
     }
 
@@ -110,7 +110,7 @@ public final class SecurityContextMapper {
 
     Map<String, String> sysctls() {
         Map<String, String> all = new TreeMap<>();
-        for (Sysctl each : shared.getSysctls()) {
+        for (Sysctl each : podContext.getSysctls()) {
             all.put(each.getName().replace('/', '.'), Objects.requireNonNullElse(each.getValue(), ""));
         }
         return all;
@@ -124,8 +124,8 @@ public final class SecurityContextMapper {
      */
     public LinuxContainerSecurityContext of(Container container, CriClient.Image image, String target) {
         SecurityContext containerContext = contextOf(container);
-        Long user = firstNonNull(containerContext.getRunAsUser(), shared.getRunAsUser());
-        if (Boolean.TRUE.equals(firstNonNull(containerContext.getRunAsNonRoot(), shared.getRunAsNonRoot()))) {
+        Long user = firstNonNull(containerContext.getRunAsUser(), podContext.getRunAsUser());
+        if (Boolean.TRUE.equals(firstNonNull(containerContext.getRunAsNonRoot(), podContext.getRunAsNonRoot()))) {
             requireNonRoot(
                     user,
                     image,
@@ -135,21 +135,22 @@ public final class SecurityContextMapper {
         if (user == null && image.userName().isEmpty()) {
             user = image.uid().orElse(0L);
         }
-        Long group = firstNonNull(containerContext.getRunAsGroup(), shared.getRunAsGroup());
-        boolean asInImage = group == null && containerContext.getRunAsUser() == null && shared.getRunAsUser() == null;
+        Long group = firstNonNull(containerContext.getRunAsGroup(), podContext.getRunAsGroup());
+        boolean asInImage =
+                group == null && containerContext.getRunAsUser() == null && podContext.getRunAsUser() == null;
         Capabilities capabilities =
                 Objects.requireNonNullElseGet(containerContext.getCapabilities(), Capabilities::new);
-        SeccompProfile seccomp = firstNonNull(containerContext.getSeccompProfile(), shared.getSeccompProfile());
-        AppArmorProfile appArmor = firstNonNull(containerContext.getAppArmorProfile(), shared.getAppArmorProfile());
+        SeccompProfile seccomp = firstNonNull(containerContext.getSeccompProfile(), podContext.getSeccompProfile());
+        AppArmorProfile appArmor = firstNonNull(containerContext.getAppArmorProfile(), podContext.getAppArmorProfile());
         var context = LinuxContainerSecurityContext.newBuilder()
                 .setPrivileged(Boolean.TRUE.equals(containerContext.getPrivileged()))
-                .setNamespaceOptions(namespaces(target))
+                .setNamespaceOptions(namespaceOptions(target))
                 .setReadonlyRootfs(Boolean.TRUE.equals(containerContext.getReadOnlyRootFilesystem()))
-                .addAllSupplementalGroups(groups())
-                .setSupplementalGroupsPolicy("Strict".equals(shared.getSupplementalGroupsPolicy()) ? 1 : 0)
+                .addAllSupplementalGroups(supplementalGroups())
+                .setSupplementalGroupsPolicy("Strict".equals(podContext.getSupplementalGroupsPolicy()) ? 1 : 0)
                 .setNoNewPrivs(Boolean.FALSE.equals(containerContext.getAllowPrivilegeEscalation()))
-                .addAllMaskedPaths(MASKED)
-                .addAllReadonlyPaths(READ_ONLY)
+                .addAllMaskedPaths(MASKED_PATHS)
+                .addAllReadonlyPaths(READ_ONLY_PATHS)
                 .setSeccomp(
                         seccomp == null
                                 ? profile("Unconfined", null)
@@ -157,7 +158,7 @@ public final class SecurityContextMapper {
         context.getCapabilitiesBuilder()
                 .addAllAddCapabilities(capabilities.getAdd())
                 .addAllDropCapabilities(capabilities.getDrop());
-        selinux(firstNonNull(containerContext.getSeLinuxOptions(), shared.getSeLinuxOptions()))
+        selinux(firstNonNull(containerContext.getSeLinuxOptions(), podContext.getSeLinuxOptions()))
                 .ifPresent(context::setSelinuxOptions);
         if (!asInImage && user != null) {
             context.getRunAsUserBuilder().setValue(user);
@@ -188,25 +189,26 @@ public final class SecurityContextMapper {
         }
     }
 
-    private NamespaceOption.Builder namespaces(String target) {
-        int pidMode =
-                Boolean.TRUE.equals(spec.getShareProcessNamespace()) ? POD : target.isEmpty() ? CONTAINER : TARGET;
+    private NamespaceOption.Builder namespaceOptions(String target) {
+        int pidMode = Boolean.TRUE.equals(spec.getShareProcessNamespace())
+                ? NAMESPACE_MODE_POD
+                : target.isEmpty() ? NAMESPACE_MODE_CONTAINER : NAMESPACE_MODE_TARGET;
         return NamespaceOption.newBuilder()
-                .setNetwork(Boolean.TRUE.equals(spec.getHostNetwork()) ? NODE : POD)
-                .setPid(Boolean.TRUE.equals(spec.getHostPID()) ? NODE : pidMode)
-                .setIpc(Boolean.TRUE.equals(spec.getHostIPC()) ? NODE : POD)
+                .setNetwork(Boolean.TRUE.equals(spec.getHostNetwork()) ? NAMESPACE_MODE_NODE : NAMESPACE_MODE_POD)
+                .setPid(Boolean.TRUE.equals(spec.getHostPID()) ? NAMESPACE_MODE_NODE : pidMode)
+                .setIpc(Boolean.TRUE.equals(spec.getHostIPC()) ? NAMESPACE_MODE_NODE : NAMESPACE_MODE_POD)
                 .setTargetId(target);
     }
 
-    private List<Long> groups() {
-        return Stream.concat(Stream.ofNullable(shared.getFsGroup()), shared.getSupplementalGroups().stream())
+    private List<Long> supplementalGroups() {
+        return Stream.concat(Stream.ofNullable(podContext.getFsGroup()), podContext.getSupplementalGroups().stream())
                 .toList();
     }
 
     private @Nullable String seccompFile(SeccompProfile profile) {
         return profile.getLocalhostProfile() == null
                 ? null
-                : profiles.resolve(profile.getLocalhostProfile()).toString();
+                : seccompProfileRoot.resolve(profile.getLocalhostProfile()).toString();
     }
 
     private static SecurityProfile.Builder profile(String type, @Nullable String reference) {

@@ -8,13 +8,13 @@ import java.util.Set;
 /**
  * Hard eviction thresholds, in the format of kubelet's {@code --eviction-hard}.
  *
- * @param min the minimum available quantity or percentage, by eviction signal
+ * @param minAvailable the minimum available quantity or percentage, by eviction signal
  */
-public record EvictionThresholds(Map<String, String> min) {
+public record EvictionThresholds(Map<String, String> minAvailable) {
 
-    public static final String MEMORY = "memory.available";
-    public static final String DISK = "nodefs.available";
-    public static final String DEFAULT = MEMORY + "<100Mi," + DISK + "<10%";
+    public static final String MEMORY_AVAILABLE = "memory.available";
+    public static final String NODEFS_AVAILABLE = "nodefs.available";
+    public static final String DEFAULT = MEMORY_AVAILABLE + "<100Mi," + NODEFS_AVAILABLE + "<10%";
 
     /**
      * @throws IllegalArgumentException if the thresholds are invalid
@@ -24,7 +24,7 @@ public record EvictionThresholds(Map<String, String> min) {
         for (String each : text.isBlank() ? new String[0] : text.split(",")) {
             String[] parts = each.strip().split("<", 2);
             if (parts.length != 2
-                    || !Set.of(MEMORY, DISK).contains(parts[0])
+                    || !Set.of(MEMORY_AVAILABLE, NODEFS_AVAILABLE).contains(parts[0])
                     || !parts[1].matches("(100|\\d{1,2}(\\.\\d+)?)%|\\d{1,15}|\\d{1,6}([KMGT]i|[kMGT])")) {
                 throw new IllegalArgumentException("must be like " + DEFAULT + ", not \"" + each + "\"");
             }
@@ -34,8 +34,8 @@ public record EvictionThresholds(Map<String, String> min) {
     }
 
     /** Returns how many bytes of the capacity must remain available. */
-    public long bytes(String signal, long capacity) {
-        String amount = min.getOrDefault(signal, "0");
+    public long thresholdBytes(String signal, long capacity) {
+        String amount = minAvailable.getOrDefault(signal, "0");
         return amount.endsWith("%")
                 ? (long) (capacity * Double.parseDouble(amount.substring(0, amount.length() - 1)) / 100)
                 : new Quantity(amount).getNumericalAmount().longValue();

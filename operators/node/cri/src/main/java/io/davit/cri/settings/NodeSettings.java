@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param listenAddress the address at which the API server reaches the agent
  * @param resolvConf the file that lists the upstream DNS servers
  * @param cgroupRoot the parent of the {@code kubepods} cgroup
- * @param staticPods a directory of static pod manifests
+ * @param staticPodPath a directory of static pod manifests
  */
 public record NodeSettings(
         String name,
@@ -25,4 +25,4 @@ public record NodeSettings(
         String cgroupRoot,
         int maxPods,
         EvictionThresholds eviction,
-        Optional<Path> staticPods) {}
+        Optional<Path> staticPodPath) {}

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class AtomicWriter {
 
-    private static final String DATA = "..data";
-    private static final DateTimeFormatter NAME =
+    private static final String DATA_LINK = "..data";
+    private static final DateTimeFormatter DIRECTORY_NAME_FORMAT =
             DateTimeFormatter.ofPattern("'..'yyyy_MM_dd_HH_mm_ss.nnnnnnnnn").withZone(ZoneOffset.UTC);
 
     private AtomicWriter() {}
@@ -45,7 +45,7 @@ final class AtomicWriter {
      * @param group the group that owns and may read the files
      */
     static void write(Path volume, Map<String, Content> files, @Nullable Long group, Instant now) throws IOException {
-        Path version = Files.createDirectory(volume.resolve(NAME.format(now)));
+        Path version = Files.createDirectory(volume.resolve(DIRECTORY_NAME_FORMAT.format(now)));
         Set<String> visible = new HashSet<>();
         for (Map.Entry<String, Content> file : files.entrySet()) {
             Path path = version.resolve(file.getKey()).normalize();
@@ -71,10 +71,10 @@ final class AtomicWriter {
         Path next = volume.resolve("..data_tmp");
         Files.deleteIfExists(next);
         Files.createSymbolicLink(next, version.getFileName());
-        Files.move(next, volume.resolve(DATA), StandardCopyOption.ATOMIC_MOVE);
+        Files.move(next, volume.resolve(DATA_LINK), StandardCopyOption.ATOMIC_MOVE);
         for (String name : visible) {
             if (!Files.isSymbolicLink(volume.resolve(name))) {
-                Files.createSymbolicLink(volume.resolve(name), Path.of(DATA, name));
+                Files.createSymbolicLink(volume.resolve(name), Path.of(DATA_LINK, name));
             }
         }
         removeStale(volume, version, visible);
@@ -86,7 +86,7 @@ final class AtomicWriter {
             for (Path entry : entries) {
                 String name = entry.getFileName().toString();
                 if (Files.isSymbolicLink(entry)) {
-                    if (!name.equals(DATA) && !visible.contains(name)) {
+                    if (!name.equals(DATA_LINK) && !visible.contains(name)) {
                         Files.delete(entry);
                     }
                 } else if (name.startsWith("..") && !entry.equals(version)) {

@@ -38,19 +38,19 @@ public final class PodVolumes {
     private static final String API_ACCESS = "kube-api-access-";
 
     private final ClusterClient api;
-    private final NodeDirectory node;
+    private final NodeDirectory nodeDirectory;
     private final Map<String, Quantity> allocatable;
     private final TokenCache tokens;
-    private final Map<String, Source> ready = new ConcurrentHashMap<>();
-    private final Map<String, Map<String, Content>> written = new HashMap<>();
+    private final Map<String, MountSource> readyVolumes = new ConcurrentHashMap<>();
+    private final Map<String, Map<String, Content>> writtenFiles = new HashMap<>();
     private boolean closed;
 
     /** The host path that a container mounts. */
-    public record Source(Path path, boolean readOnly) {}
+    public record MountSource(Path path, boolean readOnly) {}
 
-    public PodVolumes(ClusterClient api, NodeDirectory node, Map<String, Quantity> allocatable) {
+    public PodVolumes(ClusterClient api, NodeDirectory nodeDirectory, Map<String, Quantity> allocatable) {
         this.api = api;
-        this.node = node;
+        this.nodeDirectory = nodeDirectory;
         this.allocatable = allocatable;
         this.tokens = new TokenCache(api);
     }
@@ -73,8 +73,8 @@ public final class PodVolumes {
         VolumeSourceCache sources = new VolumeSourceCache(api);
         for (Volume volume : pod.getSpec().getVolumes()) {
             try {
-                if (filter.test(volume) && !ready.containsKey(volume.getName())) {
-                    ready.put(volume.getName(), setUp(pod, volume, sources, now));
+                if (filter.test(volume) && !readyVolumes.containsKey(volume.getName())) {
+                    readyVolumes.put(volume.getName(), setUp(pod, volume, sources, now));
                 }
             } catch (IOException e) {
                 throw NodeException.of(failure(volume), e);
@@ -111,60 +111,60 @@ public final class PodVolumes {
     /**
      * @param slot a name for this mount that is unique within the pod
      */
-    public Source source(Pod pod, String volume, String subPath, String slot) {
-        Source volumeSource = ready.get(volume);
+    public MountSource source(Pod pod, String volume, String subPath, String slot) {
+        MountSource volumeSource = readyVolumes.get(volume);
         if (volumeSource == null) {
             throw new NodeException("cannot find volume \"" + volume + "\" to mount");
         }
         if (subPath.isEmpty()) {
             return volumeSource;
         }
-        Path target = node.of(pod).resolve("subpaths").resolve(slot);
+        Path target = nodeDirectory.of(pod).resolve("subpaths").resolve(slot);
         try {
             Mounts.bindBeneath(volumeSource.path(), Path.of(subPath), target);
         } catch (IOException e) {
             throw NodeException.of("failed to prepare subPath for volumeMount \"" + volume + "\"", e);
         }
-        return new Source(target, volumeSource.readOnly());
+        return new MountSource(target, volumeSource.readOnly());
     }
 
     private static String failure(Volume volume) {
         return "MountVolume.SetUp failed for volume \"%s\" ".formatted(volume.getName());
     }
 
-    private Source setUp(Pod pod, Volume volume, VolumeSourceCache sources, Instant now) throws IOException {
-        Path volumeDirectory = node.of(pod).resolve("volumes").resolve(volume.getName());
+    private MountSource setUp(Pod pod, Volume volume, VolumeSourceCache sources, Instant now) throws IOException {
+        Path volumeDirectory = nodeDirectory.of(pod).resolve("volumes").resolve(volume.getName());
         Optional<ProjectedVolumeSource> projected = ProjectedFiles.of(volume);
         if (projected.isPresent()) {
             Map<String, Content> files = new ProjectedFiles(
                             pod, sources, desired -> tokens.of(pod, desired, now), allocatable)
                     .files(projected.get());
-            if (!files.equals(written.get(volume.getName()))) {
-                Mounts.tmpfs(Files.createDirectories(volumeDirectory), 0); // secrets never reach the disk
+            if (!files.equals(writtenFiles.get(volume.getName()))) {
+                Mounts.mountTmpfs(Files.createDirectories(volumeDirectory), 0); // secrets never reach the disk
                 AtomicWriter.write(volumeDirectory, files, fsGroup(pod), now);
-                written.put(volume.getName(), files);
+                writtenFiles.put(volume.getName(), files);
             }
-            return new Source(volumeDirectory, true);
+            return new MountSource(volumeDirectory, true);
         }
         if (volume.getEmptyDir() != null) {
             Files.createDirectories(volumeDirectory);
             if ("Memory".equals(volume.getEmptyDir().getMedium())) {
                 Quantity size = volume.getEmptyDir().getSizeLimit();
-                Mounts.tmpfs(
+                Mounts.mountTmpfs(
                         volumeDirectory,
                         size == null ? 0 : size.getNumericalAmount().longValue());
             }
-            return new Source(share(volumeDirectory, pod), false);
+            return new MountSource(makeWritable(volumeDirectory, pod), false);
         }
         if (volume.getHostPath() != null) {
-            return new Source(hostPath(volume.getHostPath()), false);
+            return new MountSource(hostPath(volume.getHostPath()), false);
         }
         if (volume.getPersistentVolumeClaim() != null) {
             PersistentVolumeClaimVolumeSource claim = volume.getPersistentVolumeClaim();
-            return new Source(claimPath(pod, claim.getClaimName()), Boolean.TRUE.equals(claim.getReadOnly()));
+            return new MountSource(claimPath(pod, claim.getClaimName()), Boolean.TRUE.equals(claim.getReadOnly()));
         }
         if (volume.getEphemeral() != null) {
-            return new Source(claimPath(pod, pod.getMetadata().getName() + "-" + volume.getName()), false);
+            return new MountSource(claimPath(pod, pod.getMetadata().getName() + "-" + volume.getName()), false);
         }
         throw new NodeException(
                 "this node supports only configMap, secret, downwardAPI, projected, emptyDir, hostPath and PVC volumes");
@@ -185,7 +185,7 @@ public final class PodVolumes {
                     "this node supports hostPath and local PersistentVolumes with volumeMode Filesystem");
         }
         Path path = Path.of(spec.getLocal().getPath());
-        if (node.persistentVolumes().equals(path.getParent()) && !Files.exists(path)) {
+        if (nodeDirectory.persistentVolumes().equals(path.getParent()) && !Files.exists(path)) {
             Files.setAttribute(Files.createDirectories(path), "unix:mode", 0777);
         }
         if (!Files.isDirectory(path)) {
@@ -223,7 +223,7 @@ public final class PodVolumes {
     }
 
     /** Makes a directory writable for any user of the pod. */
-    private static Path share(Path directory, Pod pod) throws IOException {
+    private static Path makeWritable(Path directory, Pod pod) throws IOException {
         Long group = fsGroup(pod);
         if (group != null) {
             Files.setAttribute(directory, "unix:gid", group.intValue());

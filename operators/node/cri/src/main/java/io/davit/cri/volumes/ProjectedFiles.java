@@ -82,7 +82,7 @@ final class ProjectedFiles {
         for (VolumeProjection source : volume.getSources()) {
             if (source.getConfigMap() != null) {
                 ConfigMapProjection map = source.getConfigMap();
-                files.putAll(keys(
+                files.putAll(projectKeys(
                         "configmap",
                         map.getName(),
                         sources.configMap(namespace, map.getName()),
@@ -91,7 +91,7 @@ final class ProjectedFiles {
                         mode));
             } else if (source.getSecret() != null) {
                 SecretProjection secret = source.getSecret();
-                files.putAll(keys(
+                files.putAll(projectKeys(
                         "secret",
                         secret.getName(),
                         sources.secret(namespace, secret.getName()),
@@ -102,7 +102,9 @@ final class ProjectedFiles {
                 for (DownwardAPIVolumeFile item : source.getDownwardAPI().getItems()) {
                     files.put(
                             item.getPath(),
-                            Content.of(field(item).getBytes(UTF_8), Objects.requireNonNullElse(item.getMode(), mode)));
+                            Content.of(
+                                    downwardApiValue(item).getBytes(UTF_8),
+                                    Objects.requireNonNullElse(item.getMode(), mode)));
                 }
             } else if (source.getServiceAccountToken() != null) {
                 ServiceAccountTokenProjection token = source.getServiceAccountToken();
@@ -114,15 +116,15 @@ final class ProjectedFiles {
         return files;
     }
 
-    private String field(DownwardAPIVolumeFile item) {
+    private String downwardApiValue(DownwardAPIVolumeFile item) {
         return item.getFieldRef() != null
                 ? Objects.requireNonNullElse(
-                        DownwardApi.value(pod, item.getFieldRef().getFieldPath()), "")
-                : DownwardApi.resource(
+                        DownwardApi.fieldValue(pod, item.getFieldRef().getFieldPath()), "")
+                : DownwardApi.resourceValue(
                         pod, pod.getSpec().getContainers().getFirst(), item.getResourceFieldRef(), allocatable);
     }
 
-    private static Map<String, Content> keys(
+    private static Map<String, Content> projectKeys(
             String kind,
             String name,
             Optional<Map<String, byte[]>> found,

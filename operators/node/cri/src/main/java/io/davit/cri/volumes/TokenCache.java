@@ -18,7 +18,7 @@ final class TokenCache {
 
     private static final Duration MAX_TOKEN_AGE = Duration.ofDays(1);
 
-    private record Token(String text, Instant renewal) {}
+    private record Token(String value, Instant refreshAt) {}
 
     private final ClusterClient api;
     private final Map<ServiceAccountTokenProjection, Token> tokens = new HashMap<>();
@@ -29,11 +29,11 @@ final class TokenCache {
 
     String of(Pod pod, ServiceAccountTokenProjection desired, Instant now) {
         Token token = tokens.get(desired);
-        if (token == null || now.isAfter(token.renewal())) {
+        if (token == null || now.isAfter(token.refreshAt())) {
             token = request(pod, desired, now);
             tokens.put(desired, token);
         }
-        return token.text();
+        return token.value();
     }
 
     private Token request(Pod pod, ServiceAccountTokenProjection desired, Instant now) {

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 public final class VolumeSourceCache {
 
     private final ClusterClient api;
-    private final Map<String, Optional<Map<String, byte[]>>> read = new HashMap<>();
+    private final Map<String, Optional<Map<String, byte[]>>> cache = new HashMap<>();
 
     /** Creates a reader that fetches each object once. Not thread-safe. */
     public VolumeSourceCache(ClusterClient api) {
@@ -39,7 +39,7 @@ public final class VolumeSourceCache {
     }
 
     private Optional<Map<String, byte[]>> getOrLoad(String key, Supplier<Optional<Map<String, byte[]>>> request) {
-        return read.computeIfAbsent(key, any -> request.get());
+        return cache.computeIfAbsent(key, any -> request.get());
     }
 
     private static Map<String, byte[]> decode(Map<String, String> base64) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class IptablesFilterTest {
 
-    private static final String SAVED = """
+    private static final String IPTABLES_SAVE_OUTPUT = """
             *nat
             :OUTPUT ACCEPT [0:0]
             :KUBE-SERVICES - [0:0]
@@ -34,7 +34,7 @@ class IptablesFilterTest {
 
     @Test
     void addsMissingJumpsAndDeletesOnlyItsOwnStaleChains() {
-        assertThat(IptablesFilter.script(chains(), SAVED).lines())
+        assertThat(IptablesFilter.script(chains(), IPTABLES_SAVE_OUTPUT).lines())
                 .contains("-I POSTROUTING -j DAVIT-POSTROUTING", "-X DAVIT-SVC-GONE")
                 .containsOnlyOnce("-I OUTPUT -j DAVIT-OUTPUT") // in the table filter
                 .noneMatch(line -> line.contains("KUBE"));
@@ -42,7 +42,7 @@ class IptablesFilterTest {
 
     @Test
     void removesAllItsRulesForAnEmptyState() {
-        assertThat(IptablesFilter.script(Map.of(), SAVED).lines())
+        assertThat(IptablesFilter.script(Map.of(), IPTABLES_SAVE_OUTPUT).lines())
                 .containsExactly(
                         "*nat",
                         ":DAVIT-OUTPUT - [0:0]",

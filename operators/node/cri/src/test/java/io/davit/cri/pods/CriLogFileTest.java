@@ -39,7 +39,7 @@ class CriLogFileTest {
             }
 
             @Override
-            public Optional<Instant> next() throws IOException {
+            public Optional<Instant> nextCutoff() throws IOException {
                 if (!next.hasNext()) {
                     return Optional.empty();
                 }

@@ -10,18 +10,18 @@ import org.junit.jupiter.api.Test;
 
 class PodDnsSettingsTest {
 
-    private static final ResolvConf NODE =
+    private static final ResolvConf NODE_RESOLV_CONF =
             new ResolvConf(List.of("127.0.0.53"), List.of("office.example"), List.of("edns0"));
 
-    private static PodDnsSettings names(String spec) {
+    private static PodDnsSettings dnsSettings(String spec) {
         return new PodDnsSettings(new KubernetesSerialization()
                 .unmarshal("---\n{metadata: {name: p, namespace: shop}, spec: {" + spec + "}}", Pod.class));
     }
 
     @Test
     void clusterSearchDomainsPrecedeDnsConfig() {
-        assertThat(names("dnsConfig: {searches: [more.example], options: [{name: ndots, value: '2'}]}")
-                        .resolver("10.244.0.1", NODE))
+        assertThat(dnsSettings("dnsConfig: {searches: [more.example], options: [{name: ndots, value: '2'}]}")
+                        .resolvConf("10.244.0.1", NODE_RESOLV_CONF))
                 .isEqualTo(new ResolvConf(
                         List.of("10.244.0.1"),
                         List.of(
@@ -35,14 +35,17 @@ class PodDnsSettingsTest {
 
     @Test
     void onlyHostNetworkPodsUseALoopbackResolver() {
-        assertThat(names("hostNetwork: true").resolver("10.244.0.1", NODE)).isEqualTo(NODE);
-        assertThat(names("dnsPolicy: Default").resolver("10.244.0.1", NODE).servers())
+        assertThat(dnsSettings("hostNetwork: true").resolvConf("10.244.0.1", NODE_RESOLV_CONF))
+                .isEqualTo(NODE_RESOLV_CONF);
+        assertThat(dnsSettings("dnsPolicy: Default")
+                        .resolvConf("10.244.0.1", NODE_RESOLV_CONF)
+                        .servers())
                 .containsExactly("10.244.0.1");
     }
 
     @Test
     void aSubdomainQualifiesTheHostName() {
-        assertThat(names("hostname: db-0, subdomain: db").hosts("10.244.0.5"))
+        assertThat(dnsSettings("hostname: db-0, subdomain: db").hostsFile("10.244.0.5"))
                 .contains("10.244.0.5\tdb-0.db.shop.svc.cluster.local\tdb-0\n");
     }
 }

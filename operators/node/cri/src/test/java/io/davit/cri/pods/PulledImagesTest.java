@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PulledImagesTest {
 
     @Test
-    void onlyOldPulledUnusedImagesAreCollectedAndNoMoreThanNeeded(@TempDir Path folder) throws IOException {
+    void collectsOldUnusedImagesUntilEnoughSpaceIsFree(@TempDir Path folder) throws IOException {
         Instant now = Instant.parse("2026-01-01T12:00:00Z");
         try (CriClient unconnected = new CriClient(folder.resolve("socket"))) {
             PulledImages pulled = new PulledImages(folder, unconnected);
@@ -34,10 +34,10 @@ class PulledImagesTest {
                     .map(id -> new CriClient.Image(id, List.of(), 10, Optional.empty(), ""))
                     .toList();
 
-            assertThat(pulled.unused(all, Set.of("used"), 15, now))
+            assertThat(pulled.imagesToRemove(all, Set.of("used"), 15, now))
                     .extracting(CriClient.Image::id)
                     .containsExactly("oldest", "older");
-            assertThat(pulled.unused(all, Set.of("used"), 1_000, now))
+            assertThat(pulled.imagesToRemove(all, Set.of("used"), 1_000, now))
                     .extracting(CriClient.Image::id)
                     .containsExactly("oldest", "older", "old");
         }

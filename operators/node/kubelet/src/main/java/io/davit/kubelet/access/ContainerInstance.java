@@ -12,4 +12,4 @@ import java.util.Optional;
  * @param finishedAt empty while it is running
  */
 public record ContainerInstance(
-        Pod pod, Container container, String id, Instant started, Optional<Instant> finishedAt) {}
+        Pod pod, Container container, String id, Instant startedAt, Optional<Instant> finishedAt) {}

@@ -9,12 +9,17 @@ import java.util.function.Supplier;
  *
  * @param in empty if the client sends no input
  * @param err the same as {@code out} on a terminal
- * @param terminal whether the session has a TTY
- * @param size the current terminal size
- * @param input whether the client requested stdin
+ * @param tty whether the session has a TTY
+ * @param terminalSize the current terminal size
+ * @param stdinRequested whether the client requested stdin
  */
 public record ExecStreams(
-        InputStream in, OutputStream out, OutputStream err, boolean terminal, Supplier<Size> size, boolean input) {
+        InputStream in,
+        OutputStream out,
+        OutputStream err,
+        boolean tty,
+        Supplier<Size> terminalSize,
+        boolean stdinRequested) {
 
     public ExecStreams(InputStream in, OutputStream out, OutputStream err, boolean terminal, Supplier<Size> size) {
         this(in, out, err, terminal, size, true);

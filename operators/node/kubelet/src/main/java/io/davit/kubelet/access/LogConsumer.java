@@ -18,7 +18,7 @@ import java.util.Optional;
 public interface LogConsumer {
 
     /** Receives one line, without its newline. */
-    default void line(Instant time, String text) throws IOException {
+    default void writeLine(Instant time, String text) throws IOException {
         write(time, (text + "\n").getBytes(UTF_8));
     }
 
@@ -29,7 +29,7 @@ public interface LogConsumer {
      * Returns the time up to which lines should be emitted next, or empty when done. Blocks if the reader follows the
      * log.
      */
-    Optional<Instant> next() throws IOException, InterruptedException;
+    Optional<Instant> nextCutoff() throws IOException, InterruptedException;
 
     /** Returns the time before which lines are skipped. */
     Instant since();

@@ -15,7 +15,7 @@ import java.util.List;
 public interface PodAccess {
 
     /** Emits a container's log lines, oldest first. */
-    void logs(ContainerInstance run, LogConsumer lines) throws IOException, InterruptedException;
+    void streamLogs(ContainerInstance run, LogConsumer lines) throws IOException, InterruptedException;
 
     /** Returns the containers' current resource usage. */
     ResourceUsage usage();
@@ -36,5 +36,5 @@ public interface PodAccess {
      *
      * @throws java.net.ConnectException if nothing listens there
      */
-    void forward(Pod pod, int port, InputStream in, OutputStream out) throws IOException, InterruptedException;
+    void portForward(Pod pod, int port, InputStream in, OutputStream out) throws IOException, InterruptedException;
 }

@@ -15,7 +15,7 @@ public final class PodContainers {
     private PodContainers() {}
 
     /** Returns the init and app containers. */
-    public static Stream<Container> declared(Pod pod) {
+    public static Stream<Container> initAndAppContainers(Pod pod) {
         return Stream.concat(pod.getSpec().getInitContainers().stream(), pod.getSpec().getContainers().stream());
     }
 

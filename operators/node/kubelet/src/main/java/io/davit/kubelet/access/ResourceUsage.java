@@ -21,14 +21,14 @@ public interface ResourceUsage {
      *
      * @param cpuNanos the cumulative CPU time; 0 if it is not measured
      */
-    record Amount(long nanoCores, long bytes, long cpuNanos) {
+    record Amount(long nanoCores, long memoryBytes, long cpuNanos) {
 
         public Amount(long nanoCores, long bytes) {
             this(nanoCores, bytes, 0);
         }
 
         public Amount plus(Amount other) {
-            return new Amount(nanoCores + other.nanoCores, bytes + other.bytes, cpuNanos + other.cpuNanos);
+            return new Amount(nanoCores + other.nanoCores, memoryBytes + other.memoryBytes, cpuNanos + other.cpuNanos);
         }
     }
 }

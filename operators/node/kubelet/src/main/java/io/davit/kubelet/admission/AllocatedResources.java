@@ -22,8 +22,8 @@ public final class AllocatedResources {
     }
 
     private static boolean isResized(Pod pod) {
-        return PodContainers.declared(pod)
-                .anyMatch(container -> reported(pod, container)
+        return PodContainers.initAndAppContainers(pod)
+                .anyMatch(container -> fromStatus(pod, container)
                         .filter(resources -> !resources.equals(desired(container)))
                         .isPresent());
     }
@@ -34,12 +34,12 @@ public final class AllocatedResources {
             return pod;
         }
         Pod allocated = new PodBuilder(pod).build();
-        PodContainers.declared(allocated)
-                .forEach(container -> reported(pod, container).ifPresent(container::setResources));
+        PodContainers.initAndAppContainers(allocated)
+                .forEach(container -> fromStatus(pod, container).ifPresent(container::setResources));
         return allocated;
     }
 
-    private static Optional<ResourceRequirements> reported(Pod pod, Container container) {
+    private static Optional<ResourceRequirements> fromStatus(Pod pod, Container container) {
         return PodContainers.status(pod, container.getName()).map(ContainerStatus::getResources);
     }
 }

@@ -22,21 +22,21 @@ import java.util.stream.Stream;
 record NodeFit(Node node, Collection<PodFootprint> admitted) {
 
     private static final String PODS = "pods";
-    private static final List<String> FIRST = List.of(CPU, MEMORY, "ephemeral-storage");
-    private static final String SYSTEM = "kubernetes.io/os";
+    private static final List<String> CORE_RESOURCES = List.of(CPU, MEMORY, "ephemeral-storage");
+    private static final String OS_LABEL = "kubernetes.io/os";
 
     Optional<Rejection> findRejection(PodSpec pod, PodFootprint desired) {
-        return system(pod).or(() -> resources(desired)).or(() -> checkPlacement(pod, desired));
+        return checkOs(pod).or(() -> checkResources(desired)).or(() -> checkPlacement(pod, desired));
     }
 
     /** Returns the shortfall by resource, or an empty map if the pod is also rejected for another reason. */
-    Map<String, Long> missing(PodSpec pod, PodFootprint desired) {
+    Map<String, Long> shortfall(PodSpec pod, PodFootprint desired) {
         Map<String, Long> missing = new TreeMap<>();
-        if (system(pod).or(() -> checkPlacement(pod, desired)).isEmpty()) {
+        if (checkOs(pod).or(() -> checkPlacement(pod, desired)).isEmpty()) {
             Map<String, Long> capacity = PodRequests.amounts(node.getStatus().getAllocatable());
             missing.put(PODS, admitted.size() + 1 - capacity.getOrDefault(PODS, 0L));
             desired.requests().forEach((resource, amount) -> {
-                if (isOfNode(resource, capacity)) {
+                if (isTrackedResource(resource, capacity)) {
                     missing.put(resource, amount + used(resource) - capacity.getOrDefault(resource, 0L));
                 }
             });
@@ -49,7 +49,7 @@ record NodeFit(Node node, Collection<PodFootprint> admitted) {
      * Returns why a pod cannot be resized: {@code Infeasible} if it exceeds the node, {@code Deferred} if other pods
      * are in the way.
      */
-    Optional<Rejection> resize(PodFootprint desired) {
+    Optional<Rejection> checkResize(PodFootprint desired) {
         Map<String, Long> capacity = PodRequests.amounts(node.getStatus().getAllocatable());
         return Stream.of(MEMORY, CPU)
                 .filter(resource -> desired.of(resource) > capacity.getOrDefault(resource, 0L))
@@ -58,7 +58,7 @@ record NodeFit(Node node, Collection<PodFootprint> admitted) {
                         "Infeasible",
                         "Node didn't have enough capacity: %s, requested: %d, capacity: %d"
                                 .formatted(resource, desired.of(resource), capacity.getOrDefault(resource, 0L))))
-                .or(() -> resources(desired).map(rejection -> new Rejection("Deferred", rejection.message())));
+                .or(() -> checkResources(desired).map(rejection -> new Rejection("Deferred", rejection.message())));
     }
 
     private long used(String resource) {
@@ -66,41 +66,42 @@ record NodeFit(Node node, Collection<PodFootprint> admitted) {
     }
 
     private Optional<Rejection> checkPlacement(PodSpec pod, PodFootprint desired) {
-        return (NodeMatcher.allow(pod, node)
+        return (NodeMatcher.matchesSelectorAndAffinity(pod, node)
                         ? Optional.<Rejection>empty()
-                        : failed("NodeAffinity", "node(s) didn't match Pod's node affinity/selector"))
-                .or(() -> ports(desired))
+                        : predicateFailed("NodeAffinity", "node(s) didn't match Pod's node affinity/selector"))
+                .or(() -> checkHostPorts(desired))
                 .or(() -> Taints.findUntolerated(
                                 node.getSpec().getTaints(), pod.getTolerations(), List.of(Taints.NO_EXECUTE))
-                        .flatMap(any -> failed("TaintToleration", "node(s) had taints that the pod didn't tolerate")));
+                        .flatMap(any ->
+                                predicateFailed("TaintToleration", "node(s) had taints that the pod didn't tolerate")));
     }
 
-    private Optional<Rejection> system(PodSpec pod) {
+    private Optional<Rejection> checkOs(PodSpec pod) {
         String existing = Objects.requireNonNullElse(node.getMetadata().getLabels(), Map.<String, String>of())
-                .getOrDefault(SYSTEM, "linux");
+                .getOrDefault(OS_LABEL, "linux");
         return pod.getOs() == null || existing.equals(pod.getOs().getName())
                 ? Optional.empty()
                 : Optional.of(new Rejection(
                         "PodOSNotSupported", "Failed to admit pod as the OS field doesn't match node OS"));
     }
 
-    private Optional<Rejection> resources(PodFootprint desired) {
+    private Optional<Rejection> checkResources(PodFootprint desired) {
         Map<String, Long> capacity = PodRequests.amounts(node.getStatus().getAllocatable());
         long maxPods = capacity.getOrDefault(PODS, 0L);
         if (admitted.size() + 1 > maxPods) {
-            return outOf(PODS, 1, admitted.size(), maxPods);
+            return insufficientResource(PODS, 1, admitted.size(), maxPods);
         }
         return Stream.concat(
-                        FIRST.stream(),
+                        CORE_RESOURCES.stream(),
                         desired.requests().keySet().stream()
-                                .filter(resource -> !FIRST.contains(resource))
+                                .filter(resource -> !CORE_RESOURCES.contains(resource))
                                 .sorted())
-                .filter(resource -> desired.of(resource) > 0 && isOfNode(resource, capacity))
+                .filter(resource -> desired.of(resource) > 0 && isTrackedResource(resource, capacity))
                 .flatMap(resource -> {
                     long used = used(resource);
                     long all = capacity.getOrDefault(resource, 0L);
                     return desired.of(resource) > all - used
-                            ? outOf(resource, desired.of(resource), used, all).stream()
+                            ? insufficientResource(resource, desired.of(resource), used, all).stream()
                             : Stream.empty();
                 })
                 .findFirst();
@@ -110,27 +111,27 @@ record NodeFit(Node node, Collection<PodFootprint> admitted) {
      * Returns whether the resource is node-level. An extended resource that the node does not list may be
      * cluster-level.
      */
-    private static boolean isOfNode(String resource, Map<String, Long> capacity) {
+    private static boolean isTrackedResource(String resource, Map<String, Long> capacity) {
         return capacity.containsKey(resource) || !resource.contains("/");
     }
 
-    private static Optional<Rejection> outOf(String resource, long requested, long used, long capacity) {
+    private static Optional<Rejection> insufficientResource(String resource, long requested, long used, long capacity) {
         return Optional.of(new Rejection(
                 "OutOf" + resource,
                 "Node didn't have enough resource: %s, requested: %d, used: %d, capacity: %d"
                         .formatted(resource, requested, used, capacity)));
     }
 
-    private Optional<Rejection> ports(PodFootprint desired) {
+    private Optional<Rejection> checkHostPorts(PodFootprint desired) {
         boolean portInUse = desired.ports().stream()
                 .anyMatch(port ->
-                        admitted.stream().flatMap(each -> each.ports().stream()).anyMatch(port::collides));
+                        admitted.stream().flatMap(each -> each.ports().stream()).anyMatch(port::conflictsWith));
         return portInUse
-                ? failed("NodePorts", "node(s) didn't have free ports for the requested pod ports")
+                ? predicateFailed("NodePorts", "node(s) didn't have free ports for the requested pod ports")
                 : Optional.empty();
     }
 
-    private static Optional<Rejection> failed(String check, String reason) {
+    private static Optional<Rejection> predicateFailed(String check, String reason) {
         return Optional.of(new Rejection(check, "Predicate %s failed: %s".formatted(check, reason)));
     }
 }

@@ -19,9 +19,9 @@ public final class PodAdmitter {
     private final Cache<Node> nodes;
 
     /** The resources of admitted pods, by node and UID. */
-    private final Map<String, Map<String, PodFootprint>> accepted = new HashMap<>();
+    private final Map<String, Map<String, PodFootprint>> admittedPods = new HashMap<>();
 
-    private boolean complete;
+    private boolean initialized;
 
     public PodAdmitter(Cache<Pod> pods, Cache<Node> nodes) {
         this.pods = pods;
@@ -30,12 +30,12 @@ public final class PodAdmitter {
     }
 
     /** Admits the pod and reserves its resources, or returns why it is rejected. Idempotent for an admitted pod. */
-    public synchronized Optional<Rejection> check(Pod pod) {
-        if (!complete) {
-            pods.all().stream().filter(PodAdmitter::hasStarted).forEach(this::accept);
-            complete = true;
+    public synchronized Optional<Rejection> admit(Pod pod) {
+        if (!initialized) {
+            pods.all().stream().filter(PodAdmitter::hasStarted).forEach(this::markAdmitted);
+            initialized = true;
         }
-        if (hasStarted(pod) || pod.getMetadata().getDeletionTimestamp() != null || isAccepted(pod)) {
+        if (hasStarted(pod) || pod.getMetadata().getDeletionTimestamp() != null || isAdmitted(pod)) {
             return Optional.empty();
         }
         PodFootprint desired = PodFootprint.of(pod.getSpec());
@@ -43,7 +43,7 @@ public final class PodAdmitter {
                 .flatMap(node -> new NodeFit(
                                 node, podsOn(node.getMetadata().getName()).values())
                         .findRejection(pod.getSpec(), desired));
-        if (rejection.isEmpty() && isAlive(pod)) {
+        if (rejection.isEmpty() && isActive(pod)) {
             podsOn(pod.getSpec().getNodeName()).put(pod.getMetadata().getUid(), desired);
         }
         return rejection;
@@ -59,8 +59,8 @@ public final class PodAdmitter {
         }
         Map<String, PodFootprint> others = new HashMap<>(podsOn(node));
         others.remove(uid);
-        Optional<Rejection> rejection =
-                nodes.get(new Key(null, node)).flatMap(found -> new NodeFit(found, others.values()).resize(desired));
+        Optional<Rejection> rejection = nodes.get(new Key(null, node))
+                .flatMap(found -> new NodeFit(found, others.values()).checkResize(desired));
         if (rejection.isEmpty()) {
             podsOn(node).put(uid, desired);
         }
@@ -71,11 +71,11 @@ public final class PodAdmitter {
      * Returns the node's shortfall for the pod by resource, or an empty map if the pod is also rejected for another
      * reason.
      */
-    public synchronized Map<String, Long> missing(Pod pod) {
+    public synchronized Map<String, Long> shortfall(Pod pod) {
         return nodes.get(new Key(null, pod.getSpec().getNodeName()))
                 .map(node -> new NodeFit(
                                 node, podsOn(node.getMetadata().getName()).values())
-                        .missing(pod.getSpec(), PodFootprint.of(pod.getSpec())))
+                        .shortfall(pod.getSpec(), PodFootprint.of(pod.getSpec())))
                 .orElse(Map.of());
     }
 
@@ -83,7 +83,7 @@ public final class PodAdmitter {
      * Returns whether the pod is still active. Resources reserved for a terminated or deleted pod would never be
      * released.
      */
-    private boolean isAlive(Pod pod) {
+    private boolean isActive(Pod pod) {
         return pods.get(Key.of(pod))
                 .filter(now -> isSame(now, pod) && !isTerminal(now))
                 .isPresent();
@@ -94,14 +94,14 @@ public final class PodAdmitter {
     }
 
     private Map<String, PodFootprint> podsOn(String node) {
-        return accepted.computeIfAbsent(node, any -> new HashMap<>());
+        return admittedPods.computeIfAbsent(node, any -> new HashMap<>());
     }
 
-    private boolean isAccepted(Pod pod) {
+    private boolean isAdmitted(Pod pod) {
         return podsOn(pod.getSpec().getNodeName()).containsKey(pod.getMetadata().getUid());
     }
 
-    private void accept(Pod pod) {
+    private void markAdmitted(Pod pod) {
         if (!isTerminal(pod) && pod.getSpec().getNodeName() != null) {
             podsOn(pod.getSpec().getNodeName())
                     .put(
@@ -131,7 +131,7 @@ public final class PodAdmitter {
     }
 
     private void release(Pod pod) {
-        if (accepted.containsKey(pod.getSpec().getNodeName())) {
+        if (admittedPods.containsKey(pod.getSpec().getNodeName())) {
             podsOn(pod.getSpec().getNodeName()).remove(pod.getMetadata().getUid());
         }
     }

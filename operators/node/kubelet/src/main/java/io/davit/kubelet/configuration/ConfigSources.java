@@ -15,21 +15,21 @@ import org.jspecify.annotations.Nullable;
  */
 public interface ConfigSources {
 
-    Optional<Set<String>> configMap(String name);
+    Optional<Set<String>> configMapKeys(String name);
 
-    Optional<Set<String>> secret(String name);
+    Optional<Set<String>> secretKeys(String name);
 
     /** Returns a lookup that reads from the API server. */
     static ConfigSources of(ClusterClient api, String namespace) {
         return new ConfigSources() {
             @Override
-            public Optional<Set<String>> configMap(String name) {
+            public Optional<Set<String>> configMapKeys(String name) {
                 return api.get(ConfigMap.class, namespace, name)
                         .map(configMap -> keys(configMap.getData(), configMap.getBinaryData()));
             }
 
             @Override
-            public Optional<Set<String>> secret(String name) {
+            public Optional<Set<String>> secretKeys(String name) {
                 return api.get(Secret.class, namespace, name).map(secret -> keys(secret.getData(), null));
             }
         };

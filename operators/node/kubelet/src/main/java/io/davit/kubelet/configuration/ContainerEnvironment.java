@@ -37,15 +37,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ContainerEnvironment {
 
-    private static final Pattern REFERENCE = Pattern.compile("\\$\\$|\\$\\(([^()]+)\\)");
-    private static final String NONE = "None";
+    private static final Pattern VARIABLE_REFERENCE = Pattern.compile("\\$\\$|\\$\\(([^()]+)\\)");
+    private static final String CLUSTER_IP_NONE = "None";
 
     private final ClusterClient api;
     private final Pod pod;
     private final Container container;
     private final Map<String, Quantity> allocatable;
-    private final Map<String, String> services = new LinkedHashMap<>();
-    private final Map<String, String> declared = new LinkedHashMap<>();
+    private final Map<String, String> serviceVariables = new LinkedHashMap<>();
+    private final Map<String, String> declaredVariables = new LinkedHashMap<>();
 
     private ContainerEnvironment(ClusterClient api, Pod pod, Container container, Map<String, Quantity> allocatable) {
         this.allocatable = allocatable;
@@ -67,14 +67,14 @@ public final class ContainerEnvironment {
             Collection<Service> services,
             Map<String, Quantity> allocatable) {
         ContainerEnvironment environment = new ContainerEnvironment(api, pod, container, allocatable);
-        services.stream().filter(environment::isLinked).forEach(environment::service);
+        services.stream().filter(environment::isLinked).forEach(environment::addServiceVariables);
         environment.collect();
         return environment;
     }
 
     public Map<String, String> variables() {
-        Map<String, String> all = new LinkedHashMap<>(services);
-        all.putAll(declared);
+        Map<String, String> all = new LinkedHashMap<>(serviceVariables);
+        all.putAll(declaredVariables);
         return all;
     }
 
@@ -85,7 +85,7 @@ public final class ContainerEnvironment {
                     ? expand(Objects.requireNonNullElse(each.getValue(), ""))
                     : value(each.getValueFrom());
             if (value != null) {
-                declared.put(each.getName(), value);
+                declaredVariables.put(each.getName(), value);
             }
         }
     }
@@ -93,31 +93,32 @@ public final class ContainerEnvironment {
     private void addAll(EnvFromSource source) {
         String prefix = Objects.requireNonNullElse(source.getPrefix(), "");
         if (source.getConfigMapRef() != null) {
-            texts(api, pod, source.getConfigMapRef().getName())
-                    .forEach((key, value) -> declared.put(prefix + key, value));
+            configMapData(api, pod, source.getConfigMapRef().getName())
+                    .forEach((key, value) -> declaredVariables.put(prefix + key, value));
         }
         if (source.getSecretRef() != null) {
-            secrets(api, pod, source.getSecretRef().getName())
-                    .forEach((key, value) -> declared.put(prefix + key, new String(value, StandardCharsets.UTF_8)));
+            secretData(api, pod, source.getSecretRef().getName())
+                    .forEach((key, value) ->
+                            declaredVariables.put(prefix + key, new String(value, StandardCharsets.UTF_8)));
         }
     }
 
     private @Nullable String value(EnvVarSource source) {
         if (source.getConfigMapKeyRef() != null) {
-            return texts(api, pod, source.getConfigMapKeyRef().getName())
+            return configMapData(api, pod, source.getConfigMapKeyRef().getName())
                     .get(source.getConfigMapKeyRef().getKey());
         }
         if (source.getSecretKeyRef() != null) {
-            byte[] value = secrets(api, pod, source.getSecretKeyRef().getName())
+            byte[] value = secretData(api, pod, source.getSecretKeyRef().getName())
                     .get(source.getSecretKeyRef().getKey());
             return value == null ? null : new String(value, StandardCharsets.UTF_8);
         }
         if (source.getFieldRef() != null) {
-            return DownwardApi.value(pod, source.getFieldRef().getFieldPath());
+            return DownwardApi.fieldValue(pod, source.getFieldRef().getFieldPath());
         }
         return source.getResourceFieldRef() == null
                 ? null
-                : DownwardApi.resource(pod, container, source.getResourceFieldRef(), allocatable);
+                : DownwardApi.resourceValue(pod, container, source.getResourceFieldRef(), allocatable);
     }
 
     /**
@@ -125,7 +126,7 @@ public final class ContainerEnvironment {
      * escapes a dollar sign.
      */
     public String expand(String text) {
-        return expand(text, declared, services);
+        return expand(text, declaredVariables, serviceVariables);
     }
 
     /** Expands references in a probe's command. As in the kubelet, a variable with {@code valueFrom} is empty there. */
@@ -136,7 +137,7 @@ public final class ContainerEnvironment {
     }
 
     private static String expand(String text, Map<String, String> declared, Map<String, String> services) {
-        return REFERENCE
+        return VARIABLE_REFERENCE
                 .matcher(text)
                 .replaceAll(match -> Matcher.quoteReplacement(
                         match.group(1) == null
@@ -157,30 +158,30 @@ public final class ContainerEnvironment {
                         && !Boolean.FALSE.equals(pod.getSpec().getEnableServiceLinks());
     }
 
-    private void service(Service service) {
+    private void addServiceVariables(Service service) {
         String address = service.getSpec().getClusterIP();
         if (address == null
                 || address.isEmpty()
-                || address.equals(NONE)
+                || address.equals(CLUSTER_IP_NONE)
                 || service.getSpec().getPorts().isEmpty()) {
             return;
         }
-        String name = variable(service.getMetadata().getName());
+        String name = toVariableName(service.getMetadata().getName());
         ServicePort first = service.getSpec().getPorts().getFirst();
-        services.put(name + "_SERVICE_HOST", address);
-        services.put(name + "_SERVICE_PORT", first.getPort().toString());
+        serviceVariables.put(name + "_SERVICE_HOST", address);
+        serviceVariables.put(name + "_SERVICE_PORT", first.getPort().toString());
         service.getSpec().getPorts().stream()
                 .filter(port -> port.getName() != null && !port.getName().isEmpty())
-                .forEach(port -> services.put(
-                        name + "_SERVICE_PORT_" + variable(port.getName()),
+                .forEach(port -> serviceVariables.put(
+                        name + "_SERVICE_PORT_" + toVariableName(port.getName()),
                         port.getPort().toString()));
-        services.put(name + "_PORT", url(first, address));
+        serviceVariables.put(name + "_PORT", url(first, address));
         for (ServicePort port : service.getSpec().getPorts()) {
             String prefix = name + "_PORT_" + port.getPort() + "_" + port.getProtocol();
-            services.put(prefix, url(port, address));
-            services.put(prefix + "_PROTO", port.getProtocol().toLowerCase(Locale.ROOT));
-            services.put(prefix + "_PORT", port.getPort().toString());
-            services.put(prefix + "_ADDR", address);
+            serviceVariables.put(prefix, url(port, address));
+            serviceVariables.put(prefix + "_PROTO", port.getProtocol().toLowerCase(Locale.ROOT));
+            serviceVariables.put(prefix + "_PORT", port.getPort().toString());
+            serviceVariables.put(prefix + "_ADDR", address);
         }
     }
 
@@ -188,19 +189,19 @@ public final class ContainerEnvironment {
         return port.getProtocol().toLowerCase(Locale.ROOT) + "://" + address + ":" + port.getPort();
     }
 
-    private static String variable(String name) {
+    private static String toVariableName(String name) {
         return name.toUpperCase(Locale.ROOT).replace('-', '_');
     }
 
     /** Returns the data of a ConfigMap, or an empty map if it does not exist. */
-    public static Map<String, String> texts(ClusterClient api, Pod pod, String name) {
+    public static Map<String, String> configMapData(ClusterClient api, Pod pod, String name) {
         return find(api, ConfigMap.class, pod.getMetadata().getNamespace(), name)
                 .map(ConfigMap::getData)
                 .orElse(Map.of());
     }
 
     /** Returns the data of a Secret, or an empty map if it does not exist. */
-    public static Map<String, byte[]> secrets(ClusterClient api, Pod pod, String name) {
+    public static Map<String, byte[]> secretData(ClusterClient api, Pod pod, String name) {
         Map<String, byte[]> all = new LinkedHashMap<>();
         find(api, Secret.class, pod.getMetadata().getNamespace(), name)
                 .map(Secret::getData)

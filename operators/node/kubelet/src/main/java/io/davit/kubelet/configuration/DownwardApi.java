@@ -20,12 +20,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DownwardApi {
 
-    private static final Pattern ENTRY = Pattern.compile("metadata\\.(labels|annotations)\\['(.+)']");
+    private static final Pattern SUBSCRIPT_PATTERN = Pattern.compile("metadata\\.(labels|annotations)\\['(.+)']");
 
     private DownwardApi() {}
 
-    public static @Nullable String value(Pod pod, String path) {
-        Matcher entry = ENTRY.matcher(path);
+    public static @Nullable String fieldValue(Pod pod, String path) {
+        Matcher entry = SUBSCRIPT_PATTERN.matcher(path);
         if (entry.matches()) {
             return map(pod, entry.group(1)).getOrDefault(entry.group(2), "");
         }
@@ -61,7 +61,7 @@ public final class DownwardApi {
     /**
      * Resolves a resource field, rounded up to the divisor. Unset limits default to the node's allocatable resources.
      */
-    public static String resource(
+    public static String resourceValue(
             Pod pod, Container container, ResourceFieldSelector desired, Map<String, Quantity> allocatable) {
         Container of = pod.getSpec().getContainers().stream()
                 .filter(each -> each.getName().equals(desired.getContainerName()))

@@ -31,23 +31,23 @@ public record RequiredReferences(String namespace, ConfigSources sources, boolea
     private static final String ROOT_CA_CONFIG_MAP = "kube-root-ca.crt";
 
     /** Returns a message for each missing source of the pod's volumes. */
-    public List<String> volumes(Pod pod) {
+    public List<String> checkVolumes(Pod pod) {
         return pod.getSpec().getVolumes().stream()
-                .flatMap(volume -> volume(volume)
+                .flatMap(volume -> checkVolume(volume)
                         .map(missing ->
                                 "MountVolume.SetUp failed for volume \"%s\" : %s".formatted(volume.getName(), missing))
                         .stream())
                 .toList();
     }
 
-    private Optional<String> volume(Volume volume) {
+    private Optional<String> checkVolume(Volume volume) {
         if (volume.getConfigMap() != null) {
             var source = volume.getConfigMap();
-            return configMap(source.getName(), source.getItems(), source.getOptional());
+            return checkConfigMap(source.getName(), source.getItems(), source.getOptional());
         }
         if (volume.getSecret() != null) {
             var source = volume.getSecret();
-            return secret(source.getSecretName(), source.getItems(), source.getOptional());
+            return checkSecret(source.getSecretName(), source.getItems(), source.getOptional());
         }
         return volume.getProjected() == null
                 ? Optional.empty()
@@ -55,25 +55,30 @@ public record RequiredReferences(String namespace, ConfigSources sources, boolea
                         .flatMap(each -> Stream.concat(
                                 Stream.ofNullable(each.getConfigMap())
                                         .flatMap(map ->
-                                                configMap(map.getName(), map.getItems(), map.getOptional()).stream()),
+                                                checkConfigMap(map.getName(), map.getItems(), map.getOptional())
+                                                        .stream()),
                                 Stream.ofNullable(each.getSecret())
                                         .flatMap(secret ->
-                                                secret(secret.getName(), secret.getItems(), secret.getOptional())
+                                                checkSecret(secret.getName(), secret.getItems(), secret.getOptional())
                                                         .stream())))
                         .findFirst();
     }
 
-    private Optional<String> configMap(String name, List<KeyToPath> items, @Nullable Boolean optional) {
+    private Optional<String> checkConfigMap(String name, List<KeyToPath> items, @Nullable Boolean optional) {
         return name.equals(ROOT_CA_CONFIG_MAP) || Boolean.TRUE.equals(optional)
                 ? Optional.empty()
                 : findMissing(
-                        "configmap", name, sources.configMap(name), items, "configmap references non-existent config");
+                        "configmap",
+                        name,
+                        sources.configMapKeys(name),
+                        items,
+                        "configmap references non-existent config");
     }
 
-    private Optional<String> secret(String name, List<KeyToPath> items, @Nullable Boolean optional) {
+    private Optional<String> checkSecret(String name, List<KeyToPath> items, @Nullable Boolean optional) {
         return Boolean.TRUE.equals(optional)
                 ? Optional.empty()
-                : findMissing("secret", name, sources.secret(name), items, "references non-existent secret");
+                : findMissing("secret", name, sources.secretKeys(name), items, "references non-existent secret");
     }
 
     private Optional<String> findMissing(
@@ -88,43 +93,43 @@ public record RequiredReferences(String namespace, ConfigSources sources, boolea
     }
 
     /** Returns a message for the first missing source of the container's environment. */
-    public Optional<String> variables(Container container) {
+    public Optional<String> checkEnvironment(Container container) {
         return Stream.concat(
-                        container.getEnvFrom().stream().map(this::all),
+                        container.getEnvFrom().stream().map(this::checkEnvFrom),
                         container.getEnv().stream()
                                 .flatMap(variable -> Stream.ofNullable(variable.getValueFrom()))
-                                .map(this::one))
+                                .map(this::checkValueFrom))
                 .flatMap(Optional::stream)
                 .findFirst();
     }
 
-    private Optional<String> all(EnvFromSource source) {
+    private Optional<String> checkEnvFrom(EnvFromSource source) {
         if (source.getConfigMapRef() != null) {
-            return configMap(
+            return checkConfigMap(
                     source.getConfigMapRef().getName(),
                     List.of(),
                     source.getConfigMapRef().getOptional());
         }
         return source.getSecretRef() == null
                 ? Optional.empty()
-                : secret(
+                : checkSecret(
                         source.getSecretRef().getName(),
                         List.of(),
                         source.getSecretRef().getOptional());
     }
 
-    private Optional<String> one(EnvVarSource source) {
+    private Optional<String> checkValueFrom(EnvVarSource source) {
         var text = source.getConfigMapKeyRef();
         if (text != null && !Boolean.TRUE.equals(text.getOptional())) {
-            return key("ConfigMap", text.getName(), text.getKey(), sources.configMap(text.getName()));
+            return checkKey("ConfigMap", text.getName(), text.getKey(), sources.configMapKeys(text.getName()));
         }
         var secret = source.getSecretKeyRef();
         return secret == null || Boolean.TRUE.equals(secret.getOptional())
                 ? Optional.empty()
-                : key("Secret", secret.getName(), secret.getKey(), sources.secret(secret.getName()));
+                : checkKey("Secret", secret.getName(), secret.getKey(), sources.secretKeys(secret.getName()));
     }
 
-    private Optional<String> key(String kind, String name, String key, Optional<Set<String>> keys) {
+    private Optional<String> checkKey(String kind, String name, String key, Optional<Set<String>> keys) {
         if (keys.isEmpty()) {
             return Optional.of(notFound(kind.toLowerCase(Locale.ROOT), name));
         }

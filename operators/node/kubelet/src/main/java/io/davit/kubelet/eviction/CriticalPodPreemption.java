@@ -14,12 +14,12 @@ import java.util.TreeMap;
 public final class CriticalPodPreemption {
 
     private static final String PODS = "pods";
-    private static final List<String> CLASSES = List.of("Guaranteed", "Burstable", "BestEffort");
+    private static final List<String> QOS_CLASSES = List.of("Guaranteed", "Burstable", "BestEffort");
 
-    private final Map<String, Long> missing;
+    private final Map<String, Long> shortfall;
 
-    private CriticalPodPreemption(Map<String, Long> missing) {
-        this.missing = missing;
+    private CriticalPodPreemption(Map<String, Long> shortfall) {
+        this.shortfall = shortfall;
     }
 
     public static TerminationReason terminationReason() {
@@ -35,21 +35,22 @@ public final class CriticalPodPreemption {
      */
     public static List<Pod> victims(Pod critical, Map<String, Long> missing, Collection<Pod> running) {
         List<Pod> lesser = running.stream()
-                .filter(pod -> !CriticalPods.is(pod) || CriticalPods.priority(pod) < CriticalPods.priority(critical))
+                .filter(pod ->
+                        !CriticalPods.isCritical(pod) || CriticalPods.priority(pod) < CriticalPods.priority(critical))
                 .toList();
         CriticalPodPreemption preemption = new CriticalPodPreemption(missing);
-        return preemption.left(lesser).isEmpty() ? preemption.minimalVictims(lesser) : List.of();
+        return preemption.remainingShortfall(lesser).isEmpty() ? preemption.minimalVictims(lesser) : List.of();
     }
 
     /** Returns the remaining shortfall after these pods are removed. */
-    private Map<String, Long> left(Collection<Pod> evicted) {
-        Map<String, Long> left = new TreeMap<>(missing);
-        evicted.forEach(pod -> left.replaceAll((resource, amount) -> amount - share(pod, resource)));
+    private Map<String, Long> remainingShortfall(Collection<Pod> evicted) {
+        Map<String, Long> left = new TreeMap<>(shortfall);
+        evicted.forEach(pod -> left.replaceAll((resource, amount) -> amount - requestOf(pod, resource)));
         left.values().removeIf(amount -> amount <= 0);
         return left;
     }
 
-    private static long share(Pod pod, String resource) {
+    private static long requestOf(Pod pod, String resource) {
         return resource.equals(PODS)
                 ? 1
                 : PodRequests.of(pod.getSpec(), Map.of()).getOrDefault(resource, 0L);
@@ -58,15 +59,17 @@ public final class CriticalPodPreemption {
     /** Selects from each QoS class only what the lower classes together cannot free. */
     private List<Pod> minimalVictims(List<Pod> lesser) {
         List<Pod> victims = new ArrayList<>();
-        for (String quality : CLASSES) {
+        for (String quality : QOS_CLASSES) {
             List<Pod> others = new ArrayList<>(victims);
             lesser.stream()
-                    .filter(pod -> CLASSES.indexOf(quality(pod)) > CLASSES.indexOf(quality))
+                    .filter(pod -> QOS_CLASSES.indexOf(qosClass(pod)) > QOS_CLASSES.indexOf(quality))
                     .forEach(others::add);
             List<Pod> candidates = new ArrayList<>(
-                    lesser.stream().filter(pod -> quality(pod).equals(quality)).toList());
-            for (Map<String, Long> left = left(others); !left.isEmpty(); left = left(others)) {
-                Pod nearest = nearest(candidates, left);
+                    lesser.stream().filter(pod -> qosClass(pod).equals(quality)).toList());
+            for (Map<String, Long> left = remainingShortfall(others);
+                    !left.isEmpty();
+                    left = remainingShortfall(others)) {
+                Pod nearest = bestVictim(candidates, left);
                 candidates.remove(nearest);
                 others.add(nearest);
                 victims.add(nearest);
@@ -75,23 +78,23 @@ public final class CriticalPodPreemption {
         return victims;
     }
 
-    private static String quality(Pod pod) {
+    private static String qosClass(Pod pod) {
         String quality = pod.getStatus() == null ? null : pod.getStatus().getQosClass();
         return Objects.requireNonNullElse(quality, "BestEffort");
     }
 
     /** Returns the pod that leaves the smallest shortfall, preferring smaller requests on a tie. */
-    private static Pod nearest(List<Pod> candidates, Map<String, Long> left) {
+    private static Pod bestVictim(List<Pod> candidates, Map<String, Long> left) {
         return candidates.stream()
                 .min(Comparator.comparingDouble((Pod pod) -> distance(pod, left))
-                        .thenComparing(pod -> share(pod, PodRequests.MEMORY))
-                        .thenComparing(pod -> share(pod, PodRequests.CPU)))
+                        .thenComparing(pod -> requestOf(pod, PodRequests.MEMORY))
+                        .thenComparing(pod -> requestOf(pod, PodRequests.CPU)))
                 .orElseThrow();
     }
 
     private static double distance(Pod pod, Map<String, Long> left) {
         return left.entrySet().stream()
-                .mapToDouble(each -> Math.max(0, 1 - (double) share(pod, each.getKey()) / each.getValue()))
+                .mapToDouble(each -> Math.max(0, 1 - (double) requestOf(pod, each.getKey()) / each.getValue()))
                 .map(part -> part * part)
                 .sum();
     }

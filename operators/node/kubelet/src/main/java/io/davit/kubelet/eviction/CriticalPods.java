@@ -18,7 +18,7 @@ public final class CriticalPods {
 
     private CriticalPods() {}
 
-    public static boolean is(Pod pod) {
+    public static boolean isCritical(Pod pod) {
         Map<String, String> annotations =
                 Objects.requireNonNullElse(pod.getMetadata().getAnnotations(), Map.of());
         return annotations.containsKey("kubernetes.io/config.mirror")

@@ -15,23 +15,23 @@ import java.util.stream.Stream;
 /**
  * The local ephemeral storage that a pod uses, in bytes.
  *
- * @param containers the writable layer and the logs of each container, by name
- * @param volumes the size of each {@code emptyDir} volume on disk, by name
+ * @param bytesByContainer the writable layer and the logs of each container, by name
+ * @param bytesByVolume the size of each {@code emptyDir} volume on disk, by name
  * @see <a href="https://kubernetes.io/docs/concepts/storage/ephemeral-storage/">Local ephemeral storage</a>
  */
-public record EphemeralStorage(Map<String, Long> containers, Map<String, Long> volumes) {
+public record EphemeralStorage(Map<String, Long> bytesByContainer, Map<String, Long> bytesByVolume) {
 
     public static final String RESOURCE = "ephemeral-storage";
 
     /** Returns whether the pod has a limit to enforce. */
-    public static boolean isLimited(Pod pod) {
-        return !CriticalPods.is(pod)
-                && (PodContainers.declared(pod).anyMatch(container -> limit(container) > 0)
+    public static boolean hasLimit(Pod pod) {
+        return !CriticalPods.isCritical(pod)
+                && (PodContainers.initAndAppContainers(pod).anyMatch(container -> limit(container) > 0)
                         || pod.getSpec().getVolumes().stream().anyMatch(volume -> limit(volume) > 0));
     }
 
     public long total() {
-        return Stream.concat(containers.values().stream(), volumes.values().stream())
+        return Stream.concat(bytesByContainer.values().stream(), bytesByVolume.values().stream())
                 .mapToLong(Long::longValue)
                 .sum();
     }
@@ -41,25 +41,25 @@ public record EphemeralStorage(Map<String, Long> containers, Map<String, Long> v
      */
     public Optional<TerminationReason> exceededLimit(Pod pod) {
         for (Volume volume : pod.getSpec().getVolumes()) {
-            if (exceeds(volumes.getOrDefault(volume.getName(), 0L), limit(volume))) {
-                return evict("Usage of EmptyDir volume \"%s\" exceeds the limit \"%s\". "
+            if (exceeds(bytesByVolume.getOrDefault(volume.getName(), 0L), limit(volume))) {
+                return evictionReason("Usage of EmptyDir volume \"%s\" exceeds the limit \"%s\". "
                         .formatted(volume.getName(), volume.getEmptyDir().getSizeLimit()));
             }
         }
         if (exceeds(total(), limit(pod))) {
-            return evict("Pod ephemeral local storage usage exceeds the total limit of containers %s. "
+            return evictionReason("Pod ephemeral local storage usage exceeds the total limit of containers %s. "
                     .formatted(Quantity.ofBytes(limit(pod))));
         }
-        return PodContainers.declared(pod)
-                .filter(container -> exceeds(containers.getOrDefault(container.getName(), 0L), limit(container)))
+        return PodContainers.initAndAppContainers(pod)
+                .filter(container -> exceeds(bytesByContainer.getOrDefault(container.getName(), 0L), limit(container)))
                 .findFirst()
-                .flatMap(container -> evict("Container %s exceeded its local ephemeral storage limit \"%s\". "
+                .flatMap(container -> evictionReason("Container %s exceeded its local ephemeral storage limit \"%s\". "
                         .formatted(
                                 container.getName(),
                                 container.getResources().getLimits().get(RESOURCE))));
     }
 
-    private static Optional<TerminationReason> evict(String message) {
+    private static Optional<TerminationReason> evictionReason(String message) {
         return Optional.of(TerminationReason.overLimit(message));
     }
 
@@ -70,7 +70,7 @@ public record EphemeralStorage(Map<String, Long> containers, Map<String, Long> v
     /** Limits add up in the same way as requests. */
     private static long limit(Pod pod) {
         Pod copy = new PodBuilder(pod).build();
-        PodContainers.declared(copy)
+        PodContainers.initAndAppContainers(copy)
                 .map(Container::getResources)
                 .filter(Objects::nonNull)
                 .forEach(resources -> resources.setRequests(resources.getLimits()));

@@ -37,7 +37,7 @@ public record ResourcePressure(String resource, Optional<String> threshold) {
         return new ResourcePressure(DISK, Optional.of(Long.toString(all / 10)));
     }
 
-    public static ResourcePressure ofProcesses() {
+    public static ResourcePressure ofPids() {
         return new ResourcePressure("pids", Optional.empty());
     }
 
@@ -45,21 +45,21 @@ public record ResourcePressure(String resource, Optional<String> threshold) {
      * Returns the next pod to evict, ranked by whether its usage exceeds its requests, then by lowest priority, then by
      * highest usage.
      */
-    public Optional<Pod> victim(Collection<Pod> running, ResourceUsage usage) {
-        return victimBy(
+    public Optional<Pod> selectVictim(Collection<Pod> running, ResourceUsage usage) {
+        return selectVictimBy(
                 running,
                 pod -> resource.equals(PodRequests.MEMORY)
                         ? PodContainers.longRunning(pod)
-                                .mapToLong(container -> usage.of(pod, container).bytes())
+                                .mapToLong(container -> usage.of(pod, container).memoryBytes())
                                 .sum()
                         : 0);
     }
 
     /** Returns the next pod to evict, given how much of this resource each pod uses. */
-    public Optional<Pod> victimBy(Collection<Pod> running, ToLongFunction<Pod> used) {
+    public Optional<Pod> selectVictimBy(Collection<Pod> running, ToLongFunction<Pod> used) {
         record Candidate(Pod pod, long excess) {}
         return running.stream()
-                .filter(pod -> !CriticalPods.is(pod))
+                .filter(pod -> !CriticalPods.isCritical(pod))
                 .map(pod -> new Candidate(
                         pod,
                         used.applyAsLong(pod)
@@ -83,7 +83,7 @@ public record ResourcePressure(String resource, Optional<String> threshold) {
                 amount -> message.append("Threshold quantity: %s, available: %s. ".formatted(amount, available)));
         if (resource.equals(PodRequests.MEMORY)) {
             for (Container container : victim.getSpec().getContainers()) {
-                long used = usage.of(victim, container).bytes();
+                long used = usage.of(victim, container).memoryBytes();
                 Quantity request = request(container);
                 if (request.getNumericalAmount().compareTo(BigDecimal.valueOf(used)) < 0) {
                     message.append("Container %s was using %s, request is %s, has larger consumption of %s. "

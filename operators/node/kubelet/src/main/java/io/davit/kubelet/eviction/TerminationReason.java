@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param reason the reason in the pod's status and Event
  * @param message the message in both
- * @param disruption the message of the {@code DisruptionTarget} condition; empty if the termination is not a disruption
+ * @param disruptionMessage the message of the {@code DisruptionTarget} condition; empty if the termination is not a disruption
  */
-public record TerminationReason(String reason, String message, String disruption) {
+public record TerminationReason(String reason, String message, String disruptionMessage) {
 
     static final TerminationReason PREEMPTED = new TerminationReason(
             "Preempting",

@@ -9,20 +9,20 @@ final class Backpressure {
     private static final int MAX_PENDING_BYTES = 256 * 1024;
 
     private final Channel channel;
-    private final AtomicInteger bytes = new AtomicInteger();
+    private final AtomicInteger pendingBytes = new AtomicInteger();
 
     Backpressure(Channel channel) {
         this.channel = channel;
     }
 
-    void grow(int by) {
-        if (bytes.addAndGet(by) > MAX_PENDING_BYTES) {
+    void onReceived(int by) {
+        if (pendingBytes.addAndGet(by) > MAX_PENDING_BYTES) {
             channel.config().setAutoRead(false);
         }
     }
 
-    void shrink(int by) {
-        if (bytes.addAndGet(-by) <= MAX_PENDING_BYTES / 2) {
+    void onConsumed(int by) {
+        if (pendingBytes.addAndGet(-by) <= MAX_PENDING_BYTES / 2) {
             channel.config().setAutoRead(true);
         }
     }

@@ -20,7 +20,7 @@ final class ContainerLookup {
     private ContainerLookup() {}
 
     /** Returns the instance whose log to show: the current or last one, or the previous one if requested. */
-    static ContainerInstance print(Pod pod, String name, boolean previous) {
+    static ContainerInstance instanceForLogs(Pod pod, String name, boolean previous) {
         String description = "container \"%s\" in pod \"%s\""
                 .formatted(name, pod.getMetadata().getName());
         Container container = PodContainers.find(pod, name)
@@ -37,7 +37,7 @@ final class ContainerLookup {
                             () -> HttpStatusException.badRequest("previous terminated " + description + " not found"));
         }
         if (state.getRunning() != null) {
-            return running(pod, container, status);
+            return runningInstance(pod, container, status);
         }
         return Stream.concat(Stream.ofNullable(state.getTerminated()), last.stream())
                 .findFirst()
@@ -57,11 +57,11 @@ final class ContainerLookup {
     }
 
     /** Returns the running instance of the container. */
-    static ContainerInstance running(Pod pod, String name) {
+    static ContainerInstance runningInstance(Pod pod, String name) {
         Container container = PodContainers.find(pod, name).orElseThrow(() -> notRunning(name));
         return PodContainers.status(pod, name)
                 .filter(status -> status.getState() != null && status.getState().getRunning() != null)
-                .map(status -> running(pod, container, status))
+                .map(status -> runningInstance(pod, container, status))
                 .orElseThrow(() -> notRunning(name));
     }
 
@@ -73,7 +73,7 @@ final class ContainerLookup {
     static Optional<ContainerInstance> refresh(Pod pod, ContainerInstance run) {
         return PodContainers.status(pod, run.container().getName()).flatMap(status -> {
             if (status.getState().getRunning() != null && run.id().equals(status.getContainerID())) {
-                return Optional.of(running(pod, run.container(), status));
+                return Optional.of(runningInstance(pod, run.container(), status));
             }
             return Stream.of(status.getState(), status.getLastState())
                     .filter(Objects::nonNull)
@@ -84,7 +84,7 @@ final class ContainerLookup {
         });
     }
 
-    private static ContainerInstance running(Pod pod, Container container, ContainerStatus status) {
+    private static ContainerInstance runningInstance(Pod pod, Container container, ContainerStatus status) {
         return new ContainerInstance(
                 pod,
                 container,

@@ -14,15 +14,15 @@ final class InboundStream extends InputStream {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final Deque<byte[]> chunks = new ArrayDeque<>();
-    private final Backpressure backlog;
+    private final Backpressure backpressure;
     private int consumed;
     private boolean finished;
 
     /**
-     * @param backlog the backpressure of the stream's connection
+     * @param backpressure the backpressure of the stream's connection
      */
-    InboundStream(Backpressure backlog) {
-        this.backlog = backlog;
+    InboundStream(Backpressure backpressure) {
+        this.backpressure = backpressure;
     }
 
     /** Appends data without blocking. */
@@ -31,7 +31,7 @@ final class InboundStream extends InputStream {
         try {
             if (!finished && chunk.length > 0) {
                 chunks.add(chunk);
-                backlog.grow(chunk.length);
+                backpressure.onReceived(chunk.length);
                 changed.signalAll();
             }
         } finally {
@@ -56,7 +56,7 @@ final class InboundStream extends InputStream {
         lock.lock();
         try {
             finished = true;
-            chunks.forEach(chunk -> backlog.shrink(chunk.length));
+            chunks.forEach(chunk -> backpressure.onConsumed(chunk.length));
             chunks.clear();
         } finally {
             lock.unlock();
@@ -89,7 +89,7 @@ final class InboundStream extends InputStream {
             if (consumed == chunk.length) {
                 chunks.remove();
                 consumed = 0;
-                backlog.shrink(chunk.length);
+                backpressure.onConsumed(chunk.length);
             }
             return count;
         } catch (InterruptedException e) {

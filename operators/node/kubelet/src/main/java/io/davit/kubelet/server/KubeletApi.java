@@ -21,7 +21,7 @@ public final class KubeletApi {
     private final ClusterView cluster;
     private final PodAccess access;
 
-    private final Function<KubeletExchange, String> nodes;
+    private final Function<KubeletExchange, String> nodeResolver;
 
     /** Creates a handler for several nodes that share a port. */
     public KubeletApi(ClusterView cluster, PodAccess access) {
@@ -33,24 +33,24 @@ public final class KubeletApi {
         this(cluster, access, any -> node);
     }
 
-    private KubeletApi(ClusterView cluster, PodAccess access, Function<KubeletExchange, String> nodes) {
-        this.nodes = nodes;
+    private KubeletApi(ClusterView cluster, PodAccess access, Function<KubeletExchange, String> nodeResolver) {
+        this.nodeResolver = nodeResolver;
         this.cluster = cluster;
         this.access = access;
     }
 
     void handle(KubeletExchange request) throws IOException, InterruptedException {
         if (request.path().equals("/healthz")) {
-            request.text(200, "ok");
+            request.respondText(200, "ok");
             return;
         }
-        String node = nodes.apply(request);
+        String node = nodeResolver.apply(request);
         KubeletAuth.check(request, node, cluster.api(node));
         List<String> path = request.segments();
         switch (path.isEmpty() ? "" : path.getFirst()) {
-            case "containerLogs" -> logs(request, pod(path), part(path, 3));
-            case "exec" -> exec(request, ContainerLookup.running(pod(path), part(path, 3)));
-            case "attach" -> attach(request, ContainerLookup.running(pod(path), part(path, 3)));
+            case "containerLogs" -> serveLogs(request, pod(path), segment(path, 3));
+            case "exec" -> exec(request, ContainerLookup.runningInstance(pod(path), segment(path, 3)));
+            case "attach" -> attach(request, ContainerLookup.runningInstance(pod(path), segment(path, 3)));
             case "portForward" -> new PortForwarder(access, runningPod(path)).serve(request);
             case "stats" ->
                 request.respond(
@@ -58,15 +58,15 @@ public final class KubeletApi {
                         "application/json",
                         StatsSummary.of(node, cluster, access.usage()).toString());
             case "metrics" -> {
-                if (!part(path, 1).equals("resource")) {
-                    throw missing();
+                if (!segment(path, 1).equals("resource")) {
+                    throw notFound();
                 }
                 request.respond(
                         200,
                         ResourceMetrics.CONTENT_TYPE,
                         ResourceMetrics.of(StatsSummary.of(node, cluster, access.usage())));
             }
-            default -> throw missing();
+            default -> throw notFound();
         }
     }
 
@@ -75,20 +75,20 @@ public final class KubeletApi {
         return request.header(HttpHeaderNames.HOST).split("[.:]", 2)[0];
     }
 
-    private static HttpStatusException missing() {
+    private static HttpStatusException notFound() {
         return HttpStatusException.notFound("404 page not found");
     }
 
-    private static String part(List<String> path, int index) {
+    private static String segment(List<String> path, int index) {
         if (index >= path.size()) {
-            throw missing();
+            throw notFound();
         }
         return path.get(index);
     }
 
     private Pod pod(List<String> path) {
-        String name = part(path, 2);
-        return cluster.pod(part(path, 1), name)
+        String name = segment(path, 2);
+        return cluster.pod(segment(path, 1), name)
                 .orElseThrow(() -> HttpStatusException.notFound("pod \"" + name + "\" not found"));
     }
 
@@ -101,18 +101,19 @@ public final class KubeletApi {
         return pod;
     }
 
-    private void logs(KubeletExchange request, Pod pod, String container) throws IOException, InterruptedException {
+    private void serveLogs(KubeletExchange request, Pod pod, String container)
+            throws IOException, InterruptedException {
         LogOptions options = LogOptions.of(request);
-        ContainerInstance run = ContainerLookup.print(pod, container, options.previous());
-        try (OutputStream body = request.stream()) {
-            access.logs(run, lines(options, run, body));
+        ContainerInstance run = ContainerLookup.instanceForLogs(pod, container, options.previous());
+        try (OutputStream body = request.startChunkedResponse()) {
+            access.streamLogs(run, logWriter(options, run, body));
         } catch (LogWriter.LimitReached e) {
             // the body is complete
         }
     }
 
-    private LogWriter lines(LogOptions options, ContainerInstance run, OutputStream to) {
-        return new LogWriter(options, () -> now(run), cluster::now, to);
+    private LogWriter logWriter(LogOptions options, ContainerInstance run, OutputStream to) {
+        return new LogWriter(options, () -> currentInstance(run), cluster::now, to);
     }
 
     private void exec(KubeletExchange request, ContainerInstance run) throws IOException, InterruptedException {
@@ -120,18 +121,18 @@ public final class KubeletApi {
         if (command.isEmpty()) {
             throw HttpStatusException.badRequest("you must specify a command for the container");
         }
-        RemoteCommandHandler.join(request, streams -> access.exec(run, command, streams));
+        RemoteCommandHandler.serve(request, streams -> access.exec(run, command, streams));
     }
 
     private void attach(KubeletExchange request, ContainerInstance run) throws IOException, InterruptedException {
-        RemoteCommandHandler.join(request, streams -> {
-            access.attach(run, streams, lines(FOLLOW_NEW_LINES, run, streams.out()));
+        RemoteCommandHandler.serve(request, streams -> {
+            access.attach(run, streams, logWriter(FOLLOW_NEW_LINES, run, streams.out()));
             return 0;
         });
     }
 
     /** Returns the current state of the container instance, which counts as terminated if its pod is deleted. */
-    private ContainerInstance now(ContainerInstance run) {
+    private ContainerInstance currentInstance(ContainerInstance run) {
         return run.finishedAt().isPresent()
                 ? run
                 : cluster.pod(
@@ -139,6 +140,6 @@ public final class KubeletApi {
                                 run.pod().getMetadata().getName())
                         .flatMap(pod -> ContainerLookup.refresh(pod, run))
                         .orElseGet(() -> new ContainerInstance(
-                                run.pod(), run.container(), run.id(), run.started(), Optional.of(cluster.now())));
+                                run.pod(), run.container(), run.id(), run.startedAt(), Optional.of(cluster.now())));
     }
 }

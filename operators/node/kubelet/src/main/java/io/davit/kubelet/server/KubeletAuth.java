@@ -33,8 +33,8 @@ final class KubeletAuth {
 
     /** Rejects the request unless it is authenticated and authorized. */
     static void check(KubeletExchange request, String node, ClusterClient api) {
-        User user = user(request, api);
-        String part = part(request.path());
+        User user = authenticate(request, api);
+        String part = subresource(request.path());
         // a WebSocket upgrade uses GET, but is not read-only
         String verb = request.isGet() && request.header(HttpHeaderNames.UPGRADE).isEmpty() ? "get" : "create";
         SubjectAccessReview review = new SubjectAccessReviewBuilder()
@@ -65,13 +65,13 @@ final class KubeletAuth {
     }
 
     /** Returns the node subresource under which the path is authorized. */
-    private static String part(String path) {
+    private static String subresource(String path) {
         return path.startsWith("/stats")
                 ? "stats"
                 : path.startsWith("/metrics") ? "metrics" : path.startsWith("/logs") ? "log" : "proxy";
     }
 
-    private static User user(KubeletExchange request, ClusterClient api) {
+    private static User authenticate(KubeletExchange request, ClusterClient api) {
         User certified = userFromCertificate(request);
         if (certified != null) {
             return certified;
@@ -95,7 +95,7 @@ final class KubeletAuth {
     }
 
     private static @Nullable User userFromCertificate(KubeletExchange request) {
-        SslHandler tls = request.outlet().channel().pipeline().get(SslHandler.class);
+        SslHandler tls = request.writer().channel().pipeline().get(SslHandler.class);
         try {
             X509Certificate certificate =
                     (X509Certificate) tls.engine().getSession().getPeerCertificates()[0];

@@ -39,7 +39,7 @@ final class KubeletExchange {
         return request;
     }
 
-    BlockingChannelWriter outlet() {
+    BlockingChannelWriter writer() {
         return writer;
     }
 
@@ -73,11 +73,11 @@ final class KubeletExchange {
         return parameters(name).stream().findFirst().orElse("");
     }
 
-    boolean flag(String name) {
+    boolean booleanParameter(String name) {
         return List.of("1", "true").contains(parameter(name));
     }
 
-    OptionalLong number(String name) {
+    OptionalLong longParameter(String name) {
         String text = parameter(name);
         try {
             return text.isEmpty() ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(text));
@@ -86,7 +86,7 @@ final class KubeletExchange {
         }
     }
 
-    void text(int code, String text) throws IOException {
+    void respondText(int code, String text) throws IOException {
         respond(code, "text/plain; charset=utf-8", text);
     }
 
@@ -102,7 +102,7 @@ final class KubeletExchange {
     }
 
     /** Starts a chunked response. Closing the stream completes it. */
-    OutputStream stream() throws IOException {
+    OutputStream startChunkedResponse() throws IOException {
         HttpResponse head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
         head.headers()
                 .set(HttpHeaderNames.CONTENT_TYPE, "text/plain")
@@ -114,22 +114,22 @@ final class KubeletExchange {
     private static final class Body extends OutputStream {
 
         private final BlockingChannelWriter writer;
-        private final ChunkedOutputStream stream;
+        private final ChunkedOutputStream startChunkedResponse;
 
         Body(BlockingChannelWriter writer) {
             this.writer = writer;
-            this.stream = new ChunkedOutputStream(
+            this.startChunkedResponse = new ChunkedOutputStream(
                     chunk -> writer.send(new DefaultHttpContent(Unpooled.wrappedBuffer(chunk))));
         }
 
         @Override
         public void write(int single) throws IOException {
-            stream.write(single);
+            startChunkedResponse.write(single);
         }
 
         @Override
         public void write(byte[] bytes, int offset, int length) throws IOException {
-            stream.write(bytes, offset, length);
+            startChunkedResponse.write(bytes, offset, length);
         }
 
         @Override

@@ -16,12 +16,12 @@ record LogOptions(
 
     static LogOptions of(KubeletExchange request) {
         return new LogOptions(
-                request.flag("follow"),
-                request.flag("previous"),
-                request.flag("timestamps"),
-                request.number("tailLines"),
-                request.number("limitBytes"),
-                request.number("sinceSeconds"),
+                request.booleanParameter("follow"),
+                request.booleanParameter("previous"),
+                request.booleanParameter("timestamps"),
+                request.longParameter("tailLines"),
+                request.longParameter("limitBytes"),
+                request.longParameter("sinceSeconds"),
                 request.parameter("sinceTime"));
     }
 

@@ -28,21 +28,21 @@ final class LogWriter implements LogConsumer {
     /** The maximum tail size, which is as much of a log as a node keeps. */
     private static final int MAX_TAIL_BYTES = 10 << 20;
 
-    private static final DateTimeFormatter TIME =
+    private static final DateTimeFormatter TIMESTAMP_FORMAT =
             new DateTimeFormatterBuilder().appendInstant(9).toFormatter();
 
     private final LogOptions options;
     private final Supplier<ContainerInstance> run;
     private final InstantSource clock;
-    private final OutputStream to;
+    private final OutputStream out;
     private final Deque<Entry> tail = new ArrayDeque<>();
     private final ByteArrayOutputStream buffer = new ByteArrayOutputStream();
     private final Instant since;
-    private long left;
+    private long remainingBytes;
     private int tailBytes;
-    private boolean past = true;
-    private @Nullable Instant told;
-    private boolean last;
+    private boolean readingBacklog = true;
+    private @Nullable Instant cutoff;
+    private boolean finalRead;
     private boolean atLineStart = true;
 
     @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -57,13 +57,13 @@ final class LogWriter implements LogConsumer {
     /**
      * @param run supplies the current state of the container instance
      */
-    LogWriter(LogOptions options, Supplier<ContainerInstance> run, InstantSource clock, OutputStream to) {
+    LogWriter(LogOptions options, Supplier<ContainerInstance> run, InstantSource clock, OutputStream out) {
         this.options = options;
         this.run = run;
         this.clock = clock;
-        this.to = to;
+        this.out = out;
         this.since = options.since(clock.instant());
-        this.left = options.limitBytes().orElse(Long.MAX_VALUE);
+        this.remainingBytes = options.limitBytes().orElse(Long.MAX_VALUE);
     }
 
     @Override
@@ -76,12 +76,12 @@ final class LogWriter implements LogConsumer {
         if (time.isBefore(since) || content.length == 0) {
             return;
         }
-        if (past && options.tailLines().isPresent()) {
+        if (readingBacklog && options.tailLines().isPresent()) {
             addToTail(new Entry(time, content), options.tailLines().getAsLong());
             return;
         }
         if (options.timestamps() && atLineStart) {
-            append((TIME.format(time) + " ").getBytes(StandardCharsets.UTF_8));
+            append((TIMESTAMP_FORMAT.format(time) + " ").getBytes(StandardCharsets.UTF_8));
         }
         atLineStart = content[content.length - 1] == '\n';
         append(content);
@@ -96,10 +96,10 @@ final class LogWriter implements LogConsumer {
     }
 
     private void append(byte[] line) throws IOException {
-        int length = (int) Math.min(left, line.length);
+        int length = (int) Math.min(remainingBytes, line.length);
         buffer.write(line, 0, length);
-        left -= length;
-        if (left == 0) {
+        remainingBytes -= length;
+        if (remainingBytes == 0) {
             flush();
             throw new LimitReached();
         }
@@ -110,28 +110,28 @@ final class LogWriter implements LogConsumer {
 
     private void flush() throws IOException {
         if (buffer.size() > 0) {
-            to.write(buffer.toByteArray());
+            out.write(buffer.toByteArray());
             buffer.reset();
         }
     }
 
     @Override
-    public Optional<Instant> next() throws IOException, InterruptedException {
-        if (told != null) {
-            past = false;
+    public Optional<Instant> nextCutoff() throws IOException, InterruptedException {
+        if (cutoff != null) {
+            readingBacklog = false;
             while (!tail.isEmpty()) {
                 Entry entry = tail.remove();
                 write(entry.time(), entry.content());
             }
             flush();
-            if (last || !options.follow()) {
+            if (finalRead || !options.follow()) {
                 return Optional.empty();
             }
             Thread.sleep(POLL_INTERVAL);
         }
         Optional<Instant> end = run.get().finishedAt();
-        last = end.isPresent();
-        told = end.orElseGet(clock::instant);
-        return Optional.of(told);
+        finalRead = end.isPresent();
+        cutoff = end.orElseGet(clock::instant);
+        return Optional.of(cutoff);
     }
 }

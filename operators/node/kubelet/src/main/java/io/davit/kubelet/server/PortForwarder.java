@@ -34,12 +34,13 @@ final class PortForwarder {
     void serve(KubeletExchange request) throws IOException, InterruptedException {
         ProtocolUpgrade upgrade = new ProtocolUpgrade(request);
         if (!upgrade.isWebSocket()) {
-            SpdyStreams streams = new SpdyStreams(request.outlet());
+            SpdyStreams streams = new SpdyStreams(request.writer());
             upgrade.toSpdy(SPDY_PROTOCOLS, streams);
             serve(streams);
         } else if (upgrade.offers(WebSocketTunnel.SPDY)) {
-            SpdyStreams streams = new SpdyStreams(request.outlet());
-            upgrade.toWebSocket(List.of(WebSocketTunnel.SPDY), new WebSocketTunnel(), ProtocolUpgrade.spdy(), streams);
+            SpdyStreams streams = new SpdyStreams(request.writer());
+            upgrade.toWebSocket(
+                    List.of(WebSocketTunnel.SPDY), new WebSocketTunnel(), ProtocolUpgrade.spdyCodec(), streams);
             serve(streams);
         } else {
             List<Integer> ports =
@@ -89,7 +90,7 @@ final class PortForwarder {
 
     private void connect(int port, InputStream in, OutputStream out, OutputStream errors) throws IOException {
         try {
-            access.forward(pod, port, in, out);
+            access.portForward(pod, port, in, out);
         } catch (InterruptedIOException | InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (IOException e) {

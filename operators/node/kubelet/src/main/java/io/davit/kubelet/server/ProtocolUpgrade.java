@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 @SuppressWarnings("FutureReturnValueIgnored") // a failed connection is closed, which all its users notice
 final class ProtocolUpgrade {
 
-    private static final String VERSION = "X-Stream-Protocol-Version";
+    private static final String PROTOCOL_VERSION_HEADER = "X-Stream-Protocol-Version";
     private static final String SPDY = "SPDY/3.1";
     private static final int MAX_FRAME_BYTES = 1 << 20;
     private static final long TIMEOUT_SECONDS = 5;
@@ -35,7 +35,7 @@ final class ProtocolUpgrade {
 
     ProtocolUpgrade(KubeletExchange request) {
         this.request = request;
-        this.channel = request.outlet().channel();
+        this.channel = request.writer().channel();
     }
 
     boolean isWebSocket() {
@@ -62,19 +62,19 @@ final class ProtocolUpgrade {
      */
     void toWebSocket(List<String> protocols, ChannelHandler... handlers) throws InterruptedException {
         WebSocketServerHandshaker handshaker = new WebSocketServerHandshakerFactory(
-                        request.path(), best(protocols), false, MAX_FRAME_BYTES)
+                        request.path(), selectProtocol(protocols), false, MAX_FRAME_BYTES)
                 .newHandshaker(request.request());
         if (handshaker == null) {
             throw HttpStatusException.badRequest("unsupported WebSocket version");
         }
-        onEventLoop(() -> {
+        runOnEventLoop(() -> {
             handshaker.handshake(channel, request.request());
             channel.pipeline().addLast(handlers);
         });
     }
 
     /** Selects the subprotocol by the server's preference; Netty would use the client's. */
-    private String best(List<String> protocols) {
+    private String selectProtocol(List<String> protocols) {
         return protocols.stream().filter(this::offers).findFirst().orElse("");
     }
 
@@ -84,35 +84,35 @@ final class ProtocolUpgrade {
             throw HttpStatusException.badRequest("unable to upgrade: missing upgrade headers in request");
         }
         String selected = protocols.stream()
-                .filter(offeredProtocols(VERSION)::contains)
+                .filter(offeredProtocols(PROTOCOL_VERSION_HEADER)::contains)
                 .findFirst()
                 .orElseThrow(() -> HttpStatusException.forbidden(
-                        "unable to upgrade: unable to negotiate protocol: client supports " + offeredProtocols(VERSION)
-                                + ", server accepts " + protocols));
+                        "unable to upgrade: unable to negotiate protocol: client supports "
+                                + offeredProtocols(PROTOCOL_VERSION_HEADER) + ", server accepts " + protocols));
         DefaultFullHttpResponse response =
                 new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.SWITCHING_PROTOCOLS);
         response.headers()
                 .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.UPGRADE)
                 .set(HttpHeaderNames.UPGRADE, SPDY)
-                .set(VERSION, selected);
-        onEventLoop(() -> {
+                .set(PROTOCOL_VERSION_HEADER, selected);
+        runOnEventLoop(() -> {
             channel.writeAndFlush(response);
             channel.pipeline().remove(HttpObjectAggregator.class);
-            channel.pipeline().addLast(spdy(), streams);
+            channel.pipeline().addLast(spdyCodec(), streams);
             channel.pipeline().remove(HttpServerCodec.class);
         });
     }
 
-    static SpdyFrameCodec spdy() {
+    static SpdyFrameCodec spdyCodec() {
         return new SpdyFrameCodec(SpdyVersion.SPDY_3_1);
     }
 
-    private void onEventLoop(Runnable change) throws InterruptedException {
+    private void runOnEventLoop(Runnable change) throws InterruptedException {
         channel.eventLoop().submit(change).sync();
     }
 
     /** Closes a connection once the client has, or after a short timeout. Closing earlier could lose data in flight. */
-    static void awaitEnd(Channel channel) {
+    static void awaitClose(Channel channel) {
         try {
             channel.closeFuture().await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {

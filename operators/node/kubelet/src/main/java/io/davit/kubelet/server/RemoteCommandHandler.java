@@ -20,21 +20,21 @@ final class RemoteCommandHandler {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Runs with the client's streams and returns the exit code. */
-    interface Running {
+    interface RemoteProcess {
         int run(ExecStreams streams) throws IOException, InterruptedException;
     }
 
     private RemoteCommandHandler() {}
 
-    static void join(KubeletExchange request, Running process) throws IOException, InterruptedException {
-        boolean terminal = request.flag("tty");
+    static void serve(KubeletExchange request, RemoteProcess process) throws IOException, InterruptedException {
+        boolean terminal = request.booleanParameter("tty");
         Set<String> desired = new HashSet<>(Set.of("error"));
-        want(request, "input", "stdin", desired);
-        want(request, "output", "stdout", desired);
+        addIfRequested(request, "input", "stdin", desired);
+        addIfRequested(request, "output", "stdout", desired);
         if (terminal) {
             desired.add("resize");
         } else {
-            want(request, "error", "stderr", desired);
+            addIfRequested(request, "error", "stderr", desired);
         }
         if (desired.stream().noneMatch(name -> name.startsWith("std"))) {
             throw HttpStatusException.badRequest("you must specify at least 1 of stdin, stdout, stderr");
@@ -44,12 +44,12 @@ final class RemoteCommandHandler {
                 ? WebSocketChannels.open(request, upgrade)
                 : SpdyChannels.open(request, upgrade, desired)) {
             ExecStreams streams = streams(channels, desired, terminal);
-            channels.out("error").write(JSON.writeValueAsBytes(outcome(process, streams)));
+            channels.out("error").write(JSON.writeValueAsBytes(runProcess(process, streams)));
         }
     }
 
-    private static void want(KubeletExchange request, String flag, String name, Set<String> desired) {
-        if (request.flag(flag)) {
+    private static void addIfRequested(KubeletExchange request, String flag, String name, Set<String> desired) {
+        if (request.booleanParameter(flag)) {
             desired.add(name);
         }
     }
@@ -84,7 +84,7 @@ final class RemoteCommandHandler {
     }
 
     /** Runs the process and returns its result as a {@code Status}. */
-    private static ObjectNode outcome(Running process, ExecStreams streams) throws InterruptedException {
+    private static ObjectNode runProcess(RemoteProcess process, ExecStreams streams) throws InterruptedException {
         ObjectNode status = JSON.createObjectNode();
         status.putObject("metadata");
         try {

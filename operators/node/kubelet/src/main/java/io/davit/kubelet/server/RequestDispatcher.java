@@ -18,11 +18,11 @@ final class RequestDispatcher extends SimpleChannelInboundHandler<FullHttpReques
 
     private static final Logger LOG = LoggerFactory.getLogger(RequestDispatcher.class);
 
-    private final KubeletApi paths;
+    private final KubeletApi kubeletApi;
     private @Nullable Thread handlerThread;
 
-    RequestDispatcher(KubeletApi paths) {
-        this.paths = paths;
+    RequestDispatcher(KubeletApi kubeletApi) {
+        this.kubeletApi = kubeletApi;
     }
 
     @Override
@@ -42,15 +42,15 @@ final class RequestDispatcher extends SimpleChannelInboundHandler<FullHttpReques
     private void handle(KubeletExchange exchange) {
         try {
             try {
-                paths.handle(exchange);
+                kubeletApi.handle(exchange);
             } catch (HttpStatusException exception) {
-                exchange.text(exception.code(), String.valueOf(exception.getMessage()));
+                exchange.respondText(exception.code(), String.valueOf(exception.getMessage()));
             }
         } catch (IOException | InterruptedException e) {
-            exchange.outlet().channel().close();
+            exchange.writer().channel().close();
         } catch (RuntimeException e) {
             LOG.error("kubelet request failed path={}", exchange.path(), e);
-            exchange.outlet().channel().close();
+            exchange.writer().channel().close();
         }
     }
 

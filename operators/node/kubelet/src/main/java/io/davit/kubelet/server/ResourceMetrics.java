@@ -13,7 +13,7 @@ final class ResourceMetrics {
 
     static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
-    private final Map<String, StringBuilder> families = new TreeMap<>();
+    private final Map<String, StringBuilder> metricFamilies = new TreeMap<>();
     private final long timestamp;
 
     private ResourceMetrics(Instant time) {
@@ -23,19 +23,19 @@ final class ResourceMetrics {
     static String of(JsonNode summary) {
         ResourceMetrics metrics =
                 new ResourceMetrics(Instant.parse(summary.at("/node/cpu/time").asText()));
-        metrics.usage("node", "", summary.path("node"));
+        metrics.addUsage("node", "", summary.path("node"));
         for (JsonNode pod : summary.path("pods")) {
             String labels = "namespace=\"%s\",pod=\"%s\""
                     .formatted(
                             pod.at("/podRef/namespace").asText(),
                             pod.at("/podRef/name").asText());
             if (!pod.path("containers").isEmpty()) {
-                metrics.usage("pod", "{" + labels + "}", pod);
+                metrics.addUsage("pod", "{" + labels + "}", pod);
             }
             for (JsonNode container : pod.path("containers")) {
                 String containerLabels =
                         "{container=\"%s\",%s}".formatted(container.path("name").asText(), labels);
-                metrics.usage("container", containerLabels, container);
+                metrics.addUsage("container", containerLabels, container);
                 metrics.add(
                         "container_start_time_seconds",
                         "gauge",
@@ -43,10 +43,10 @@ final class ResourceMetrics {
                         Instant.parse(container.path("startTime").asText()).getEpochSecond());
             }
         }
-        return String.join("", metrics.families.values());
+        return String.join("", metrics.metricFamilies.values());
     }
 
-    private void usage(String prefix, String labels, JsonNode stats) {
+    private void addUsage(String prefix, String labels, JsonNode stats) {
         JsonNode cpu = stats.at("/cpu/usageCoreNanoSeconds");
         if (cpu.isNumber()) {
             add(prefix + "_cpu_usage_seconds_total", "counter", labels, cpu.asDouble() / 1e9);
@@ -59,7 +59,8 @@ final class ResourceMetrics {
     }
 
     private void add(String name, String type, String labels, Number value) {
-        families.computeIfAbsent(name, any -> new StringBuilder("# TYPE " + name + " " + type + "\n"))
+        metricFamilies
+                .computeIfAbsent(name, any -> new StringBuilder("# TYPE " + name + " " + type + "\n"))
                 .append(name + labels + " " + value + " " + timestamp + "\n");
     }
 }

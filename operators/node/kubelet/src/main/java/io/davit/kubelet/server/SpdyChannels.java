@@ -24,7 +24,7 @@ final class SpdyChannels implements ExecChannels {
     /** Waits until the client has opened these streams. */
     static SpdyChannels open(KubeletExchange request, ProtocolUpgrade upgrade, Set<String> names)
             throws IOException, InterruptedException {
-        SpdyStreams opened = new SpdyStreams(request.outlet());
+        SpdyStreams opened = new SpdyStreams(request.writer());
         upgrade.toSpdy(PROTOCOLS, opened);
         SpdyChannels channels = new SpdyChannels(request);
         while (!channels.streams.keySet().containsAll(names)) {
@@ -54,6 +54,6 @@ final class SpdyChannels implements ExecChannels {
         for (SpdyStreams.Stream stream : streams.values()) {
             stream.close();
         }
-        ProtocolUpgrade.awaitEnd(request.outlet().channel());
+        ProtocolUpgrade.awaitClose(request.writer().channel());
     }
 }

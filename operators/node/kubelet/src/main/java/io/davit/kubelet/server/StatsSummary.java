@@ -36,7 +36,7 @@ final class StatsSummary {
                 sum = sum.plus(summary.add(pod, pods.addObject()));
             }
         }
-        summary.use(ofNode, usage.ofNode().orElse(sum));
+        summary.writeUsage(ofNode, usage.ofNode().orElse(sum));
         return all;
     }
 
@@ -59,21 +59,21 @@ final class StatsSummary {
                     .put("name", status.getName())
                     .put("startTime", status.getState().getRunning().getStartedAt());
             Amount containerUsage = usage.of(pod, each);
-            use(container, containerUsage);
+            writeUsage(container, containerUsage);
             sum = sum.plus(containerUsage);
         }
-        use(described, sum);
+        writeUsage(described, sum);
         return sum;
     }
 
-    private void use(ObjectNode of, Amount amount) {
+    private void writeUsage(ObjectNode of, Amount amount) {
         ObjectNode cpu = of.putObject("cpu").put("time", time).put("usageNanoCores", amount.nanoCores());
         if (amount.cpuNanos() > 0) {
             cpu.put("usageCoreNanoSeconds", amount.cpuNanos());
         }
         of.putObject("memory")
                 .put("time", time)
-                .put("usageBytes", amount.bytes())
-                .put("workingSetBytes", amount.bytes());
+                .put("usageBytes", amount.memoryBytes())
+                .put("workingSetBytes", amount.memoryBytes());
     }
 }

@@ -29,13 +29,13 @@ final class WebSocketChannels implements ExecChannels {
 
     static final List<String> PROTOCOLS = List.of("v5.channel.k8s.io", "v4.channel.k8s.io");
 
-    private static final List<String> NAMES = List.of("stdin", "stdout", "stderr", "error", "resize");
+    private static final List<String> CHANNEL_NAMES = List.of("stdin", "stdout", "stderr", "error", "resize");
     private static final int CLOSE_CHANNEL = 255;
     private static final int MAX_MESSAGE_BYTES = 4 << 20;
 
     private final BlockingChannelWriter writer;
     private final Backpressure backpressure;
-    private final Map<Integer, InboundStream> inboxes = new ConcurrentHashMap<>();
+    private final Map<Integer, InboundStream> inboundStreams = new ConcurrentHashMap<>();
     private volatile boolean finished;
 
     private WebSocketChannels(BlockingChannelWriter writer) {
@@ -44,22 +44,22 @@ final class WebSocketChannels implements ExecChannels {
     }
 
     static WebSocketChannels open(KubeletExchange request, ProtocolUpgrade upgrade) throws InterruptedException {
-        WebSocketChannels channels = new WebSocketChannels(request.outlet());
-        upgrade.toWebSocket(PROTOCOLS, new WebSocketFrameAggregator(MAX_MESSAGE_BYTES), channels.new Frames());
+        WebSocketChannels channels = new WebSocketChannels(request.writer());
+        upgrade.toWebSocket(PROTOCOLS, new WebSocketFrameAggregator(MAX_MESSAGE_BYTES), channels.new FrameHandler());
         return channels;
     }
 
     @Override
     public InputStream in(String name) {
-        return in(NAMES.indexOf(name));
+        return in(CHANNEL_NAMES.indexOf(name));
     }
 
     InputStream in(int number) {
-        return inbox(number);
+        return inboundStream(number);
     }
 
-    private InboundStream inbox(int number) {
-        InboundStream inboundStream = inboxes.computeIfAbsent(number, any -> new InboundStream(backpressure));
+    private InboundStream inboundStream(int number) {
+        InboundStream inboundStream = inboundStreams.computeIfAbsent(number, any -> new InboundStream(backpressure));
         if (finished) {
             inboundStream.finish();
         }
@@ -68,7 +68,7 @@ final class WebSocketChannels implements ExecChannels {
 
     @Override
     public OutputStream out(String name) {
-        return out(NAMES.indexOf(name));
+        return out(CHANNEL_NAMES.indexOf(name));
     }
 
     OutputStream out(int number) {
@@ -80,12 +80,12 @@ final class WebSocketChannels implements ExecChannels {
     @Override
     public void close() throws IOException {
         writer.send(new CloseWebSocketFrame(WebSocketCloseStatus.NORMAL_CLOSURE));
-        inboxes.values().forEach(InboundStream::close);
-        ProtocolUpgrade.awaitEnd(writer.channel());
+        inboundStreams.values().forEach(InboundStream::close);
+        ProtocolUpgrade.awaitClose(writer.channel());
     }
 
     /** Handles incoming frames on the event loop. */
-    private final class Frames extends SimpleChannelInboundHandler<WebSocketFrame> {
+    private final class FrameHandler extends SimpleChannelInboundHandler<WebSocketFrame> {
 
         @Override
         @SuppressWarnings("FutureReturnValueIgnored") // a write fails only if the client has disconnected
@@ -110,16 +110,16 @@ final class WebSocketChannels implements ExecChannels {
             }
             int number = content.readUnsignedByte();
             if (number != CLOSE_CHANNEL) {
-                inbox(number).add(ByteBufUtil.getBytes(content));
+                inboundStream(number).add(ByteBufUtil.getBytes(content));
             } else if (content.isReadable()) {
-                inbox(content.readUnsignedByte()).finish();
+                inboundStream(content.readUnsignedByte()).finish();
             }
         }
 
         @Override
         public void channelInactive(ChannelHandlerContext context) {
             finished = true;
-            inboxes.values().forEach(InboundStream::finish);
+            inboundStreams.values().forEach(InboundStream::finish);
             context.fireChannelInactive();
         }
     }

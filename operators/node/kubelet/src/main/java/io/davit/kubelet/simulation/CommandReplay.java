@@ -27,11 +27,11 @@ final class CommandReplay extends OutputStream implements ShellEnvironment {
     private Instant until;
 
     /** Aborts the replay once no more output is needed. */
-    static final class Stopped extends RuntimeException {
+    static final class ReplayStoppedException extends RuntimeException {
 
         private static final long serialVersionUID = 1;
 
-        Stopped() {
+        ReplayStoppedException() {
             super("enough", null, false, false);
         }
     }
@@ -44,11 +44,11 @@ final class CommandReplay extends OutputStream implements ShellEnvironment {
     }
 
     /** Waits until the given time, or aborts the replay. */
-    void reach(Instant next) throws IOException, InterruptedException {
+    void advanceTo(Instant next) throws IOException, InterruptedException {
         time = next;
         while (time.isAfter(until)) {
-            Optional<Instant> more = lines.next();
-            until = more.orElseThrow(Stopped::new);
+            Optional<Instant> more = lines.nextCutoff();
+            until = more.orElseThrow(ReplayStoppedException::new);
         }
     }
 
@@ -60,7 +60,7 @@ final class CommandReplay extends OutputStream implements ShellEnvironment {
     @Override
     public void sleep(Duration duration) throws InterruptedException {
         try {
-            reach(time.plus(duration));
+            advanceTo(time.plus(duration));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -79,7 +79,7 @@ final class CommandReplay extends OutputStream implements ShellEnvironment {
     @Override
     public void write(int single) throws IOException {
         if (single == '\n') {
-            lines.line(time, line.toString(StandardCharsets.UTF_8));
+            lines.writeLine(time, line.toString(StandardCharsets.UTF_8));
             line.reset();
         } else if (line.size() < MAX_LINE_LENGTH) {
             line.write(single);

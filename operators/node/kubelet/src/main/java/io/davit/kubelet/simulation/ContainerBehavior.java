@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param unhealthyAfter how long after starting it begins to respond with errors; empty for never
  * @param runFor how long it runs; empty if it runs until it is stopped
  * @param stopAfter how long it takes to terminate gracefully
- * @param tooLarge whether it exceeds its memory limit and is OOM-killed
+ * @param oomKilled whether it exceeds its memory limit and is OOM-killed
  */
 record ContainerBehavior(
         Duration startAfter,
@@ -33,15 +33,15 @@ record ContainerBehavior(
         Optional<Duration> runFor,
         int exitCode,
         Duration stopAfter,
-        boolean tooLarge) {
+        boolean oomKilled) {
 
     static final ContainerBehavior RUNS_FOREVER = new ContainerBehavior(
             Duration.ZERO, Duration.ZERO, Optional.empty(), Optional.empty(), 0, Duration.ZERO, false);
 
-    private static final String PREFIX = "simulated.davit.io/";
+    private static final String ANNOTATION_PREFIX = "simulated.davit.io/";
     private static final int SIGKILL_EXIT_CODE = 137;
     private static final Duration JOB_DURATION = Duration.ofSeconds(1);
-    private static final Pattern TIME = Pattern.compile("(\\d{1,9})(ms|s|m|h)");
+    private static final Pattern DURATION_PATTERN = Pattern.compile("(\\d{1,9})(ms|s|m|h)");
 
     /** Thrown for an invalid annotation. The message describes the valid values. */
     static final class InvalidAnnotationException extends RuntimeException {
@@ -60,35 +60,35 @@ record ContainerBehavior(
         Optional<SleepScript> script =
                 MainProcess.isInteractive(container) ? Optional.empty() : SleepScript.of(container);
         Optional<Duration> defaultValue =
-                isOfJob(pod) || isInit(pod, container) ? Optional.of(JOB_DURATION) : Optional.empty();
+                isJobPod(pod) || isInit(pod, container) ? Optional.of(JOB_DURATION) : Optional.empty();
         Optional<String> code = annotation(pod, container, "exit-code");
-        boolean tooLarge = isTooLarge(pod, container);
-        Optional<Duration> runs = time(pod, container, "run-for")
+        boolean tooLarge = exceedsMemoryLimit(pod, container);
+        Optional<Duration> runs = durationAnnotation(pod, container, "run-for")
                 .or(() -> tooLarge ? Optional.of(JOB_DURATION) : Optional.empty())
-                .or(() -> script.map(SleepScript::time))
+                .or(() -> script.map(SleepScript::runTime))
                 .or(() -> code.map(any -> JOB_DURATION))
                 .or(() -> defaultValue);
         return new ContainerBehavior(
-                time(pod, container, "start-after").orElse(Duration.ZERO),
-                time(pod, container, "ready-after").orElse(Duration.ZERO),
-                time(pod, container, "unhealthy-after"),
+                durationAnnotation(pod, container, "start-after").orElse(Duration.ZERO),
+                durationAnnotation(pod, container, "ready-after").orElse(Duration.ZERO),
+                durationAnnotation(pod, container, "unhealthy-after"),
                 runs,
                 tooLarge
                         ? SIGKILL_EXIT_CODE
                         : code.map(ContainerBehavior::exitCode)
                                 .or(() -> script.map(SleepScript::exitCode))
                                 .orElse(0),
-                time(pod, container, "stop-after").orElse(Duration.ZERO),
+                durationAnnotation(pod, container, "stop-after").orElse(Duration.ZERO),
                 tooLarge);
     }
 
     /** Returns the container's state after it exits on its own. */
     Exited exitedState(Instant at) {
-        return tooLarge ? new Exited(exitCode, "OOMKilled", at) : Exited.with(exitCode, at);
+        return oomKilled ? new Exited(exitCode, "OOMKilled", at) : Exited.of(exitCode, at);
     }
 
     /** Returns whether the {@code memory} annotation exceeds the container's limit. */
-    private static boolean isTooLarge(Pod pod, Container container) {
+    private static boolean exceedsMemoryLimit(Pod pod, Container container) {
         Quantity limit =
                 container.getResources() == null || container.getResources().getLimits() == null
                         ? null
@@ -106,7 +106,7 @@ record ContainerBehavior(
         }
     }
 
-    private static boolean isOfJob(Pod pod) {
+    private static boolean isJobPod(Pod pod) {
         for (OwnerReference owner : pod.getMetadata().getOwnerReferences()) {
             if (owner.getKind().equals("Job")) {
                 return true;
@@ -126,24 +126,25 @@ record ContainerBehavior(
         if (annotations.isEmpty()) {
             return Optional.empty();
         }
-        @Nullable String containerValue = annotations.get(PREFIX + name + "." + container.getName());
-        return Optional.ofNullable(containerValue).or(() -> Optional.ofNullable(annotations.get(PREFIX + name)));
+        @Nullable String containerValue = annotations.get(ANNOTATION_PREFIX + name + "." + container.getName());
+        return Optional.ofNullable(containerValue)
+                .or(() -> Optional.ofNullable(annotations.get(ANNOTATION_PREFIX + name)));
     }
 
-    private static Optional<Duration> time(Pod pod, Container container, String name) {
+    private static Optional<Duration> durationAnnotation(Pod pod, Container container, String name) {
         return annotation(pod, container, name).map(text -> {
-            if (!TIME.matcher(text).matches()) {
+            if (!DURATION_PATTERN.matcher(text).matches()) {
                 throw new InvalidAnnotationException(
                         "annotation %s%s must be a duration such as 500ms, 5s or 2m, not %s"
-                                .formatted(PREFIX, name, text));
+                                .formatted(ANNOTATION_PREFIX, name, text));
             }
-            return duration(text);
+            return parseDuration(text);
         });
     }
 
     /** @param text such as {@code 500ms} */
-    static Duration duration(String text) {
-        Matcher time = TIME.matcher(text);
+    static Duration parseDuration(String text) {
+        Matcher time = DURATION_PATTERN.matcher(text);
         if (!time.matches()) {
             throw new IllegalArgumentException(text);
         }
@@ -166,6 +167,6 @@ record ContainerBehavior(
             // reported below
         }
         throw new InvalidAnnotationException(
-                "annotation %sexit-code must be a number from 0 to 255, not %s".formatted(PREFIX, text));
+                "annotation %sexit-code must be a number from 0 to 255, not %s".formatted(ANNOTATION_PREFIX, text));
     }
 }

@@ -41,7 +41,7 @@ final class PodFiles {
     /** The writable disks, by pod UID and then by volume or container. */
     private final Map<String, Map<String, Disk>> writableDisks = new ConcurrentHashMap<>();
 
-    private final PvcDisks claims = new PvcDisks();
+    private final PvcDisks pvcDisks = new PvcDisks();
 
     PodFiles(ClusterView cluster) {
         this.cluster = cluster;
@@ -61,15 +61,15 @@ final class PodFiles {
     }
 
     /** An action on a container's files. */
-    interface Use {
-        void with(ContainerFileSystem files) throws IOException, InterruptedException;
+    interface FileAction {
+        void accept(ContainerFileSystem files) throws IOException, InterruptedException;
     }
 
     /** Runs an action on the files as they were when the container started, and discards its writes. */
-    void withTransientFiles(ContainerInstance run, Use use) throws IOException, InterruptedException {
+    void withTransientFiles(ContainerInstance run, FileAction use) throws IOException, InterruptedException {
         Map<String, Disk> disks = new HashMap<>();
         try {
-            use.with(files(run, disks, false));
+            use.accept(files(run, disks, false));
         } finally {
             disks.values().forEach(Disk::clear);
         }
@@ -81,7 +81,7 @@ final class PodFiles {
     private ContainerFileSystem files(ContainerInstance run, Map<String, Disk> disks, boolean persistent) {
         Pod pod = run.pod();
         ClusterClient api = cluster.api(pod.getSpec().getNodeName());
-        Disk containerDisk = disks.computeIfAbsent("container " + run.id(), any -> root(pod, run.started()));
+        Disk containerDisk = disks.computeIfAbsent("container " + run.id(), any -> rootDisk(pod, run.startedAt()));
         Map<String, Disk> mounted = new HashMap<>();
         for (VolumeMount mount : run.container().getVolumeMounts()) {
             pod.getSpec().getVolumes().stream()
@@ -92,9 +92,9 @@ final class PodFiles {
                             String claim = volume.getPersistentVolumeClaim().getClaimName();
                             mounted.put(
                                     path(mount),
-                                    claims.of(api, pod.getMetadata().getNamespace(), claim));
+                                    pvcDisks.of(api, pod.getMetadata().getNamespace(), claim));
                         } else {
-                            mount(new Source(api, pod, run.started()), volume, mount, disks, mounted);
+                            mount(new VolumeContents(api, pod, run.startedAt()), volume, mount, disks, mounted);
                         }
                     });
         }
@@ -112,13 +112,13 @@ final class PodFiles {
         });
     }
 
-    private static Disk root(Pod pod, Instant time) {
+    private static Disk rootDisk(Pod pod, Instant time) {
         Disk disk = Disk.writable();
-        Shell.programs().forEach(program -> disk.fill("/bin/" + program, 0755, time, () -> new byte[0]));
-        BiConsumer<String, String> files = (path, text) -> disk.fill(path, DEFAULT_MODE, time, text(text));
+        Shell.programs().forEach(program -> disk.addFile("/bin/" + program, 0755, time, () -> new byte[0]));
+        BiConsumer<String, String> files = (path, text) -> disk.addFile(path, DEFAULT_MODE, time, text(text));
         files.accept("/etc/hostname", hostname(pod) + "\n");
-        files.accept("/etc/hosts", hosts(pod));
-        files.accept("/etc/resolv.conf", resolver(pod));
+        files.accept("/etc/hosts", hostsFile(pod));
+        files.accept("/etc/resolv.conf", resolvConf(pod));
         files.accept("/etc/passwd", "root:x:0:0:root:/root:/bin/sh\n");
         files.accept("/etc/os-release", "NAME=\"Simulated\"\nID=simulated\n");
         List.of("/root", "/tmp", "/var", "/var/log").forEach(path -> disk.addDirectory(path, time));
@@ -129,7 +129,7 @@ final class PodFiles {
         return () -> text.getBytes(StandardCharsets.UTF_8);
     }
 
-    private static String hosts(Pod pod) {
+    private static String hostsFile(Pod pod) {
         StringBuilder hosts = new StringBuilder(
                 "# Kubernetes-managed hosts file.\n127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost\n");
         hosts.append(pod.getStatus().getPodIP())
@@ -145,7 +145,7 @@ final class PodFiles {
         return hosts.toString();
     }
 
-    private static String resolver(Pod pod) {
+    private static String resolvConf(Pod pod) {
         return """
                 search %s.svc.cluster.local svc.cluster.local cluster.local
                 nameserver 10.96.0.10
@@ -158,7 +158,11 @@ final class PodFiles {
     }
 
     private static void mount(
-            Source source, Volume volume, VolumeMount mount, Map<String, Disk> disks, Map<String, Disk> mounted) {
+            VolumeContents source,
+            Volume volume,
+            VolumeMount mount,
+            Map<String, Disk> disks,
+            Map<String, Disk> mounted) {
         Map<String, Supplier<byte[]>> files = source.files(volume);
         String path = path(mount);
         if (files == null) {
@@ -169,30 +173,30 @@ final class PodFiles {
         String part = mount.getSubPath();
         files.forEach((name, content) -> {
             if (part == null || part.isEmpty()) {
-                disk.fill("/" + name, DEFAULT_MODE, source.time(), content);
+                disk.addFile("/" + name, DEFAULT_MODE, source.time(), content);
             } else if (name.equals(part)) {
-                disk.fill("", DEFAULT_MODE, source.time(), content);
+                disk.addFile("", DEFAULT_MODE, source.time(), content);
             }
         });
         mounted.put(path, disk);
     }
 
     /** The source of volume contents. */
-    private record Source(ClusterClient api, Pod pod, Instant time) {
+    private record VolumeContents(ClusterClient api, Pod pod, Instant time) {
 
         /** Returns a volume's files by path; null for a volume that starts empty. */
         @Nullable
         Map<String, Supplier<byte[]>> files(Volume volume) {
             if (volume.getConfigMap() != null) {
-                return texts(
+                return configMapFiles(
                         volume.getConfigMap().getName(), volume.getConfigMap().getItems());
             }
             if (volume.getSecret() != null) {
-                return secrets(
+                return secretFiles(
                         volume.getSecret().getSecretName(), volume.getSecret().getItems());
             }
             if (volume.getDownwardAPI() != null) {
-                return fields(volume.getDownwardAPI().getItems());
+                return downwardApiFiles(volume.getDownwardAPI().getItems());
             }
             if (volume.getProjected() == null) {
                 return null;
@@ -204,28 +208,29 @@ final class PodFiles {
 
         private Map<String, Supplier<byte[]>> files(VolumeProjection source) {
             if (source.getConfigMap() != null) {
-                return texts(
+                return configMapFiles(
                         source.getConfigMap().getName(), source.getConfigMap().getItems());
             }
             if (source.getSecret() != null) {
-                return secrets(source.getSecret().getName(), source.getSecret().getItems());
+                return secretFiles(
+                        source.getSecret().getName(), source.getSecret().getItems());
             }
             if (source.getDownwardAPI() != null) {
-                return fields(source.getDownwardAPI().getItems());
+                return downwardApiFiles(source.getDownwardAPI().getItems());
             }
             ServiceAccountTokenProjection token = source.getServiceAccountToken();
-            return token == null ? Map.of() : Map.of(token.getPath(), () -> token(token));
+            return token == null ? Map.of() : Map.of(token.getPath(), () -> requestToken(token));
         }
 
-        private Map<String, Supplier<byte[]>> texts(String name, List<KeyToPath> items) {
+        private Map<String, Supplier<byte[]>> configMapFiles(String name, List<KeyToPath> items) {
             Map<String, Supplier<byte[]>> all = new LinkedHashMap<>();
-            ContainerEnvironment.texts(api, pod, name).forEach((key, value) -> all.put(key, text(value)));
+            ContainerEnvironment.configMapData(api, pod, name).forEach((key, value) -> all.put(key, text(value)));
             return selectItems(all, items);
         }
 
-        private Map<String, Supplier<byte[]>> secrets(String name, List<KeyToPath> items) {
+        private Map<String, Supplier<byte[]>> secretFiles(String name, List<KeyToPath> items) {
             Map<String, Supplier<byte[]>> all = new LinkedHashMap<>();
-            ContainerEnvironment.secrets(api, pod, name).forEach((key, value) -> all.put(key, () -> value));
+            ContainerEnvironment.secretData(api, pod, name).forEach((key, value) -> all.put(key, () -> value));
             return selectItems(all, items);
         }
 
@@ -244,12 +249,12 @@ final class PodFiles {
             return selected;
         }
 
-        private Map<String, Supplier<byte[]>> fields(List<DownwardAPIVolumeFile> items) {
+        private Map<String, Supplier<byte[]>> downwardApiFiles(List<DownwardAPIVolumeFile> items) {
             Map<String, Supplier<byte[]>> all = new LinkedHashMap<>();
             for (DownwardAPIVolumeFile item : items) {
                 String value = item.getFieldRef() != null
-                        ? DownwardApi.value(pod, item.getFieldRef().getFieldPath())
-                        : DownwardApi.resource(
+                        ? DownwardApi.fieldValue(pod, item.getFieldRef().getFieldPath())
+                        : DownwardApi.resourceValue(
                                 pod, pod.getSpec().getContainers().getFirst(), item.getResourceFieldRef(), Map.of());
                 all.put(item.getPath(), text(Objects.requireNonNullElse(value, "")));
             }
@@ -257,7 +262,7 @@ final class PodFiles {
         }
 
         /** Requests a new token, bound to this pod, on every read. */
-        private byte[] token(ServiceAccountTokenProjection desired) {
+        private byte[] requestToken(ServiceAccountTokenProjection desired) {
             return PodTokens.request(api, pod, desired).path("token").asText().getBytes(StandardCharsets.UTF_8);
         }
     }

@@ -30,10 +30,11 @@ final class ProbeMessages {
                     ? "https"
                     : "http";
             String path = Objects.requireNonNullElse(probe.getHttpGet().getPath(), "/");
-            return "Get \"%s://%s%s\": %s".formatted(scheme, address, path, rejected(address));
+            return "Get \"%s://%s%s\": %s".formatted(scheme, address, path, connectionRefused(address));
         }
         if (probe.getTcpSocket() != null) {
-            return rejected(host + ":" + port(container, probe.getTcpSocket().getPort()));
+            return connectionRefused(
+                    host + ":" + port(container, probe.getTcpSocket().getPort()));
         }
         if (probe.getGrpc() != null) {
             return listens
@@ -47,7 +48,7 @@ final class ProbeMessages {
         return ""; // The command printed nothing.
     }
 
-    private static String rejected(String address) {
+    private static String connectionRefused(String address) {
         return "dial tcp " + address + ": connect: connection refused";
     }
 

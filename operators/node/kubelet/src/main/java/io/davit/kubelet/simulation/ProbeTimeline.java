@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Computes the probe results over time for one instance of a simulated container.
  *
- * @param responses when probes start to succeed
+ * @param succeedsFrom when probes start to succeed
  * @param failsFrom when they start to fail again; {@link Instant#MAX} for never
  * @see <a href="https://kubernetes.io/docs/concepts/workloads/pods/probes/">Probes</a>
  */
-record ProbeTimeline(Container container, Instant start, Instant responses, Instant failsFrom) {
+record ProbeTimeline(Container container, Instant start, Instant succeedsFrom, Instant failsFrom) {
 
     static ProbeTimeline of(Container container, ContainerBehavior behavior, Instant start) {
         return new ProbeTimeline(
@@ -26,36 +26,36 @@ record ProbeTimeline(Container container, Instant start, Instant responses, Inst
     }
 
     /** A probe that has reached its failure threshold. */
-    record Failure(String name, Probe probe, Instant at) {}
+    record Failure(String name, Probe probe, Instant time) {}
 
     /** Returns when the container counts as started. */
-    Instant started() {
+    Instant startedAt() {
         Probe startup = container.getStartupProbe();
-        return startup == null ? start : passes(startup, start, responses);
+        return startup == null ? start : successTime(startup, start, succeedsFrom);
     }
 
     /** Returns when the container becomes ready, unless it fails first. */
-    Instant ready() {
+    Instant readyAt() {
         Probe readiness = container.getReadinessProbe();
-        Instant ready = passes(readiness, started(), responses);
+        Instant ready = successTime(readiness, startedAt(), succeedsFrom);
         return readiness == null || ready.isBefore(failsFrom) ? ready : Instant.MAX;
     }
 
     /** Returns when the container stops being ready. */
-    Instant unready() {
+    Instant unreadyAt() {
         Probe readiness = container.getReadinessProbe();
         return readiness == null
                 ? Instant.MAX
-                : lastFailure(readiness, started(), failsFrom, Instant.MAX).orElse(Instant.MAX);
+                : failureTime(readiness, startedAt(), failsFrom, Instant.MAX).orElse(Instant.MAX);
     }
 
     /** Returns whether the readiness probe fails at least once after startup. */
-    boolean isSlow() {
+    boolean failsReadinessInitially() {
         Probe readiness = container.getReadinessProbe();
         return readiness != null
-                && started()
+                && startedAt()
                         .plus(seconds(readiness.getInitialDelaySeconds(), 0))
-                        .isBefore(responses);
+                        .isBefore(succeedsFrom);
     }
 
     /** Returns the probe failure for which the container is killed, if any. */
@@ -63,7 +63,7 @@ record ProbeTimeline(Container container, Instant start, Instant responses, Inst
         Probe startup = container.getStartupProbe();
         Optional<Failure> failed = startup == null
                 ? Optional.empty()
-                : lastFailure(startup, start, start, responses).map(at -> new Failure("Startup", startup, at));
+                : failureTime(startup, start, start, succeedsFrom).map(at -> new Failure("Startup", startup, at));
         return failed.or(this::livenessFailure);
     }
 
@@ -71,8 +71,8 @@ record ProbeTimeline(Container container, Instant start, Instant responses, Inst
         Probe liveness = container.getLivenessProbe();
         return liveness == null
                 ? Optional.empty()
-                : lastFailure(liveness, started(), start, responses)
-                        .or(() -> lastFailure(liveness, started(), failsFrom, Instant.MAX))
+                : failureTime(liveness, startedAt(), start, succeedsFrom)
+                        .or(() -> failureTime(liveness, startedAt(), failsFrom, Instant.MAX))
                         .map(at -> new Failure("Liveness", liveness, at));
     }
 
@@ -82,27 +82,28 @@ record ProbeTimeline(Container container, Instant start, Instant responses, Inst
      * @param startTime when probing began
      * @param responses when the container starts to respond
      */
-    private static Instant passes(@Nullable Probe probe, Instant startTime, Instant responses) {
+    private static Instant successTime(@Nullable Probe probe, Instant startTime, Instant responses) {
         if (probe == null) {
             return responses.isAfter(startTime) ? responses : startTime;
         }
         int required = Math.max(1, Objects.requireNonNullElse(probe.getSuccessThreshold(), 1));
-        return after(probe, startTime, responses).plus(period(probe).multipliedBy(required - 1L));
+        return nextProbeTime(probe, startTime, responses).plus(period(probe).multipliedBy(required - 1L));
     }
 
     /**
      * Returns when a probe that fails during the given period reaches its failure threshold; empty if it never does.
      */
-    private static Optional<Instant> lastFailure(Probe probe, Instant startTime, Instant from, Instant until) {
+    private static Optional<Instant> failureTime(Probe probe, Instant startTime, Instant from, Instant until) {
         if (from.equals(Instant.MAX)) {
             return Optional.empty();
         }
-        Instant last = after(probe, startTime, from).plus(period(probe).multipliedBy(threshold(probe) - 1L));
+        Instant last =
+                nextProbeTime(probe, startTime, from).plus(period(probe).multipliedBy(failureThreshold(probe) - 1L));
         return Optional.of(last).filter(time -> time.isBefore(until));
     }
 
     /** Returns the time of the first probe at or after a moment. */
-    private static Instant after(Probe probe, Instant startTime, Instant time) {
+    private static Instant nextProbeTime(Probe probe, Instant startTime, Instant time) {
         Instant first = startTime.plus(seconds(probe.getInitialDelaySeconds(), 0));
         long late = Duration.between(first, time).toMillis();
         long period = period(probe).toMillis();
@@ -110,7 +111,7 @@ record ProbeTimeline(Container container, Instant start, Instant responses, Inst
     }
 
     /** Returns the probe's failure threshold. */
-    static int threshold(Probe probe) {
+    static int failureThreshold(Probe probe) {
         return Math.max(1, Objects.requireNonNullElse(probe.getFailureThreshold(), 3));
     }
 

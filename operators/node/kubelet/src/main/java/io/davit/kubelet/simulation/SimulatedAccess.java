@@ -58,9 +58,9 @@ final class SimulatedAccess implements PodAccess {
     }
 
     @Override
-    public void logs(ContainerInstance run, LogConsumer lines) throws IOException, InterruptedException {
+    public void streamLogs(ContainerInstance run, LogConsumer lines) throws IOException, InterruptedException {
         List<String> command = MainProcess.of(run.container());
-        if (SimulatedLog.isWritten(run) || MainProcess.isInteractive(run.container()) || !Shell.supports(command)) {
+        if (SimulatedLog.hasCustomLog(run) || MainProcess.isInteractive(run.container()) || !Shell.supports(command)) {
             writeLog(run, lines);
         } else {
             replay(run, command, lines);
@@ -69,18 +69,18 @@ final class SimulatedAccess implements PodAccess {
 
     private void writeLog(ContainerInstance run, LogConsumer lines) throws IOException, InterruptedException {
         SimulatedLog simulatedLog = SimulatedLog.of(run);
-        Instant before = run.started().minusNanos(1);
+        Instant before = run.startedAt().minusNanos(1);
         Instant writtenUntil = lines.since().isAfter(before) ? lines.since().minusNanos(1) : before;
-        for (Optional<Instant> until = lines.next(); until.isPresent(); until = lines.next()) {
+        for (Optional<Instant> until = lines.nextCutoff(); until.isPresent(); until = lines.nextCutoff()) {
             while (writtenUntil.isBefore(until.get())) {
                 Instant from = writtenUntil;
                 Instant to = from.plus(BATCH_SPAN).isBefore(until.get()) ? from.plus(BATCH_SPAN) : until.get();
                 List<SimulatedLog.Line> next = Stream.concat(
-                                simulatedLog.between(from, to).stream(), servers.visits(run.id(), from, to).stream())
+                                simulatedLog.between(from, to).stream(), servers.accessLog(run.id(), from, to).stream())
                         .sorted(SimulatedLog.BY_TIME)
                         .toList();
                 for (SimulatedLog.Line line : next) {
-                    lines.line(line.time(), line.text());
+                    lines.writeLine(line.time(), line.text());
                 }
                 writtenUntil = to;
             }
@@ -89,16 +89,16 @@ final class SimulatedAccess implements PodAccess {
 
     private void replay(ContainerInstance run, List<String> command, LogConsumer lines)
             throws IOException, InterruptedException {
-        CommandReplay replay = new CommandReplay(network(run), lines, run.started());
+        CommandReplay replay = new CommandReplay(network(run), lines, run.startedAt());
         try {
-            replay.reach(run.started());
+            replay.advanceTo(run.startedAt());
             ExecStreams streams =
                     new ExecStreams(InputStream.nullInputStream(), replay, replay, false, () -> Size.DEFAULT);
             files.withTransientFiles(
                     run, system -> shell(run, system, replay, streams).exec(command));
             replay.close();
-            replay.reach(Instant.MAX);
-        } catch (CommandReplay.Stopped e) {
+            replay.advanceTo(Instant.MAX);
+        } catch (CommandReplay.ReplayStoppedException e) {
             // The rest is in the future, or after the container has terminated.
         } catch (UncheckedIOException e) {
             throw Objects.requireNonNull(e.getCause());
@@ -132,7 +132,7 @@ final class SimulatedAccess implements PodAccess {
             throws IOException, InterruptedException {
         List<String> command = MainProcess.of(run.container());
         if (!MainProcess.isInteractive(run.container()) || !Shell.supports(command)) {
-            logs(run, printed);
+            streamLogs(run, printed);
             return;
         }
         int code = 0;
@@ -149,9 +149,9 @@ final class SimulatedAccess implements PodAccess {
     }
 
     @Override
-    public void forward(Pod pod, int port, InputStream in, OutputStream out) throws IOException {
+    public void portForward(Pod pod, int port, InputStream in, OutputStream out) throws IOException {
         try {
-            servers.connect(pod, port);
+            servers.listeningContainer(pod, port);
         } catch (ConnectException e) {
             throw new ConnectException(
                     "failed to connect to localhost:%d inside pod: dial tcp4 127.0.0.1:%d: connect: connection refused"

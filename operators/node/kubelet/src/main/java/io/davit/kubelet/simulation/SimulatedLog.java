@@ -25,14 +25,14 @@ final class SimulatedLog {
     static final Comparator<Line> BY_TIME = Comparator.comparing(Line::time);
 
     private static final String ANNOTATION = "log";
-    private static final Pattern TIMED = Pattern.compile("(after|every) (\\d{1,9}(?:ms|s|m|h)): ?(.*)");
+    private static final Pattern TIMED_LINE = Pattern.compile("(after|every) (\\d{1,9}(?:ms|s|m|h)): ?(.*)");
 
     private final ContainerInstance run;
-    private final List<Series> all;
+    private final List<Series> allSeries;
 
-    private SimulatedLog(ContainerInstance run, List<Series> all) {
+    private SimulatedLog(ContainerInstance run, List<Series> allSeries) {
         this.run = run;
-        this.all = all;
+        this.allSeries = allSeries;
     }
 
     /** A log line with its timestamp. */
@@ -41,14 +41,14 @@ final class SimulatedLog {
     /**
      * A line that is printed once or periodically.
      *
-     * @param first the delay after the container's start
+     * @param initialDelay the delay after the container's start
      * @param period zero to print it once
      */
-    private record Series(Duration first, Duration period, String text) {
+    private record Series(Duration initialDelay, Duration period, String text) {
 
         /** Returns the lines after {@code from}, up to {@code to}. */
         Stream<Line> between(Instant start, Instant from, Instant to) {
-            Instant begin = start.plus(first);
+            Instant begin = start.plus(initialDelay);
             if (period.isZero()) {
                 return begin.isAfter(from) && !begin.isAfter(to) ? Stream.of(new Line(begin, text)) : Stream.empty();
             }
@@ -60,7 +60,7 @@ final class SimulatedLog {
     }
 
     /** Returns whether the pod specifies its container's log. */
-    static boolean isWritten(ContainerInstance run) {
+    static boolean hasCustomLog(ContainerInstance run) {
         return ContainerBehavior.annotation(run.pod(), run.container(), ANNOTATION)
                 .isPresent();
     }
@@ -69,21 +69,23 @@ final class SimulatedLog {
         Optional<String> written = ContainerBehavior.annotation(run.pod(), run.container(), ANNOTATION);
         return new SimulatedLog(
                 run,
-                written.map(text ->
-                                text.strip().lines().map(SimulatedLog::series).toList())
-                        .orElseGet(() -> ofServer(run.container())));
+                written.map(text -> text.strip()
+                                .lines()
+                                .map(SimulatedLog::parseSeries)
+                                .toList())
+                        .orElseGet(() -> serverSeries(run.container())));
     }
 
-    private static Series series(String line) {
-        Matcher timed = TIMED.matcher(line);
+    private static Series parseSeries(String line) {
+        Matcher timed = TIMED_LINE.matcher(line);
         if (!timed.matches()) {
             return new Series(Duration.ZERO, Duration.ZERO, line);
         }
-        Duration time = ContainerBehavior.duration(timed.group(2));
+        Duration time = ContainerBehavior.parseDuration(timed.group(2));
         return new Series(time, timed.group(1).equals("every") ? time : Duration.ZERO, timed.group(3));
     }
 
-    private static List<Series> ofServer(Container container) {
+    private static List<Series> serverSeries(Container container) {
         List<Series> all = new ArrayList<>();
         List<String> words = new ArrayList<>(container.getCommand());
         words.addAll(container.getArgs());
@@ -94,11 +96,11 @@ final class SimulatedLog {
                 .forEach(port -> all.add(
                         new Series(Duration.ZERO, Duration.ZERO, "listening on port " + port.getContainerPort())));
         Stream.of(container.getStartupProbe(), container.getReadinessProbe(), container.getLivenessProbe())
-                .forEach(probe -> probes(probe).ifPresent(all::add));
+                .forEach(probe -> probeSeries(probe).ifPresent(all::add));
         return all;
     }
 
-    private static Optional<Series> probes(@Nullable Probe probe) {
+    private static Optional<Series> probeSeries(@Nullable Probe probe) {
         if (probe == null || probe.getHttpGet() == null) {
             return Optional.empty();
         }
@@ -110,8 +112,8 @@ final class SimulatedLog {
 
     /** Returns the lines after {@code from}, up to {@code to}. */
     List<Line> between(Instant from, Instant to) {
-        return all.stream()
-                .flatMap(series -> series.between(run.started(), from, to))
+        return allSeries.stream()
+                .flatMap(series -> series.between(run.startedAt(), from, to))
                 .sorted(BY_TIME)
                 .toList();
     }

@@ -25,7 +25,7 @@ import java.util.Optional;
  */
 final class SimulatedNetwork implements ShellEnvironment {
 
-    private static final String LOCAL = "127.0.0.1";
+    private static final String LOOPBACK = "127.0.0.1";
 
     private final ClusterView cluster;
     private final SimulatedServers servers;
@@ -52,9 +52,9 @@ final class SimulatedNetwork implements ShellEnvironment {
     @Override
     public List<String> resolve(String name) {
         return name.equals("localhost")
-                ? List.of(LOCAL)
+                ? List.of(LOOPBACK)
                 : PodResolver.of(pod)
-                        .find(name, new ClusterDnsZone(cluster.network()))
+                        .resolve(name, new ClusterDnsZone(cluster.network()))
                         .addresses();
     }
 
@@ -63,24 +63,25 @@ final class SimulatedNetwork implements ShellEnvironment {
         boolean isHostName = Ip.lenient(host) == null;
         List<String> addresses = isHostName ? resolve(host) : List.of(host);
         if (addresses.isEmpty()) {
-            throw unknown(host);
+            throw unknownHost(host);
         }
         String address = addresses.getFirst();
-        if (address.equals(LOCAL) || IpAddresses.of(pod).contains(address)) {
+        if (address.equals(LOOPBACK) || IpAddresses.of(pod).contains(address)) {
             return connect(pod, host, port, path);
         }
         ConnectionTrace trace = trace(host, port);
         Optional<ConnectionTrace.Branch> branch = endpointSelector.next(trace, now());
         Optional<Step> end = branch.isPresent() ? branch.get().failedStep() : trace.decisiveStep();
         if (isHostName && end.filter(step -> step.name().equals(Step.DNS)).isPresent()) {
-            throw unknown(host);
+            throw unknownHost(host);
         }
         if (end.isPresent() && end.get().result() == Step.Result.DROPS) {
-            throw failed(host, "Connection timed out");
+            throw connectFailure(host, "Connection timed out");
         }
         ConnectionTrace.PodPort podPort = branch.flatMap(ConnectionTrace.Branch::reachedPort)
-                .orElseThrow(() -> failed(host, end.isPresent() ? "Connection refused" : "No route to host"));
-        Pod existing = cluster.network().pod(podPort.podKey()).orElseThrow(() -> failed(host, "Connection refused"));
+                .orElseThrow(() -> connectFailure(host, end.isPresent() ? "Connection refused" : "No route to host"));
+        Pod existing =
+                cluster.network().pod(podPort.podKey()).orElseThrow(() -> connectFailure(host, "Connection refused"));
         return connect(existing, host, podPort.port(), path);
     }
 
@@ -90,7 +91,7 @@ final class SimulatedNetwork implements ShellEnvironment {
             return new Connections(cluster.network())
                     .trace(existing, (host.contains(":") ? "[" + host + "]" : host) + ":" + port);
         } catch (ConnectionException e) {
-            throw failed(host, "Connection refused");
+            throw connectFailure(host, "Connection refused");
         }
     }
 
@@ -98,15 +99,15 @@ final class SimulatedNetwork implements ShellEnvironment {
         try {
             return servers.get(to, port, path);
         } catch (ConnectException e) {
-            throw failed(host, "Connection refused");
+            throw connectFailure(host, "Connection refused");
         }
     }
 
-    private static IOException unknown(String host) {
+    private static IOException unknownHost(String host) {
         return new IOException("bad address '" + host + "'");
     }
 
-    private static ConnectException failed(String host, String reason) {
+    private static ConnectException connectFailure(String host, String reason) {
         return new ConnectException("can't connect to remote host (" + host + "): " + reason);
     }
 }

@@ -26,8 +26,9 @@ public final class SimulatedRuntime implements ContainerRuntime {
     private static final String INVALID_TLD = ".invalid";
 
     /** An image reference: registry, lowercase path, tag and digest. */
-    private static final Pattern IMAGE = Pattern.compile("(?:[\\w.-]+(?::\\d+)?/)?[a-z0-9]+(?:[._/-]+[a-z0-9]+)*"
-            + "(?::\\w[\\w.-]{0,127})?(?:@[A-Za-z][\\w+.-]*:[0-9a-fA-F]{32,})?");
+    private static final Pattern IMAGE_PATTERN =
+            Pattern.compile("(?:[\\w.-]+(?::\\d+)?/)?[a-z0-9]+(?:[._/-]+[a-z0-9]+)*"
+                    + "(?::\\w[\\w.-]{0,127})?(?:@[A-Za-z][\\w+.-]*:[0-9a-fA-F]{32,})?");
 
     private static final int CACHE_SIZE = 1_000;
 
@@ -35,7 +36,7 @@ public final class SimulatedRuntime implements ContainerRuntime {
      * The exit states of containers whose main process was an interactive shell, until their pods' statuses report
      * them.
      */
-    private final Map<String, Exited> left = new LinkedHashMap<>() {
+    private final Map<String, Exited> shellExits = new LinkedHashMap<>() {
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Exited> eldest) {
             return size() > CACHE_SIZE;
@@ -45,8 +46,8 @@ public final class SimulatedRuntime implements ContainerRuntime {
     @Override
     public PodAccess access(ClusterView cluster) {
         return new SimulatedAccess(cluster, (run, code) -> {
-            synchronized (left) {
-                left.put(run.id(), Exited.with(code, cluster.now()));
+            synchronized (shellExits) {
+                shellExits.put(run.id(), Exited.of(code, cluster.now()));
             }
         });
     }
@@ -57,8 +58,8 @@ public final class SimulatedRuntime implements ContainerRuntime {
     }
 
     @Override
-    public Start start(Pod pod, Container container, int attempt, Instant now) {
-        if (!IMAGE.matcher(container.getImage()).matches()) {
+    public StartResult start(Pod pod, Container container, int attempt, Instant now) {
+        if (!IMAGE_PATTERN.matcher(container.getImage()).matches()) {
             return new StartFailed(
                     "InvalidImageName",
                     "Failed to apply default image tag \"%s\": couldn't parse image name \"%s\": invalid reference format"
@@ -87,7 +88,7 @@ public final class SimulatedRuntime implements ContainerRuntime {
      * Returns the container's behavior. An annotation that becomes invalid while the container is running does not
      * affect it.
      */
-    static ContainerBehavior behaviour(Pod pod, Container container) {
+    static ContainerBehavior behavior(Pod pod, Container container) {
         try {
             return ContainerBehavior.of(pod, container);
         } catch (ContainerBehavior.InvalidAnnotationException e) {
@@ -103,43 +104,43 @@ public final class SimulatedRuntime implements ContainerRuntime {
 
     @Override
     public State inspect(Pod pod, Container container, ContainerStatus reported, Instant now) {
-        synchronized (left) {
-            Exited exited = left.get(reported.getContainerID());
+        synchronized (shellExits) {
+            Exited exited = shellExits.get(reported.getContainerID());
             if (exited != null) {
                 return exited;
             }
         }
-        ContainerBehavior behavior = behaviour(pod, container);
+        ContainerBehavior behavior = behavior(pod, container);
         Instant start = Instant.parse(reported.getState().getRunning().getStartedAt());
         Optional<Instant> end = behavior.runFor().map(start::plus);
         ProbeTimeline probeTimeline = ProbeTimeline.of(container, behavior, start);
         Optional<ProbeTimeline.Failure> failure = probeTimeline
                 .failure()
-                .filter(failed -> end.isEmpty() || failed.at().isBefore(end.get()));
+                .filter(failed -> end.isEmpty() || failed.time().isBefore(end.get()));
         if (failure.isEmpty() && end.isPresent() && !end.get().isAfter(now)) {
             return behavior.exitedState(end.get());
         }
-        if (failure.isPresent() && !failure.get().at().isAfter(now)) {
+        if (failure.isPresent() && !failure.get().time().isAfter(now)) {
             ProbeTimeline.Failure failed = failure.get();
-            boolean listens = !failed.at().isBefore(probeTimeline.responses());
+            boolean listens = !failed.time().isBefore(probeTimeline.succeedsFrom());
             return new Unhealthy(
                     failed.name(),
                     failed.probe(),
-                    ProbeTimeline.threshold(failed.probe()),
+                    ProbeTimeline.failureThreshold(failed.probe()),
                     ProbeMessages.of(pod, container, failed.probe(), listens),
-                    failed.at());
+                    failed.time());
         }
-        boolean ready =
-                !probeTimeline.ready().isAfter(now) && probeTimeline.unready().isAfter(now);
+        boolean ready = !probeTimeline.readyAt().isAfter(now)
+                && probeTimeline.unreadyAt().isAfter(now);
         Optional<Instant> change = Stream.of(
-                        Stream.of(probeTimeline.started(), probeTimeline.ready(), probeTimeline.unready()),
+                        Stream.of(probeTimeline.startedAt(), probeTimeline.readyAt(), probeTimeline.unreadyAt()),
                         end.stream(),
-                        failure.map(ProbeTimeline.Failure::at).stream())
+                        failure.map(ProbeTimeline.Failure::time).stream())
                 .flatMap(times -> times)
                 .filter(time -> time.isAfter(now) && time.isBefore(Instant.MAX))
                 .min(Comparator.naturalOrder());
         return new Running(
-                !probeTimeline.started().isAfter(now),
+                !probeTimeline.startedAt().isAfter(now),
                 ready,
                 ready ? Optional.empty() : probeFailure(pod, container, probeTimeline, now),
                 change);
@@ -147,15 +148,15 @@ public final class SimulatedRuntime implements ContainerRuntime {
 
     private static Optional<String> probeFailure(
             Pod pod, Container container, ProbeTimeline probeTimeline, Instant now) {
-        boolean listens = !probeTimeline.responses().isAfter(now);
-        return container.getReadinessProbe() != null && (listens || probeTimeline.isSlow())
+        boolean listens = !probeTimeline.succeedsFrom().isAfter(now);
+        return container.getReadinessProbe() != null && (listens || probeTimeline.failsReadinessInitially())
                 ? Optional.of(ProbeMessages.of(pod, container, container.getReadinessProbe(), listens))
                 : Optional.empty();
     }
 
     @Override
     public Exited stop(Pod pod, Container container, Instant requestedAt, Instant deadline) {
-        Instant end = requestedAt.plus(behaviour(pod, container).stopAfter());
-        return end.isAfter(deadline) ? new Exited(137, "Error", deadline) : Exited.with(0, end);
+        Instant end = requestedAt.plus(behavior(pod, container).stopAfter());
+        return end.isAfter(deadline) ? new Exited(137, "Error", deadline) : Exited.of(0, end);
     }
 }

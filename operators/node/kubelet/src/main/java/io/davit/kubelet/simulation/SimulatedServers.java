@@ -36,7 +36,7 @@ final class SimulatedServers {
     private final ClusterView cluster;
 
     /** The most recent requests by container, for the access log. */
-    private final Map<String, Deque<SimulatedLog.Line>> visits = new LinkedHashMap<>() {
+    private final Map<String, Deque<SimulatedLog.Line>> accessLogs = new LinkedHashMap<>() {
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Deque<SimulatedLog.Line>> eldest) {
             return size() > MAX_ENTRIES;
@@ -48,16 +48,16 @@ final class SimulatedServers {
     }
 
     /** Returns the container that listens on a port. */
-    Container connect(Pod pod, int port) throws ConnectException {
+    Container listeningContainer(Pod pod, int port) throws ConnectException {
         return pod.getSpec().getContainers().stream()
-                .filter(each -> listens(each, port))
+                .filter(each -> listensOn(each, port))
                 .filter(each -> isServing(pod, each))
                 .findFirst()
                 .orElseThrow(() -> new ConnectException("Connection refused"));
     }
 
     Page get(Pod pod, int port, String path) throws ConnectException {
-        Container container = connect(pod, port);
+        Container container = listeningContainer(pod, port);
         if (isUnhealthy(pod, container)) {
             return new Page(503, "Service Unavailable\n");
         }
@@ -72,26 +72,26 @@ final class SimulatedServers {
 
     /** Returns whether the container is running and its readiness delay has passed. */
     private boolean isServing(Pod pod, Container container) {
-        return health(pod, container)
-                .filter(probeTimeline -> !probeTimeline.responses().isAfter(cluster.now()))
+        return probeTimeline(pod, container)
+                .filter(probeTimeline -> !probeTimeline.succeedsFrom().isAfter(cluster.now()))
                 .isPresent();
     }
 
     private boolean isUnhealthy(Pod pod, Container container) {
-        return health(pod, container)
+        return probeTimeline(pod, container)
                 .filter(probeTimeline -> !probeTimeline.failsFrom().isAfter(cluster.now()))
                 .isPresent();
     }
 
-    private static Optional<ProbeTimeline> health(Pod pod, Container container) {
+    private static Optional<ProbeTimeline> probeTimeline(Pod pod, Container container) {
         return PodContainers.status(pod, container.getName())
                 .map(ContainerStatus::getState)
                 .map(ContainerState::getRunning)
                 .map(running -> ProbeTimeline.of(
-                        container, SimulatedRuntime.behaviour(pod, container), Instant.parse(running.getStartedAt())));
+                        container, SimulatedRuntime.behavior(pod, container), Instant.parse(running.getStartedAt())));
     }
 
-    private static boolean listens(Container container, int port) {
+    private static boolean listensOn(Container container, int port) {
         Set<Integer> ports = new HashSet<>();
         container.getPorts().forEach(each -> ports.add(each.getContainerPort()));
         Stream.of(container.getStartupProbe(), container.getReadinessProbe(), container.getLivenessProbe())
@@ -112,7 +112,7 @@ final class SimulatedServers {
     }
 
     private synchronized void appendLog(String container, String line) {
-        Deque<SimulatedLog.Line> lines = visits.computeIfAbsent(container, any -> new ArrayDeque<>());
+        Deque<SimulatedLog.Line> lines = accessLogs.computeIfAbsent(container, any -> new ArrayDeque<>());
         lines.add(new SimulatedLog.Line(cluster.now(), line));
         if (lines.size() > MAX_ENTRIES) {
             lines.remove();
@@ -120,8 +120,8 @@ final class SimulatedServers {
     }
 
     /** Returns the requests after {@code from}, up to {@code to}. */
-    synchronized List<SimulatedLog.Line> visits(String container, Instant from, Instant to) {
-        return visits.getOrDefault(container, new ArrayDeque<>()).stream()
+    synchronized List<SimulatedLog.Line> accessLog(String container, Instant from, Instant to) {
+        return accessLogs.getOrDefault(container, new ArrayDeque<>()).stream()
                 .filter(line -> line.time().isAfter(from) && !line.time().isAfter(to))
                 .toList();
     }

@@ -25,12 +25,12 @@ final class SimulatedUsage implements ResourceUsage {
     private static final long IDLE_CPU = 1_000_000;
     private static final long IDLE_MEMORY = 1 << 20;
 
-    private final Map<String, Group> groups = new HashMap<>();
+    private final Map<String, WorkloadGroup> groups = new HashMap<>();
 
     /** The running pods of a workload. */
-    private static final class Group {
-        private long shared;
-        private int pods;
+    private static final class WorkloadGroup {
+        private long sharedCpu;
+        private int podCount;
     }
 
     /**
@@ -42,12 +42,12 @@ final class SimulatedUsage implements ResourceUsage {
             if (workload != null
                     && pod.getStatus() != null
                     && "Running".equals(pod.getStatus().getPhase())) {
-                Group group = groups.computeIfAbsent(workload, any -> new Group());
-                group.pods++;
+                WorkloadGroup group = groups.computeIfAbsent(workload, any -> new WorkloadGroup());
+                group.podCount++;
                 for (Container container : pod.getSpec().getContainers()) {
                     // Pods that were added later may lack the annotation.
-                    group.shared = Math.max(
-                            group.shared,
+                    group.sharedCpu = Math.max(
+                            group.sharedCpu,
                             fromAnnotation(pod, container, "shared-cpu", NANO).orElse(0L));
                 }
             }
@@ -65,14 +65,17 @@ final class SimulatedUsage implements ResourceUsage {
 
     @Override
     public Amount of(Pod pod, Container container) {
-        Group group = groups.get(Objects.requireNonNullElse(workload(pod), ""));
+        WorkloadGroup group = groups.get(Objects.requireNonNullElse(workload(pod), ""));
         long cpu = group != null
-                        && group.shared > 0
+                        && group.sharedCpu > 0
                         && !pod.getSpec().getInitContainers().contains(container)
-                ? group.shared / group.pods / pod.getSpec().getContainers().size()
-                : fromAnnotation(pod, container, "cpu", NANO).orElseGet(() -> half(container, "cpu", NANO, IDLE_CPU));
+                ? group.sharedCpu
+                        / group.podCount
+                        / pod.getSpec().getContainers().size()
+                : fromAnnotation(pod, container, "cpu", NANO)
+                        .orElseGet(() -> halfOfRequest(container, "cpu", NANO, IDLE_CPU));
         long memory = fromAnnotation(pod, container, "memory", BigDecimal.ONE)
-                .orElseGet(() -> half(container, "memory", BigDecimal.ONE, IDLE_MEMORY));
+                .orElseGet(() -> halfOfRequest(container, "memory", BigDecimal.ONE, IDLE_MEMORY));
         return new Amount(cpu, memory);
     }
 
@@ -87,7 +90,7 @@ final class SimulatedUsage implements ResourceUsage {
         });
     }
 
-    private static long half(Container container, String resource, BigDecimal unit, long fallback) {
+    private static long halfOfRequest(Container container, String resource, BigDecimal unit, long fallback) {
         Map<String, Quantity> requests = container.getResources() == null
                 ? null
                 : container.getResources().getRequests();

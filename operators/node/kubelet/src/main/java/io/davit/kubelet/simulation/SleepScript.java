@@ -11,14 +11,14 @@ import java.util.regex.Pattern;
 /**
  * The outcome of a command that only sleeps and exits, such as {@code sh -c "echo hello; sleep 5; exit 1"}.
  *
- * @param time how long it runs
+ * @param runTime how long it runs
  */
-record SleepScript(Duration time, int exitCode) {
+record SleepScript(Duration runTime, int exitCode) {
 
     private static final Pattern SHELL = Pattern.compile("(/(usr/)?bin/)?(ba|a|da)?sh");
     private static final Pattern SLEEP = Pattern.compile("(?:/bin/)?sleep (\\d{1,9})([smhd]?)");
     private static final Pattern EXIT = Pattern.compile("exit (\\d{1,3})");
-    private static final Pattern QUICK = Pattern.compile("(?:/bin/)?(true|:|date|hostname|pwd|echo( .*)?)");
+    private static final Pattern INSTANT_COMMAND = Pattern.compile("(?:/bin/)?(true|:|date|hostname|pwd|echo( .*)?)");
 
     /** Analyzes a container's command; empty if it does anything else. */
     static Optional<SleepScript> of(Container container) {
@@ -30,10 +30,10 @@ record SleepScript(Duration time, int exitCode) {
         boolean shell = words.size() == 3
                 && SHELL.matcher(words.getFirst()).matches()
                 && words.get(1).matches("-e?c");
-        return shell ? read(words.get(2)) : read(String.join(" ", words).replace(';', ' '));
+        return shell ? parse(words.get(2)) : parse(String.join(" ", words).replace(';', ' '));
     }
 
-    private static Optional<SleepScript> read(String text) {
+    private static Optional<SleepScript> parse(String text) {
         Duration time = Duration.ZERO;
         for (String line : text.split("\\s*(;|&&|\n)\\s*")) {
             String command = line.strip();
@@ -45,7 +45,7 @@ record SleepScript(Duration time, int exitCode) {
                 return Optional.of(new SleepScript(time, Integer.parseInt(exit.group(1)) & 0xff));
             } else if (command.equals("false") || command.equals("/bin/false")) {
                 return Optional.of(new SleepScript(time, 1));
-            } else if (!command.isEmpty() && !QUICK.matcher(command).matches()) {
+            } else if (!command.isEmpty() && !INSTANT_COMMAND.matcher(command).matches()) {
                 return Optional.empty();
             }
         }

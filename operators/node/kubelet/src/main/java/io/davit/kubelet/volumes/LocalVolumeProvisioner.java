@@ -30,18 +30,18 @@ import java.util.Optional;
 public final class LocalVolumeProvisioner implements Controller {
 
     /** The annotation in which a real node publishes the directory that holds its volumes. */
-    public static final String DIRECTORY = "davit.io/volume-directory";
+    public static final String DIRECTORY_ANNOTATION = "davit.io/volume-directory";
 
     /** The provisioner of volumes that are directories on real nodes. */
     public static final String NODE_PROVISIONER = "davit.io/local-path";
 
-    private static final String CLASS = "local";
+    private static final String STORAGE_CLASS_NAME = "local";
     private static final String PROVISIONER_ANNOTATION = "volume.kubernetes.io/storage-provisioner";
     private static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
-    private static final String PROVISIONED = "pv.kubernetes.io/provisioned-by";
+    private static final String PROVISIONED_BY = "pv.kubernetes.io/provisioned-by";
     private static final String DEFAULT_CLASS = "storageclass.kubernetes.io/is-default-class";
     private static final String STORAGE = "storage";
-    private static final Key START = new Key(null, CLASS);
+    private static final Key STORAGE_CLASS_KEY = new Key(null, STORAGE_CLASS_NAME);
 
     private final String provisioner;
 
@@ -55,7 +55,7 @@ public final class LocalVolumeProvisioner implements Controller {
     }
 
     /** Returns the provisioner for real nodes, where a volume is a directory on the node of its first pod. */
-    public static LocalVolumeProvisioner onNodes() {
+    public static LocalVolumeProvisioner forRealNodes() {
         return new LocalVolumeProvisioner(NODE_PROVISIONER);
     }
 
@@ -72,18 +72,19 @@ public final class LocalVolumeProvisioner implements Controller {
                 claim -> shouldProvision(claim, classes) || needsExpansion(claim) ? Key.of(claim) : null);
         Cache<PersistentVolume> volumes =
                 cluster.watch(PersistentVolume.class, volume -> shouldDelete(volume) ? Key.of(volume) : null);
-        cluster.enqueue(START);
+        cluster.enqueue(STORAGE_CLASS_KEY);
         ControlPlaneCluster.of(cluster)
-                .addStartupCheck(() -> classes.size() > 0 ? Optional.empty() : Optional.of("StorageClass " + CLASS));
+                .addStartupCheck(() ->
+                        classes.size() > 0 ? Optional.empty() : Optional.of("StorageClass " + STORAGE_CLASS_NAME));
         return key -> {
             if (key.namespace() != null) {
                 claims.get(key)
                         .filter(claim -> shouldProvision(claim, classes))
-                        .ifPresent(claim -> provide(cluster, claim));
+                        .ifPresent(claim -> provision(cluster, claim));
                 claims.get(key)
                         .filter(LocalVolumeProvisioner::needsExpansion)
                         .ifPresent(claim -> expand(cluster, claim, volumes));
-            } else if (key.equals(START) && classes.all().isEmpty()) {
+            } else if (key.equals(STORAGE_CLASS_KEY) && classes.all().isEmpty()) {
                 create(cluster, storageClass());
             } else {
                 volumes.get(key)
@@ -154,7 +155,7 @@ public final class LocalVolumeProvisioner implements Controller {
 
     private boolean isProvisionedHere(PersistentVolume volume) {
         return volume.getMetadata().getAnnotations() != null
-                && provisioner.equals(volume.getMetadata().getAnnotations().get(PROVISIONED));
+                && provisioner.equals(volume.getMetadata().getAnnotations().get(PROVISIONED_BY));
     }
 
     /** Returns whether the volume was provisioned here and its PVC is deleted. */
@@ -169,7 +170,7 @@ public final class LocalVolumeProvisioner implements Controller {
     private StorageClass storageClass() {
         return new StorageClassBuilder()
                 .withNewMetadata()
-                .withName(CLASS)
+                .withName(STORAGE_CLASS_NAME)
                 .addToAnnotations(DEFAULT_CLASS, "true")
                 .endMetadata()
                 .withProvisioner(provisioner)
@@ -178,12 +179,12 @@ public final class LocalVolumeProvisioner implements Controller {
                 .build();
     }
 
-    private void provide(Cluster cluster, PersistentVolumeClaim claim) {
+    private void provision(Cluster cluster, PersistentVolumeClaim claim) {
         String name = "pvc-" + claim.getMetadata().getUid();
         PersistentVolume volume = new PersistentVolumeBuilder()
                 .withNewMetadata()
                 .withName(name)
-                .addToAnnotations(PROVISIONED, provisioner)
+                .addToAnnotations(PROVISIONED_BY, provisioner)
                 .endMetadata()
                 .withNewSpec()
                 .withCapacity(claim.getSpec().getResources().getRequests())
@@ -220,7 +221,7 @@ public final class LocalVolumeProvisioner implements Controller {
                 .get(Node.class, null, name)
                 .orElseThrow(() -> new IllegalStateException("node " + name + " does not exist"))
                 .getMetadata();
-        String directory = node.getAnnotations().get(DIRECTORY);
+        String directory = node.getAnnotations().get(DIRECTORY_ANNOTATION);
         if (directory == null) {
             // A kubelet creates a host path but never deletes it, so the volume stays as the record of its data.
             volume.getSpec().setPersistentVolumeReclaimPolicy("Retain");

@@ -14,17 +14,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RequiredReferencesTest {
 
     private static final KubernetesSerialization YAML = new KubernetesSerialization();
-    private static final RequiredReferences NEEDS = new RequiredReferences(
+    private static final RequiredReferences REFERENCES = new RequiredReferences(
             "ns",
             new ConfigSources() {
                 @Override
-                public Optional<Set<String>> configMap(String name) {
+                public Optional<Set<String>> configMapKeys(String name) {
                     return name.equals("here") ? Optional.of(Set.of("k")) : Optional.empty();
                 }
 
                 @Override
-                public Optional<Set<String>> secret(String name) {
-                    return configMap(name);
+                public Optional<Set<String>> secretKeys(String name) {
+                    return configMapKeys(name);
                 }
             },
             false);
@@ -46,7 +46,7 @@ class RequiredReferencesTest {
         Pod pod = YAML.unmarshal(
                 "--- {kind: Pod, apiVersion: v1, spec: {volumes: [{name: v, %s}]}}".formatted(source), Pod.class);
 
-        assertThat(NEEDS.volumes(pod))
+        assertThat(REFERENCES.checkVolumes(pod))
                 .hasSize(lack == null ? 0 : 1)
                 .allSatisfy(said -> assertThat(said).isEqualTo("MountVolume.SetUp failed for volume \"v\" : " + lack));
     }
@@ -66,6 +66,6 @@ class RequiredReferencesTest {
     void reportsMissingEnvironmentSources(String source, String lack) {
         Container container = YAML.unmarshal("--- {name: c, %s}".formatted(source), Container.class);
 
-        assertThat(NEEDS.variables(container)).isEqualTo(Optional.ofNullable(lack));
+        assertThat(REFERENCES.checkEnvironment(container)).isEqualTo(Optional.ofNullable(lack));
     }
 }

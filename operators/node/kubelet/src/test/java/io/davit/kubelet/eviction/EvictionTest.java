@@ -45,8 +45,8 @@ class EvictionTest {
         ResourcePressure resourcePressure = ResourcePressure.ofMemory();
 
         List<String> order = new ArrayList<>();
-        while (resourcePressure.victim(running, USAGE).isPresent()) {
-            Pod victim = resourcePressure.victim(running, USAGE).get();
+        while (resourcePressure.selectVictim(running, USAGE).isPresent()) {
+            Pod victim = resourcePressure.selectVictim(running, USAGE).get();
             running.remove(victim);
             order.add(victim.getMetadata().getName());
         }
@@ -93,7 +93,7 @@ class EvictionTest {
                 pod(900, "BestEffort", 0, "ephemeral-storage: 1Gi"));
 
         assertThat(new ResourcePressure(EphemeralStorage.RESOURCE, Optional.empty())
-                        .victimBy(
+                        .selectVictimBy(
                                 running, pod -> Long.parseLong(pod.getMetadata().getName()) * MEGABYTE))
                 .contains(running.get(1));
     }

@@ -60,11 +60,11 @@ public final class ReverseProxy implements AutoCloseable {
             "transfer-encoding",
             "upgrade");
 
-    private final HttpRouter routes;
+    private final HttpRouter router;
     private final List<DisposableServer> servers = new ArrayList<>();
 
-    public ReverseProxy(HttpRouter routes) {
-        this.routes = routes;
+    public ReverseProxy(HttpRouter router) {
+        this.router = router;
     }
 
     /** Serves HTTP. */
@@ -73,12 +73,12 @@ public final class ReverseProxy implements AutoCloseable {
     }
 
     /** Serves HTTPS, selecting the certificate by SNI. */
-    public void listenSecurely(String address, int port) {
-        SslContext defaultTls = context(Keyring.inMemory(HostNames.of(List.of("ingress.local")), Clock.systemUTC())
+    public void listenTls(String address, int port) {
+        SslContext defaultTls = sslContext(Keyring.inMemory(HostNames.of(List.of("ingress.local")), Clock.systemUTC())
                 .serving());
         HttpServer server = HttpServer.create()
                 .secure(spec -> spec.sslContext(defaultTls)
-                        .setSniAsyncMappings((host, found) -> find(host, defaultTls, found)));
+                        .setSniAsyncMappings((host, found) -> findSslProvider(host, defaultTls, found)));
         bind(server, address, port, true);
     }
 
@@ -95,12 +95,13 @@ public final class ReverseProxy implements AutoCloseable {
     /**
      * @param host null if the client does not use SNI
      */
-    private Future<SslProvider> find(@Nullable String host, SslContext fallback, Promise<SslProvider> found) {
+    private Future<SslProvider> findSslProvider(
+            @Nullable String host, SslContext fallback, Promise<SslProvider> found) {
         Thread.ofVirtual().name("ingress-certificate").start(() -> {
             try {
                 SslContext context = Optional.ofNullable(host)
-                        .flatMap(routes::certificate)
-                        .map(ReverseProxy::context)
+                        .flatMap(router::certificate)
+                        .map(ReverseProxy::sslContext)
                         .orElse(fallback);
                 found.setSuccess(SslProvider.builder().sslContext(context).build());
             } catch (RuntimeException e) {
@@ -110,7 +111,7 @@ public final class ReverseProxy implements AutoCloseable {
         return found;
     }
 
-    private static SslContext context(Credential credential) {
+    private static SslContext sslContext(Credential credential) {
         try {
             return SslContextBuilder.forServer(
                             credential.key(), credential.chain().toArray(X509Certificate[]::new))
@@ -131,7 +132,7 @@ public final class ReverseProxy implements AutoCloseable {
         String client =
                 Objects.requireNonNull(request.remoteAddress()).getAddress().getHostAddress();
         Request ingressRequest = new Request(secure, host(request), path);
-        return Mono.fromCallable(() -> routes.of(client, ingressRequest))
+        return Mono.fromCallable(() -> router.of(client, ingressRequest))
                 .subscribeOn(Schedulers.boundedElastic())
                 .flatMap(destination -> switch (destination) {
                     case HttpRouter.Rejection rejection -> reject(response, rejection.code(), rejection.reason());
@@ -172,14 +173,14 @@ public final class ReverseProxy implements AutoCloseable {
         // The client would take a rewritten path without a leading slash for a URL, and connect to its host.
         String target = (backend.path().startsWith("/") ? "" : "/") + backend.path() + query;
         Consumer<HttpHeaders> forward = headers -> {
-            copy(sent, headers);
+            copyHeaders(sent, headers);
             addForwardedHeaders(request, secure, headers);
         };
         if (WebSocketUpgrade.isRequested(request)) {
             FullHttpRequest handshake = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, request.method(), target);
             forward.accept(handshake.headers());
             return WebSocketUpgrade.open(request, backend.address(), handshake).flatMap(declined -> {
-                copy(declined.headers(), response.responseHeaders());
+                copyHeaders(declined.headers(), response.responseHeaders());
                 return response.status(declined.status())
                         .sendByteArray(Mono.just(declined.body()))
                         .then();
@@ -194,13 +195,13 @@ public final class ReverseProxy implements AutoCloseable {
                 .send(body ? request.receive().retain() : Flux.empty())
                 .response((result, content) -> {
                     response.status(result.status());
-                    copy(result.responseHeaders(), response.responseHeaders());
+                    copyHeaders(result.responseHeaders(), response.responseHeaders());
                     return response.send(content.retain());
                 })
                 .then();
     }
 
-    private static void copy(HttpHeaders from, HttpHeaders to) {
+    private static void copyHeaders(HttpHeaders from, HttpHeaders to) {
         from.forEach(header -> {
             if (!HOP_BY_HOP.contains(header.getKey().toLowerCase(Locale.ROOT))) {
                 to.add(header.getKey(), header.getValue());

@@ -45,24 +45,25 @@ final class WebSocketUpgrade extends SimpleChannelInboundHandler<FullHttpRespons
     private static final int MAX_REJECTION_BYTES = 1 << 20;
 
     /** A backend's response that declines the upgrade. */
-    record Declined(HttpResponseStatus status, HttpHeaders headers, byte[] body) {}
+    record DeclinedResponse(HttpResponseStatus status, HttpHeaders headers, byte[] body) {}
 
     private final Channel client;
     private final FullHttpRequest handshake;
-    private final MonoSink<Declined> result;
+    private final MonoSink<DeclinedResponse> result;
 
-    private WebSocketUpgrade(Channel client, FullHttpRequest handshake, MonoSink<Declined> result) {
+    private WebSocketUpgrade(Channel client, FullHttpRequest handshake, MonoSink<DeclinedResponse> result) {
         this.client = client;
         this.handshake = handshake;
         this.result = result;
     }
 
     static boolean isRequested(HttpServerRequest request) {
-        return request.method().equals(HttpMethod.GET) && upgrades(request.requestHeaders());
+        return request.method().equals(HttpMethod.GET) && hasUpgradeHeader(request.requestHeaders());
     }
 
     /** Emits the response if the backend declines. Otherwise it is canceled when the client's connection closes. */
-    static Mono<Declined> open(HttpServerRequest request, InetSocketAddress backend, FullHttpRequest handshake) {
+    static Mono<DeclinedResponse> open(
+            HttpServerRequest request, InetSocketAddress backend, FullHttpRequest handshake) {
         handshake
                 .headers()
                 .set(HttpHeaderNames.CONNECTION, "Upgrade")
@@ -72,7 +73,7 @@ final class WebSocketUpgrade extends SimpleChannelInboundHandler<FullHttpRespons
                 client -> new WebSocketUpgrade(client.channel(), handshake, result).connect(backend)));
     }
 
-    private static boolean upgrades(HttpHeaders headers) {
+    private static boolean hasUpgradeHeader(HttpHeaders headers) {
         return headers.containsValue(HttpHeaderNames.UPGRADE, HttpHeaderValues.WEBSOCKET, true);
     }
 
@@ -117,11 +118,11 @@ final class WebSocketUpgrade extends SimpleChannelInboundHandler<FullHttpRespons
         if (response.decoderResult().isFailure()) {
             throw new IOException("malformed response", response.decoderResult().cause());
         }
-        if (response.status().equals(HttpResponseStatus.SWITCHING_PROTOCOLS) && upgrades(response.headers())) {
+        if (response.status().equals(HttpResponseStatus.SWITCHING_PROTOCOLS) && hasUpgradeHeader(response.headers())) {
             relay(backend, response.headers());
         } else if (response.status().code() >= 200) {
-            result.success(
-                    new Declined(response.status(), response.headers(), ByteBufUtil.getBytes(response.content())));
+            result.success(new DeclinedResponse(
+                    response.status(), response.headers(), ByteBufUtil.getBytes(response.content())));
             abandon(backend);
         }
     }

@@ -45,23 +45,24 @@ import reactor.netty.http.server.WebsocketServerSpec;
 /** Requests below {@code /shop} go to a server that repeats them; others are refused. */
 class ReverseProxyTest {
 
-    private static final String LOCAL = "127.0.0.1";
-    private static final Keyring SHOP = Keyring.inMemory(HostNames.of(List.of("shop.example")), Clock.systemUTC());
+    private static final String LOOPBACK = "127.0.0.1";
+    private static final Keyring SHOP_KEYRING =
+            Keyring.inMemory(HostNames.of(List.of("shop.example")), Clock.systemUTC());
 
     private static HttpServer backend;
     private static final Semaphore CLOSED_WEB_SOCKETS = new Semaphore(0);
 
-    private static DisposableServer chat;
+    private static DisposableServer webSocketBackend;
     private static ReverseProxy server;
     private static int port;
     private static int securePort;
 
-    private static final class Shop implements HttpRouter {
+    private static final class StubRouter implements HttpRouter {
 
         @Override
         public Destination of(String client, Request request) {
             if (request.path().equals("/chat")) {
-                return new Backend((InetSocketAddress) chat.address(), "/");
+                return new Backend((InetSocketAddress) webSocketBackend.address(), "/");
             }
             return request.path().startsWith("/shop/")
                     ? new Backend(backend.getAddress(), request.path().substring("/shop".length()))
@@ -70,17 +71,17 @@ class ReverseProxyTest {
 
         @Override
         public Optional<Credential> certificate(String host) {
-            return host.equals("shop.example") ? Optional.of(SHOP.serving()) : Optional.empty();
+            return host.equals("shop.example") ? Optional.of(SHOP_KEYRING.serving()) : Optional.empty();
         }
     }
 
     @BeforeAll
     static void start() throws IOException {
         backend = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        backend.createContext("/", ReverseProxyTest::repeat);
+        backend.createContext("/", ReverseProxyTest::echo);
         backend.start();
-        chat = reactor.netty.http.server.HttpServer.create()
-                .host(LOCAL)
+        webSocketBackend = reactor.netty.http.server.HttpServer.create()
+                .host(LOOPBACK)
                 .handle((_, response) -> response.sendWebsocket(
                         (in, out) -> out.sendString(in.receive()
                                 .asString()
@@ -91,21 +92,21 @@ class ReverseProxyTest {
                                 .maxFramePayloadLength(1 << 20)
                                 .build()))
                 .bindNow();
-        server = new ReverseProxy(new Shop());
+        server = new ReverseProxy(new StubRouter());
         port = FreePort.next();
-        server.listen(LOCAL, port);
+        server.listen(LOOPBACK, port);
         securePort = FreePort.next();
-        server.listenSecurely(LOCAL, securePort);
+        server.listenTls(LOOPBACK, securePort);
     }
 
     @AfterAll
     static void stop() {
         server.close();
         backend.stop(0);
-        chat.disposeNow();
+        webSocketBackend.disposeNow();
     }
 
-    private static void repeat(HttpExchange exchange) throws IOException {
+    private static void echo(HttpExchange exchange) throws IOException {
         String seen = "%s %s from %s by %s: "
                 .formatted(
                         exchange.getRequestMethod(),
@@ -126,7 +127,7 @@ class ReverseProxyTest {
             throws IOException, InterruptedException {
         try (HttpClient client = HttpClient.newHttpClient()) {
             return client.send(
-                    HttpRequest.newBuilder(URI.create("http://" + LOCAL + ":" + port + path))
+                    HttpRequest.newBuilder(URI.create("http://" + LOOPBACK + ":" + port + path))
                             .method(method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body))
                             .build(),
                     BodyHandlers.ofString());
@@ -160,17 +161,19 @@ class ReverseProxyTest {
 
     @Test
     void isNotAForwardProxy() throws IOException {
-        assertThat(exchange("http://" + LOCAL + ":" + backend.getAddress().getPort() + "/", "Accept: */*"))
+        assertThat(exchange("http://" + LOOPBACK + ":" + backend.getAddress().getPort() + "/", "Accept: */*"))
                 .startsWith("HTTP/1.1 400 ");
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void relaysWebSockets(boolean secure) throws Exception {
-        SslContext tls =
-                SslContextBuilder.forClient().trustManager(SHOP.authority()).build();
-        var client =
-                reactor.netty.http.client.HttpClient.newConnection().host(LOCAL).port(secure ? securePort : port);
+        SslContext tls = SslContextBuilder.forClient()
+                .trustManager(SHOP_KEYRING.authority())
+                .build();
+        var client = reactor.netty.http.client.HttpClient.newConnection()
+                .host(LOOPBACK)
+                .port(secure ? securePort : port);
         String large = "x".repeat(1_000_000);
 
         List<String> received = (secure
@@ -215,7 +218,7 @@ class ReverseProxyTest {
     @Test
     void servesACertificatePerHost() throws IOException {
         try (Socket plain = new Socket(InetAddress.getLoopbackAddress(), securePort);
-                SSLSocket secure = (SSLSocket) ClientTls.trusting(List.of(SHOP.authority()), null)
+                SSLSocket secure = (SSLSocket) ClientTls.trusting(List.of(SHOP_KEYRING.authority()), null)
                         .getSocketFactory()
                         .createSocket(plain, "shop.example", securePort, true)) {
             SSLParameters parameters = secure.getSSLParameters();

@@ -32,10 +32,10 @@ public final class ClusterDnsZone {
     public static final String DOMAIN = "cluster.local";
 
     /** The cluster DNS Service. */
-    public static final Key SERVER = new Key("kube-system", "kube-dns");
+    public static final Key DNS_SERVICE = new Key("kube-system", "kube-dns");
 
     private static final String ROOT = DOMAIN + ".";
-    private static final String VERSION = "1.1.0";
+    private static final String SCHEMA_VERSION = "1.1.0";
 
     private final NetworkState network;
 
@@ -47,21 +47,21 @@ public final class ClusterDnsZone {
     public DnsResponse resolve(String name, RecordType type) {
         String full = name.toLowerCase(Locale.ROOT) + (name.endsWith(".") ? "" : ".");
         if (ReverseNames.isReverse(full)) {
-            return pointers(full, type);
+            return resolvePtr(full, type);
         }
         if (!full.equals(ROOT) && !full.endsWith("." + ROOT)) {
             return DnsResponse.ELSEWHERE;
         }
         String rest = full.substring(0, full.length() - ROOT.length());
         List<String> labels = rest.isEmpty() ? List.of() : Arrays.asList(rest.split("\\."));
-        return labels.isEmpty() ? apex(type) : resolveInZone(full, labels.reversed(), type);
+        return labels.isEmpty() ? resolveApex(type) : resolveInZone(full, labels.reversed(), type);
     }
 
-    private static DnsResponse apex(RecordType type) {
+    private static DnsResponse resolveApex(RecordType type) {
         return filterByType(
                 List.of(
-                        new DnsRecord.Zone(ROOT, "ns.dns." + ROOT, "hostmaster." + ROOT),
-                        new DnsRecord.Server(ROOT, "ns.dns." + ROOT)),
+                        new DnsRecord.Soa(ROOT, "ns.dns." + ROOT, "hostmaster." + ROOT),
+                        new DnsRecord.Ns(ROOT, "ns.dns." + ROOT)),
                 type);
     }
 
@@ -70,18 +70,18 @@ public final class ClusterDnsZone {
      */
     private DnsResponse resolveInZone(String name, List<String> labels, RecordType type) {
         return switch (labels.getFirst()) {
-            case "svc" -> ofServices(name, labels, type);
-            case "pod" -> ofPods(name, labels, type);
+            case "svc" -> resolveServiceName(name, labels, type);
+            case "pod" -> resolvePodName(name, labels, type);
             case "dns-version" ->
                 labels.size() == 1
-                        ? filterByType(List.of(new DnsRecord.Text(name, VERSION)), type)
+                        ? filterByType(List.of(new DnsRecord.Txt(name, SCHEMA_VERSION)), type)
                         : DnsResponse.UNKNOWN;
             case "dns" ->
                 labels.equals(List.of("dns", "ns"))
                         ? filterByType(
-                                network.service(SERVER)
-                                        .map(IpAddresses::ofCluster)
-                                        .map(ips -> addresses(name, ips))
+                                network.service(DNS_SERVICE)
+                                        .map(IpAddresses::clusterIps)
+                                        .map(ips -> addressRecords(name, ips))
                                         .orElse(List.of()),
                                 type)
                         : labels.size() == 1 ? DnsResponse.EMPTY : DnsResponse.UNKNOWN;
@@ -89,7 +89,7 @@ public final class ClusterDnsZone {
         };
     }
 
-    private DnsResponse ofPods(String name, List<String> labels, RecordType type) {
+    private DnsResponse resolvePodName(String name, List<String> labels, RecordType type) {
         if (labels.size() < 3) {
             return labels.size() == 1 || network.hasNamespace(labels.get(1)) ? DnsResponse.EMPTY : DnsResponse.UNKNOWN;
         }
@@ -104,7 +104,7 @@ public final class ClusterDnsZone {
         return four != null ? four : Ip.strict(text.replace('-', ':'));
     }
 
-    private DnsResponse ofServices(String name, List<String> labels, RecordType type) {
+    private DnsResponse resolveServiceName(String name, List<String> labels, RecordType type) {
         if (labels.size() < 3) {
             return labels.size() == 1 || network.hasNamespace(labels.get(1)) ? DnsResponse.EMPTY : DnsResponse.UNKNOWN;
         }
@@ -119,21 +119,21 @@ public final class ClusterDnsZone {
             return DnsResponse.UNKNOWN;
         }
         if (Frontend.isAlias(service)) {
-            return labels.size() == 3 ? alias(name, service, type) : DnsResponse.UNKNOWN;
+            return labels.size() == 3 ? resolveExternalName(name, service, type) : DnsResponse.UNKNOWN;
         }
         String host = labels.size() == 4 ? labels.get(3) : "";
         PortName desired =
                 port ? new PortName(labels.get(4).substring(1), labels.get(3).substring(1)) : new PortName("", "");
         List<SrvTarget> targets = Frontend.isHeadless(service) || !host.isEmpty()
-                ? endpoints(service, host, desired)
-                : ports(service, desired);
+                ? endpointTargets(service, host, desired)
+                : serviceTargets(service, desired);
         return targets.isEmpty() ? DnsResponse.UNKNOWN : srvTargets(name, targets, type);
     }
 
-    private DnsResponse alias(String name, Service service, RecordType type) {
+    private DnsResponse resolveExternalName(String name, Service service, RecordType type) {
         String target = service.getSpec().getExternalName()
                 + (service.getSpec().getExternalName().endsWith(".") ? "" : ".");
-        List<DnsRecord> records = new ArrayList<>(List.of(new DnsRecord.Alias(name, target)));
+        List<DnsRecord> records = new ArrayList<>(List.of(new DnsRecord.Cname(name, target)));
         if (!type.matches(records.getFirst())) {
             return DnsResponse.EMPTY;
         }
@@ -146,7 +146,7 @@ public final class ClusterDnsZone {
 
     /** Returns whether the name is that of a Service other than an ExternalName, whose chains could loop. */
     private boolean isService(String name) {
-        return owner(name)
+        return serviceKeyOf(name)
                 .flatMap(network::service)
                 .filter(service -> !Frontend.isAlias(service))
                 .isPresent();
@@ -155,7 +155,7 @@ public final class ClusterDnsZone {
     /** The port part of an SRV name. Empty parts match anything. */
     private record PortName(String name, String protocol) {
 
-        boolean fits(@Nullable String otherName, @Nullable String otherProtocol) {
+        boolean matches(@Nullable String otherName, @Nullable String otherProtocol) {
             return (name.isEmpty() || name.equalsIgnoreCase(otherName))
                     && (protocol.isEmpty()
                             || protocol.equalsIgnoreCase(Objects.requireNonNullElse(otherProtocol, "TCP")));
@@ -165,18 +165,18 @@ public final class ClusterDnsZone {
     /** An address and port, with their SRV target name. */
     private record SrvTarget(String host, String address, int port) {}
 
-    private static List<SrvTarget> ports(Service service, PortName desired) {
-        String host = fullName(Key.of(service));
+    private static List<SrvTarget> serviceTargets(Service service, PortName desired) {
+        String host = fqdn(Key.of(service));
         List<SrvTarget> targets = new ArrayList<>();
         for (ServicePort port : service.getSpec().getPorts()) {
-            if (desired.fits(port.getName(), port.getProtocol())) {
-                IpAddresses.ofCluster(service).forEach(ip -> targets.add(new SrvTarget(host, ip, port.getPort())));
+            if (desired.matches(port.getName(), port.getProtocol())) {
+                IpAddresses.clusterIps(service).forEach(ip -> targets.add(new SrvTarget(host, ip, port.getPort())));
             }
         }
         return targets;
     }
 
-    private List<SrvTarget> endpoints(Service service, String host, PortName desired) {
+    private List<SrvTarget> endpointTargets(Service service, String host, PortName desired) {
         List<SrvTarget> targets = new ArrayList<>();
         for (EndpointSlice slice : network.slicesOf(Key.of(service))) {
             for (Endpoint endpoint : slice.getEndpoints()) {
@@ -192,12 +192,12 @@ public final class ClusterDnsZone {
 
     private static List<SrvTarget> srvTargets(
             Service service, EndpointSlice slice, Endpoint endpoint, String ip, PortName desired) {
-        String host = host(endpoint, ip) + "." + fullName(Key.of(service));
+        String host = host(endpoint, ip) + "." + fqdn(Key.of(service));
         if (slice.getPorts().isEmpty() && desired.name().isEmpty()) {
             return List.of(new SrvTarget(host, ip, 0));
         }
         return slice.getPorts().stream()
-                .filter(port -> desired.fits(port.getName(), port.getProtocol()))
+                .filter(port -> desired.matches(port.getName(), port.getProtocol()))
                 .map(EndpointPort::getPort)
                 .map(port -> new SrvTarget(host, ip, Objects.requireNonNullElse(port, 0)))
                 .toList();
@@ -219,38 +219,38 @@ public final class ClusterDnsZone {
         if (type != RecordType.SRV) {
             Set<String> ips = new LinkedHashSet<>();
             targets.forEach(target -> ips.add(target.address()));
-            return filterByType(addresses(name, ips), type);
+            return filterByType(addressRecords(name, ips), type);
         }
         Set<DnsRecord> records = new LinkedHashSet<>();
         Set<DnsRecord> hosts = new LinkedHashSet<>();
         int weight = Math.max(1, 100 / targets.size());
         for (SrvTarget target : targets) {
             if (target.port() > 0) {
-                records.add(new DnsRecord.Location(name, weight, target.port(), target.host()));
+                records.add(new DnsRecord.Srv(name, weight, target.port(), target.host()));
                 hosts.add(new DnsRecord.Address(target.host(), target.address()));
             }
         }
         return new DnsResponse(Outcome.KNOWN, List.copyOf(records), List.copyOf(hosts));
     }
 
-    private DnsResponse pointers(String name, RecordType type) {
-        Ip ip = ReverseNames.read(name);
+    private DnsResponse resolvePtr(String name, RecordType type) {
+        Ip ip = ReverseNames.parse(name);
         if (ip == null) {
             return DnsResponse.ELSEWHERE;
         }
         String address = ip.toString();
         List<DnsRecord> records = new ArrayList<>();
         network.servicesAt(address).stream()
-                .filter(service -> IpAddresses.ofCluster(service).contains(address))
-                .forEach(service -> records.add(new DnsRecord.Pointer(name, fullName(Key.of(service)))));
+                .filter(service -> IpAddresses.clusterIps(service).contains(address))
+                .forEach(service -> records.add(new DnsRecord.Ptr(name, fqdn(Key.of(service)))));
         if (records.isEmpty()) {
             for (EndpointSlice slice : network.slicesWith(address)) {
                 Key service = NetworkState.serviceKey(slice).orElse(null);
                 if (service != null) {
                     slice.getEndpoints().stream()
                             .filter(each -> each.getAddresses().contains(address))
-                            .forEach(each -> records.add(
-                                    new DnsRecord.Pointer(name, host(each, address) + "." + fullName(service))));
+                            .forEach(each ->
+                                    records.add(new DnsRecord.Ptr(name, host(each, address) + "." + fqdn(service))));
                 }
             }
         }
@@ -259,7 +259,7 @@ public final class ClusterDnsZone {
                 : filterByType(records.stream().distinct().toList(), type);
     }
 
-    private static List<DnsRecord> addresses(String name, Collection<String> ips) {
+    private static List<DnsRecord> addressRecords(String name, Collection<String> ips) {
         return ips.stream()
                 .map(ip -> (DnsRecord) new DnsRecord.Address(name, ip))
                 .toList();
@@ -271,12 +271,12 @@ public final class ClusterDnsZone {
     }
 
     /** Returns the Service's fully qualified name, such as {@code db.shop.svc.cluster.local.} */
-    public static String fullName(Key service) {
+    public static String fqdn(Key service) {
         return service.name() + "." + service.namespace() + ".svc." + ROOT;
     }
 
     /** Returns the Service that a Service or endpoint name refers to, whether or not it exists. */
-    public static Optional<Key> owner(String name) {
+    public static Optional<Key> serviceKeyOf(String name) {
         String full = name.toLowerCase(Locale.ROOT) + (name.endsWith(".") ? "" : ".");
         if (!full.endsWith(".svc." + ROOT)) {
             return Optional.empty();

@@ -9,20 +9,20 @@ public sealed interface DnsRecord {
     record Address(String name, String address) implements DnsRecord {}
 
     /** CNAME. */
-    record Alias(String name, String target) implements DnsRecord {}
+    record Cname(String name, String target) implements DnsRecord {}
 
     /** SRV, always of priority 0. */
-    record Location(String name, int weight, int port, String target) implements DnsRecord {}
+    record Srv(String name, int weight, int port, String target) implements DnsRecord {}
 
     /** PTR. */
-    record Pointer(String name, String target) implements DnsRecord {}
+    record Ptr(String name, String target) implements DnsRecord {}
 
     /** TXT. */
-    record Text(String name, String text) implements DnsRecord {}
+    record Txt(String name, String text) implements DnsRecord {}
 
     /** NS. */
-    record Server(String name, String target) implements DnsRecord {}
+    record Ns(String name, String target) implements DnsRecord {}
 
     /** SOA. */
-    record Zone(String name, String server, String mailbox) implements DnsRecord {}
+    record Soa(String name, String server, String mailbox) implements DnsRecord {}
 }

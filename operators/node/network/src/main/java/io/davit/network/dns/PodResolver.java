@@ -14,18 +14,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * A pod's resolver configuration, as in its {@code /etc/resolv.conf}.
  *
- * @param ofCluster whether it uses the cluster DNS
- * @param dots {@code ndots}: a name with fewer dots is tried with the search domains first
+ * @param usesClusterDns whether it uses the cluster DNS
+ * @param ndots {@code ndots}: a name with fewer dots is tried with the search domains first
  * @see <a href="https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/">DNS for Services and pods</a>
  */
-public record PodResolver(boolean ofCluster, List<String> searches, int dots) {
+public record PodResolver(boolean usesClusterDns, List<String> searches, int ndots) {
 
-    private static final int NDOTS = 5;
+    private static final int DEFAULT_NDOTS = 5;
 
     public static PodResolver of(Pod pod) {
         String policy = Objects.requireNonNullElse(pod.getSpec().getDnsPolicy(), "ClusterFirst");
         boolean ofCluster = switch (policy) {
-            case "ClusterFirst" -> !IpAddresses.sharesNodesNetwork(pod);
+            case "ClusterFirst" -> !IpAddresses.isHostNetwork(pod);
             case "ClusterFirstWithHostNet" -> true;
             default -> false;
         };
@@ -41,11 +41,11 @@ public record PodResolver(boolean ofCluster, List<String> searches, int dots) {
         }
         // With dnsPolicy None the pod lists its own servers, which are assumed to be the cluster's.
         return new PodResolver(
-                ofCluster || policy.equals("None"), searches.stream().distinct().toList(), dots(config, ofCluster));
+                ofCluster || policy.equals("None"), searches.stream().distinct().toList(), ndotsOf(config, ofCluster));
     }
 
-    private static int dots(@Nullable PodDNSConfig config, boolean ofCluster) {
-        int defaultValue = ofCluster ? NDOTS : 1;
+    private static int ndotsOf(@Nullable PodDNSConfig config, boolean ofCluster) {
+        int defaultValue = ofCluster ? DEFAULT_NDOTS : 1;
         return config == null
                 ? defaultValue
                 : config.getOptions().stream()
@@ -64,7 +64,7 @@ public record PodResolver(boolean ofCluster, List<String> searches, int dots) {
         }
         Stream<String> searched = searches.stream().map(search -> name + "." + search + ".");
         Stream<String> absolute = Stream.of(name + ".");
-        boolean complete = name.chars().filter(each -> each == '.').count() >= dots;
+        boolean complete = name.chars().filter(each -> each == '.').count() >= ndots;
         return (complete ? Stream.concat(absolute, searched) : Stream.concat(searched, absolute)).toList();
     }
 
@@ -78,7 +78,7 @@ public record PodResolver(boolean ofCluster, List<String> searches, int dots) {
     public record Resolution(Outcome outcome, String name, int attempts, List<String> addresses, String target) {}
 
     /** Resolves a name. External names are only identified as external, not resolved. */
-    public Resolution find(String name, ClusterDnsZone names) {
+    public Resolution resolve(String name, ClusterDnsZone names) {
         List<String> candidates = candidates(name);
         int attempts = 0;
         String externalName = "";
@@ -106,7 +106,7 @@ public record PodResolver(boolean ofCluster, List<String> searches, int dots) {
         for (DnsRecord record : records) {
             if (record instanceof DnsRecord.Address address) {
                 addresses.add(address.address());
-            } else if (record instanceof DnsRecord.Alias alias) {
+            } else if (record instanceof DnsRecord.Cname alias) {
                 target = alias.target();
             }
         }

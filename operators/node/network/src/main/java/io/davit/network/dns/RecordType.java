@@ -15,12 +15,12 @@ public enum RecordType {
     boolean matches(DnsRecord record) {
         return switch (record) {
             case DnsRecord.Address address -> this == (address.address().indexOf(':') < 0 ? A : AAAA);
-            case DnsRecord.Alias ignored -> this == A || this == AAAA || this == CNAME;
-            case DnsRecord.Location ignored -> this == SRV;
-            case DnsRecord.Pointer ignored -> this == PTR;
-            case DnsRecord.Text ignored -> this == TXT;
-            case DnsRecord.Server ignored -> this == NS;
-            case DnsRecord.Zone ignored -> this == SOA;
+            case DnsRecord.Cname ignored -> this == A || this == AAAA || this == CNAME;
+            case DnsRecord.Srv ignored -> this == SRV;
+            case DnsRecord.Ptr ignored -> this == PTR;
+            case DnsRecord.Txt ignored -> this == TXT;
+            case DnsRecord.Ns ignored -> this == NS;
+            case DnsRecord.Soa ignored -> this == SOA;
         };
     }
 }

@@ -8,20 +8,21 @@ import org.jspecify.annotations.Nullable;
 /** Parses reverse DNS names such as {@code 7.0.0.10.in-addr.arpa.} */
 final class ReverseNames {
 
-    private static final String FOUR = ".in-addr.arpa.";
-    private static final String SIX = ".ip6.arpa.";
+    private static final String IPV4_SUFFIX = ".in-addr.arpa.";
+    private static final String IPV6_SUFFIX = ".ip6.arpa.";
 
     private ReverseNames() {}
 
     static boolean isReverse(String name) {
-        return name.endsWith(FOUR) || name.endsWith(SIX);
+        return name.endsWith(IPV4_SUFFIX) || name.endsWith(IPV6_SUFFIX);
     }
 
     /** Returns the address, or null if the name does not denote a single address. */
-    static @Nullable Ip read(String name) {
-        boolean four = name.endsWith(FOUR);
-        List<String> labels = Arrays.asList(name.substring(0, name.length() - (four ? FOUR : SIX).length())
-                        .split("\\."))
+    static @Nullable Ip parse(String name) {
+        boolean four = name.endsWith(IPV4_SUFFIX);
+        List<String> labels = Arrays.asList(
+                        name.substring(0, name.length() - (four ? IPV4_SUFFIX : IPV6_SUFFIX).length())
+                                .split("\\."))
                 .reversed();
         return four
                 ? labels.size() == 4 ? Ip.strict(String.join(".", labels)) : null

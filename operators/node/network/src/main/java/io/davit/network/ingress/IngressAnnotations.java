@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 /** Finds the annotations for other Ingress controllers that Davit's controller does not implement. */
 public final class IngressAnnotations {
 
-    private static final String NGINX = "nginx.ingress.kubernetes.io/";
+    private static final String NGINX_PREFIX = "nginx.ingress.kubernetes.io/";
 
-    private static final Pattern CONTROLLERS = Pattern.compile(
+    private static final Pattern CONTROLLER_ANNOTATION = Pattern.compile(
             "(.*\\.)?(ingress\\.kubernetes\\.io|(nginx|haproxy)\\.(org|com)|haproxy-ingress\\.github\\.io|konghq\\.com)/.*");
 
     /** Snippets, middlewares and plugins count, because they can contain any restriction. */
@@ -21,35 +21,35 @@ public final class IngressAnnotations {
             "auth|jwt|(allow|deny|white|black)-?list|inbound-cidrs|modsecurity|owasp|waf|snippet|middlewares|plugins|ssl-passthrough|tls\\.options");
 
     private static final Pattern HOST_WIDE = Pattern.compile("auth-tls|server-snippet|ssl-passthrough|tls\\.options");
-    private static final Set<String> DISABLED = Set.of("", "false", "off", "none");
+    private static final Set<String> DISABLED_VALUES = Set.of("", "false", "off", "none");
 
     private IngressAnnotations() {}
 
     /** Returns the annotations that may restrict access. Ignoring them would expose the backend. */
     public static List<String> accessControls(Ingress ingress) {
-        return enabled(ingress)
-                .filter(CONTROLLERS.asMatchPredicate())
+        return enabledAnnotations(ingress)
+                .filter(CONTROLLER_ANNOTATION.asMatchPredicate())
                 .filter(ACCESS_CONTROL.asPredicate())
                 .toList();
     }
 
     /** Returns the annotations of ingress-nginx that have no effect. */
     public static List<String> ignored(Ingress ingress) {
-        return enabled(ingress)
-                .filter(name -> name.startsWith(NGINX) && !PathRewrite.ANNOTATIONS.contains(name))
+        return enabledAnnotations(ingress)
+                .filter(name -> name.startsWith(NGINX_PREFIX) && !PathRewrite.ANNOTATIONS.contains(name))
                 .toList();
     }
 
     /** Returns whether a restriction also applies to the paths that other Ingresses define for the same hosts. */
-    static boolean restrictWholeHosts(Ingress ingress) {
+    static boolean restrictsWholeHost(Ingress ingress) {
         return accessControls(ingress).stream().anyMatch(HOST_WIDE.asPredicate());
     }
 
-    private static Stream<String> enabled(Ingress ingress) {
+    private static Stream<String> enabledAnnotations(Ingress ingress) {
         return Objects.requireNonNullElse(ingress.getMetadata().getAnnotations(), Map.<String, String>of())
                 .entrySet()
                 .stream()
-                .filter(annotation -> !DISABLED.contains(annotation.getValue()))
+                .filter(annotation -> !DISABLED_VALUES.contains(annotation.getValue()))
                 .map(Map.Entry::getKey)
                 .sorted();
     }

@@ -69,7 +69,7 @@ public record IngressCertificate(@Nullable Key secret, String problem) {
             X509Certificate certificate = (X509Certificate) CertificateFactory.getInstance("X.509")
                     .generateCertificate(
                             new ByteArrayInputStream(Base64.getMimeDecoder().decode(data.get("tls.crt"))));
-            List<String> names = names(certificate);
+            List<String> names = dnsNames(certificate);
             return names.stream().anyMatch(name -> covers(name, host))
                     ? ""
                     : "the certificate in the Secret " + key + " is for " + String.join(", ", names);
@@ -78,7 +78,7 @@ public record IngressCertificate(@Nullable Key secret, String problem) {
         }
     }
 
-    private static List<String> names(X509Certificate certificate) throws CertificateException {
+    private static List<String> dnsNames(X509Certificate certificate) throws CertificateException {
         Collection<List<?>> names = certificate.getSubjectAlternativeNames();
         return names == null
                 ? List.of()

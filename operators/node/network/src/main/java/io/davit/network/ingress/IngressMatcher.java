@@ -29,7 +29,7 @@ public final class IngressMatcher {
     /** The {@code spec.controller} of the IngressClasses that Davit's Ingress controller implements. */
     public static final String BUILT_IN_CONTROLLER = "davit.io/ingress-controller";
 
-    private static final String CLASS = "kubernetes.io/ingress.class";
+    private static final String CLASS_ANNOTATION = "kubernetes.io/ingress.class";
     private static final String DEFAULT_CLASS = "ingressclass.kubernetes.io/is-default-class";
 
     private final NetworkState network;
@@ -64,7 +64,7 @@ public final class IngressMatcher {
     /** A host and path, with the Ingress that defines them. */
     private record HostPath(Ingress ingress, String host, PathRule path, IngressBackend backend) {
 
-        String title() {
+        String displayName() {
             return "rule " + (host.isEmpty() ? "*" : host) + path.path() + " (" + path.type() + ")";
         }
     }
@@ -91,26 +91,26 @@ public final class IngressMatcher {
     private IngressRoute match(Request request) {
         List<Ingress> served = servedIngresses();
         List<HostPath> hostPaths = hostPaths(served);
-        for (String host : hosts(request.host())) {
+        for (String host : matchingHosts(request.host())) {
             List<HostPath> ofHost =
                     hostPaths.stream().filter(each -> each.host().equals(host)).toList();
             Optional<IngressRoute> blocked = ofHost.stream()
                     .map(HostPath::ingress)
-                    .filter(IngressAnnotations::restrictWholeHosts)
+                    .filter(IngressAnnotations::restrictsWholeHost)
                     .flatMap(each -> blocked(each).stream())
                     .findFirst();
             if (blocked.isPresent()) {
                 return blocked.get();
             }
-            boolean patterns = ofHost.stream().anyMatch(each -> PathRewrite.usesPatterns(each.ingress()));
+            boolean patterns = ofHost.stream().anyMatch(each -> PathRewrite.usesRegex(each.ingress()));
             Optional<HostPath> found = ofHost.stream()
                     .filter(each -> each.path().matches(request.path(), patterns))
-                    .min(Comparator.comparing(HostPath::path, PathRule.order(patterns)));
+                    .min(Comparator.comparing(HostPath::path, PathRule.precedence(patterns)));
             if (found.isPresent()) {
                 HostPath hostPath = found.get();
-                return to(
+                return routeTo(
                         hostPath.ingress(),
-                        hostPath.title(),
+                        hostPath.displayName(),
                         hostPath.backend(),
                         PathRewrite.apply(hostPath.ingress(), hostPath.path(), request.path()));
             }
@@ -122,18 +122,18 @@ public final class IngressMatcher {
         return served.stream()
                 .filter(each -> each.getSpec().getDefaultBackend() != null)
                 .findFirst()
-                .map(each -> to(each, "its default backend", each.getSpec().getDefaultBackend(), request.path()))
+                .map(each -> routeTo(each, "its default backend", each.getSpec().getDefaultBackend(), request.path()))
                 .orElseGet(() -> new IngressRoute.NoMatch(noMatchMessage(request, hostPaths)));
     }
 
-    private IngressRoute to(Ingress ingress, String rule, IngressBackend backend, String path) {
+    private IngressRoute routeTo(Ingress ingress, String rule, IngressBackend backend, String path) {
         return blocked(ingress).orElseGet(() -> toBackend(ingress, rule, backend, path));
     }
 
     private static IngressRoute toBackend(Ingress ingress, String rule, IngressBackend backend, String path) {
         return backend.getService() != null
                 ? new IngressRoute.ToService(Key.of(ingress), rule, backend.getService(), path)
-                : new IngressRoute.ToResource(
+                : new IngressRoute.ResourceBackend(
                         Key.of(ingress),
                         rule,
                         backend.getResource() == null
@@ -143,7 +143,7 @@ public final class IngressMatcher {
     }
 
     /** Returns the rule hosts that match a host, most specific first. */
-    private static List<String> hosts(String host) {
+    private static List<String> matchingHosts(String host) {
         int dot = host.indexOf('.');
         return dot < 0 ? List.of(host, "") : List.of(host, "*" + host.substring(dot), "");
     }
@@ -193,22 +193,22 @@ public final class IngressMatcher {
         String name = ingress.getSpec().getIngressClassName();
         return name != null || ingress.getMetadata().getAnnotations() == null
                 ? name
-                : ingress.getMetadata().getAnnotations().get(CLASS);
+                : ingress.getMetadata().getAnnotations().get(CLASS_ANNOTATION);
     }
 
     private String noMatchMessage(Request request, List<HostPath> hostPaths) {
         String unserved = network.ingresses().stream()
                 .filter(this::hasUnknownClass)
                 .filter(each -> each.getSpec().getRules().stream()
-                        .anyMatch(
-                                rule -> hosts(request.host()).contains(Objects.requireNonNullElse(rule.getHost(), ""))))
+                        .anyMatch(rule ->
+                                matchingHosts(request.host()).contains(Objects.requireNonNullElse(rule.getHost(), ""))))
                 .map(each -> "Ingress %s specifies the class %s, which does not exist"
                         .formatted(Key.of(each), classOf(each)))
                 .collect(joining(", "));
         if (!unserved.isEmpty()) {
             return unserved;
         }
-        List<String> hosts = hosts(request.host());
+        List<String> hosts = matchingHosts(request.host());
         return hostPaths.stream().anyMatch(each -> hosts.contains(each.host()))
                 ? "no Ingress has a path for %s on %s".formatted(request.path(), request.host())
                 : "no Ingress has a rule for the host " + request.host();

@@ -26,7 +26,7 @@ public sealed interface IngressRoute {
     }
 
     /** A resource backend, which only the Ingress controller can interpret. */
-    record ToResource(Key ingress, String rule, String resource) implements IngressRoute {
+    record ResourceBackend(Key ingress, String rule, String resource) implements IngressRoute {
 
         @Override
         public String toString() {

@@ -15,10 +15,10 @@ import java.util.Set;
  */
 final class PathRewrite {
 
-    private static final String TARGET = "nginx.ingress.kubernetes.io/rewrite-target";
-    private static final String PATTERNS = "nginx.ingress.kubernetes.io/use-regex";
+    private static final String REWRITE_TARGET = "nginx.ingress.kubernetes.io/rewrite-target";
+    private static final String USE_REGEX = "nginx.ingress.kubernetes.io/use-regex";
 
-    static final Set<String> ANNOTATIONS = Set.of(TARGET, PATTERNS);
+    static final Set<String> ANNOTATIONS = Set.of(REWRITE_TARGET, USE_REGEX);
 
     private PathRewrite() {}
 
@@ -27,9 +27,9 @@ final class PathRewrite {
                 .getOrDefault(name, "");
     }
 
-    static boolean usesPatterns(Ingress ingress) {
-        return annotation(ingress, PATTERNS).equals("true")
-                || !annotation(ingress, TARGET).isEmpty();
+    static boolean usesRegex(Ingress ingress) {
+        return annotation(ingress, USE_REGEX).equals("true")
+                || !annotation(ingress, REWRITE_TARGET).isEmpty();
     }
 
     /**
@@ -37,7 +37,7 @@ final class PathRewrite {
      * groups.
      */
     static String apply(Ingress ingress, PathRule rule, String path) {
-        String target = annotation(ingress, TARGET);
+        String target = annotation(ingress, REWRITE_TARGET);
         Pattern pattern = target.isEmpty() ? null : rule.pattern();
         if (pattern == null) {
             return path;

@@ -19,7 +19,7 @@ record PathRule(String path, String type) {
     }
 
     /** Orders matching paths by precedence: exact first, then longest. */
-    static Comparator<PathRule> order(boolean patterns) {
+    static Comparator<PathRule> precedence(boolean patterns) {
         Comparator<PathRule> longest =
                 Comparator.comparingInt((PathRule each) -> each.path().length()).reversed();
         return patterns

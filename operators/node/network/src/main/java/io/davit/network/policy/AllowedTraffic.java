@@ -39,13 +39,13 @@ public record AllowedTraffic(Set<String> peers, Set<String> except, String proto
             Pod pod, Direction direction, Collection<Pod> pods, NetworkState network) {
         String namespace = pod.getMetadata().getNamespace();
         List<NetworkPolicy> isolating = network.policiesIn(namespace).stream()
-                .filter(policy -> direction.isOf(policy, pod))
+                .filter(policy -> direction.isIsolatedBy(policy, pod))
                 .toList();
         List<AllowedTraffic> all = new ArrayList<>();
         for (NetworkPolicy policy : isolating) {
             for (NetworkPolicyRule rule : direction.rules(policy)) {
                 Supplier<List<Pod>> selected = () -> pods.stream()
-                        .filter(other -> rule.allows(new Peer.OfPod(other), namespace, network))
+                        .filter(other -> rule.allows(new Peer.PodPeer(other), namespace, network))
                         .toList();
                 List<AllowedTraffic> peers = peers(rule, selected);
                 if (rule.ports().isEmpty()) {
@@ -75,14 +75,15 @@ public record AllowedTraffic(Set<String> peers, Set<String> except, String proto
         rule.peers().stream()
                 .map(NetworkPolicyPeer::getIpBlock)
                 .filter(Objects::nonNull)
-                .forEach(block -> all.add(anyPort(blocks(List.of(block.getCidr())), blocks(block.getExcept()))));
+                .forEach(block ->
+                        all.add(anyPort(normalizeCidrs(List.of(block.getCidr())), normalizeCidrs(block.getExcept()))));
         Set<String> addresses = new TreeSet<>();
         selected.get().forEach(pod -> addresses.addAll(IpAddresses.of(pod)));
         all.add(anyPort(addresses, Set.of()));
         return all;
     }
 
-    private static Set<String> blocks(List<String> written) {
+    private static Set<String> normalizeCidrs(List<String> written) {
         return written.stream()
                 .map(Cidr::lenient)
                 .filter(Objects::nonNull)
@@ -104,7 +105,7 @@ public record AllowedTraffic(Set<String> peers, Set<String> except, String proto
     }
 
     private List<AllowedTraffic> withNamedPort(NetworkPolicyPort port, Pod target) {
-        return DestinationPort.declared(target)
+        return DestinationPort.containerPorts(target)
                 .filter(each -> port.getPort().getStrVal().equals(each.getName())
                         && DestinationPort.protocol(each).equals(protocol(port)))
                 .map(each -> new AllowedTraffic(

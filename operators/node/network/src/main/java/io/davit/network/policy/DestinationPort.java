@@ -19,7 +19,7 @@ public record DestinationPort(int number, String protocol, List<String> names) {
         return new DestinationPort(
                 number,
                 protocol,
-                declared(pod)
+                containerPorts(pod)
                         .filter(port -> port.getContainerPort() == number
                                 && protocol(port).equals(protocol))
                         .map(ContainerPort::getName)
@@ -28,7 +28,7 @@ public record DestinationPort(int number, String protocol, List<String> names) {
     }
 
     /** Returns the ports of the pod's app and sidecar containers. */
-    public static Stream<ContainerPort> declared(Pod pod) {
+    public static Stream<ContainerPort> containerPorts(Pod pod) {
         return Stream.concat(
                         pod.getSpec().getContainers().stream(),
                         pod.getSpec().getInitContainers().stream()

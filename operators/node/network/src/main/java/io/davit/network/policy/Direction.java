@@ -13,19 +13,19 @@ public enum Direction {
     EGRESS;
 
     /** Returns whether the policy isolates the pod in this direction. */
-    boolean isOf(NetworkPolicy policy, Pod pod) {
+    boolean isIsolatedBy(NetworkPolicy policy, Pod pod) {
         NetworkPolicySpec spec = policy.getSpec();
         // An omitted selector is empty, and selects all pods.
         boolean selected = spec.getPodSelector() == null
                 || LabelSelectors.matches(
                         spec.getPodSelector(), pod.getMetadata().getLabels());
-        return selected && types(spec).contains(name());
+        return selected && policyTypes(spec).contains(name());
     }
 
     /**
      * Returns the policy types with the API server's defaults: always Ingress, and Egress if there are egress rules.
      */
-    private static List<String> types(NetworkPolicySpec spec) {
+    private static List<String> policyTypes(NetworkPolicySpec spec) {
         List<String> policyTypes = spec.getPolicyTypes();
         if (policyTypes != null && !policyTypes.isEmpty()) {
             return policyTypes.stream()

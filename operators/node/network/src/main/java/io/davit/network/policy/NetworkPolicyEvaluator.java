@@ -21,30 +21,30 @@ public final class NetworkPolicyEvaluator {
     }
 
     /** Evaluates the source's egress policies. */
-    public Verdict egress(Peer from, Peer to, DestinationPort port) {
-        return from instanceof Peer.OfPod(var pod)
+    public Verdict evaluateEgress(Peer from, Peer to, DestinationPort port) {
+        return from instanceof Peer.PodPeer(var pod)
                 ? evaluate(pod, Direction.EGRESS, to, port)
                 : new Verdict.Exempt("NetworkPolicies apply only to pods on the pod network");
     }
 
     /** Evaluates the destination's ingress policies. */
-    public Verdict ingress(Peer from, Peer to, DestinationPort port) {
-        return to instanceof Peer.OfPod(var pod)
+    public Verdict evaluateIngress(Peer from, Peer to, DestinationPort port) {
+        return to instanceof Peer.PodPeer(var pod)
                 ? evaluate(pod, Direction.INGRESS, from, port)
                 : new Verdict.Exempt("NetworkPolicies apply only to pods on the pod network");
     }
 
     private Verdict evaluate(Pod pod, Direction direction, Peer other, DestinationPort port) {
-        if (other instanceof Peer.OfPod(var self) && Key.of(self).equals(Key.of(pod))) {
+        if (other instanceof Peer.PodPeer(var self) && Key.of(self).equals(Key.of(pod))) {
             return new Verdict.Exempt("a pod can always reach itself");
         }
-        if (other instanceof Peer.OfNode node
+        if (other instanceof Peer.NodePeer node
                 && node.node().equals(pod.getSpec().getNodeName())) {
             return new Verdict.Exempt("traffic between a pod and its own node is always allowed");
         }
         String namespace = pod.getMetadata().getNamespace();
         List<NetworkPolicy> isolating = network.policiesIn(namespace).stream()
-                .filter(policy -> direction.isOf(policy, pod))
+                .filter(policy -> direction.isIsolatedBy(policy, pod))
                 .toList();
         for (NetworkPolicy policy : isolating) {
             List<NetworkPolicyRule> rules = direction.rules(policy);
@@ -55,7 +55,7 @@ public final class NetworkPolicyEvaluator {
             }
         }
         return isolating.isEmpty()
-                ? new Verdict.Open(direction)
+                ? new Verdict.NotIsolated(direction)
                 : new Verdict.Denied(isolating.stream().map(Key::of).toList(), direction);
     }
 }

@@ -35,7 +35,7 @@ record NetworkPolicyRule(List<NetworkPolicyPeer> peers, List<NetworkPolicyPort> 
         if (desired.getIpBlock() != null) {
             return contains(desired.getIpBlock(), peer);
         }
-        if (!(peer instanceof Peer.OfPod(var pod))) {
+        if (!(peer instanceof Peer.PodPeer(var pod))) {
             return false;
         }
         String theirs = pod.getMetadata().getNamespace();
@@ -53,7 +53,7 @@ record NetworkPolicyRule(List<NetworkPolicyPeer> peers, List<NetworkPolicyPort> 
         if (range == null) {
             return false;
         }
-        if (peer instanceof Peer.Outside(var address) && address == null) {
+        if (peer instanceof Peer.ExternalPeer(var address) && address == null) {
             return range.length() == 0;
         }
         return peer.addresses().stream()

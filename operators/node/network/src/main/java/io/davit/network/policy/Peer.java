@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Peer {
 
     /** A pod with its own network namespace. */
-    record OfPod(Pod pod) implements Peer {
+    record PodPeer(Pod pod) implements Peer {
 
         @Override
         public Set<String> addresses() {
@@ -37,9 +37,9 @@ public sealed interface Peer {
      *
      * @param name the display name
      */
-    record OfNode(String node, Set<String> addresses, String name) implements Peer {
+    record NodePeer(String node, Set<String> addresses, String name) implements Peer {
 
-        public OfNode {
+        public NodePeer {
             addresses = Set.copyOf(addresses);
         }
 
@@ -54,7 +54,7 @@ public sealed interface Peer {
      *
      * @param address null for any address that no rule lists
      */
-    record Outside(@Nullable Ip address) implements Peer {
+    record ExternalPeer(@Nullable Ip address) implements Peer {
 
         @Override
         public Set<String> addresses() {
@@ -79,14 +79,14 @@ public sealed interface Peer {
 
     static Peer of(Node node) {
         String name = node.getMetadata().getName();
-        return new OfNode(name, IpAddresses.of(node), "node " + name);
+        return new NodePeer(name, IpAddresses.of(node), "node " + name);
     }
 
     /** Returns the peer for a pod. A {@code hostNetwork} pod is indistinguishable from its node. */
     static Peer of(Pod pod) {
-        OfPod podPeer = new OfPod(pod);
-        return IpAddresses.sharesNodesNetwork(pod)
-                ? new OfNode(podPeer.node(), podPeer.addresses(), podPeer.toString())
+        PodPeer podPeer = new PodPeer(pod);
+        return IpAddresses.isHostNetwork(pod)
+                ? new NodePeer(podPeer.node(), podPeer.addresses(), podPeer.toString())
                 : podPeer;
     }
 }

@@ -18,7 +18,7 @@ public sealed interface Verdict {
     }
 
     /** No policy selects the pod for this direction. */
-    record Open(Direction direction) implements Verdict {
+    record NotIsolated(Direction direction) implements Verdict {
 
         @Override
         public String toString() {
@@ -27,23 +27,23 @@ public sealed interface Verdict {
     }
 
     /**
-     * @param rule the rule's number, starting at 1
+     * @param ruleNumber the rule's number, starting at 1
      */
-    record Allowed(Key policy, Direction direction, int rule) implements Verdict {
+    record Allowed(Key policy, Direction direction, int ruleNumber) implements Verdict {
 
         @Override
         public String toString() {
-            return "NetworkPolicy %s allows it, %s rule %d".formatted(policy, direction, rule);
+            return "NetworkPolicy %s allows it, %s rule %d".formatted(policy, direction, ruleNumber);
         }
     }
 
-    /** @param isolating the policies that select the pod; none of their rules allows the connection */
-    record Denied(List<Key> isolating, Direction direction) implements Verdict {
+    /** @param isolatingPolicies the policies that select the pod; none of their rules allows the connection */
+    record Denied(List<Key> isolatingPolicies, Direction direction) implements Verdict {
 
         @Override
         public String toString() {
-            String names = isolating.stream().map(Key::toString).collect(joining(", "));
-            return (isolating.size() == 1
+            String names = isolatingPolicies.stream().map(Key::toString).collect(joining(", "));
+            return (isolatingPolicies.size() == 1
                             ? "NetworkPolicy " + names + " isolates the pod for "
                             : "NetworkPolicies " + names + " isolate the pod for ")
                     + direction + ", and no rule allows it";

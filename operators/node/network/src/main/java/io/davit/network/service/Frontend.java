@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Frontend(Service service, ServicePort port, boolean six) {
 
-    private static final String LOCAL = "Local";
+    private static final String LOCAL_TRAFFIC_POLICY = "Local";
     private static final int DEFAULT_AFFINITY_SECONDS = 10_800;
 
     /** Returns the ports that kube-proxy programs; none for a headless or ExternalName Service. */
@@ -26,7 +26,7 @@ public record Frontend(Service service, ServicePort port, boolean six) {
         List<Frontend> all = new ArrayList<>();
         if (!isAlias(service) && !isHeadless(service)) {
             for (ServicePort port : service.getSpec().getPorts()) {
-                for (String family : families(service)) {
+                for (String family : ipFamilies(service)) {
                     all.add(new Frontend(service, port, family.equals("IPv6")));
                 }
             }
@@ -43,15 +43,15 @@ public record Frontend(Service service, ServicePort port, boolean six) {
         return "ExternalName".equals(service.getSpec().getType());
     }
 
-    private static List<String> families(Service service) {
+    private static List<String> ipFamilies(Service service) {
         List<String> families = service.getSpec().getIpFamilies();
         if (families != null && !families.isEmpty()) {
             return families;
         }
-        return List.of(IpAddresses.ofCluster(service).stream().allMatch(Frontend::isSix) ? "IPv6" : "IPv4");
+        return List.of(IpAddresses.clusterIps(service).stream().allMatch(Frontend::isIpv6) ? "IPv6" : "IPv4");
     }
 
-    static boolean isSix(String address) {
+    static boolean isIpv6(String address) {
         return address.indexOf(':') >= 0;
     }
 
@@ -79,26 +79,26 @@ public record Frontend(Service service, ServicePort port, boolean six) {
     }
 
     public List<String> clusterIps() {
-        return ofFamily(IpAddresses.ofCluster(service));
+        return filterByFamily(IpAddresses.clusterIps(service));
     }
 
     /** Returns the cluster, external and load balancer IPs. */
     public List<String> addresses() {
-        return Stream.of(clusterIps(), externalIps(), balancerIps())
+        return Stream.of(clusterIps(), externalIps(), loadBalancerIps())
                 .flatMap(List::stream)
                 .toList();
     }
 
     List<String> externalIps() {
-        return ofFamily(IpAddresses.external(service));
+        return filterByFamily(IpAddresses.externalIps(service));
     }
 
-    List<String> balancerIps() {
-        return ofFamily(IpAddresses.ofBalancerOnNodes(service));
+    List<String> loadBalancerIps() {
+        return filterByFamily(IpAddresses.loadBalancerVips(service));
     }
 
-    private List<String> ofFamily(Collection<String> addresses) {
-        return addresses.stream().filter(each -> isSix(each) == six).toList();
+    private List<String> filterByFamily(Collection<String> addresses) {
+        return addresses.stream().filter(each -> isIpv6(each) == six).toList();
     }
 
     /** Returns the node port, or 0 if there is none. */
@@ -106,16 +106,16 @@ public record Frontend(Service service, ServicePort port, boolean six) {
         return Objects.requireNonNullElse(port.getNodePort(), 0);
     }
 
-    boolean isReachableFromOutside() {
-        return nodePort() > 0 || !externalIps().isEmpty() || !balancerIps().isEmpty();
+    boolean isExternallyAccessible() {
+        return nodePort() > 0 || !externalIps().isEmpty() || !loadBalancerIps().isEmpty();
     }
 
-    boolean staysOnNodeInside() {
-        return LOCAL.equals(service.getSpec().getInternalTrafficPolicy());
+    boolean isInternalPolicyLocal() {
+        return LOCAL_TRAFFIC_POLICY.equals(service.getSpec().getInternalTrafficPolicy());
     }
 
-    boolean staysOnNodeFromOutside() {
-        return LOCAL.equals(service.getSpec().getExternalTrafficPolicy());
+    boolean isExternalPolicyLocal() {
+        return LOCAL_TRAFFIC_POLICY.equals(service.getSpec().getExternalTrafficPolicy());
     }
 
     /** Returns the session affinity timeout in seconds, or 0 without affinity. */
@@ -138,7 +138,7 @@ public record Frontend(Service service, ServicePort port, boolean six) {
                 ? List.of()
                 : ranges.stream()
                         .map(String::strip)
-                        .filter(each -> isSix(each) == six)
+                        .filter(each -> isIpv6(each) == six)
                         .toList();
     }
 }

@@ -9,193 +9,203 @@ import java.util.Set;
 /** Renders one port's rules as {@code iptables-save} lists them: forwarding rules first, then rejecting ones. */
 final class IptablesRenderer {
 
-    private static final String MARK = "KUBE-MARK-MASQ";
+    private static final String MARK_MASQ_CHAIN = "KUBE-MARK-MASQ";
 
     private final Frontend frontend;
-    private final UsableEndpoints usable;
+    private final UsableEndpoints usableEndpoints;
     private final String protocol;
-    private final String hashed;
-    private final List<String> nat = new ArrayList<>();
-    private final List<String> filter = new ArrayList<>();
+    private final String chainHash;
+    private final List<String> natRules = new ArrayList<>();
+    private final List<String> filterRules = new ArrayList<>();
 
     private IptablesRenderer(PortRules port) {
         this.frontend = port.frontend();
-        this.usable = port.usable();
+        this.usableEndpoints = port.usableEndpoints();
         this.protocol = frontend.protocol().toLowerCase(Locale.ROOT);
-        this.hashed = RuleFormat.hash(frontend.name() + protocol, 16);
+        this.chainHash = RuleFormat.hash(frontend.name() + protocol, 16);
     }
 
-    static List<String> lines(PortRules port) {
+    static List<String> render(PortRules port) {
         IptablesRenderer rules = new IptablesRenderer(port);
         rules.renderClusterIps();
-        if (port.hasOuterRules()) {
+        if (port.hasExternalRules()) {
             rules.renderExternal();
         }
         rules.renderEndpoints();
         List<String> all = new ArrayList<>();
         all.add("*nat");
-        all.addAll(rules.nat);
+        all.addAll(rules.natRules);
         all.add("*filter");
-        all.addAll(rules.filter);
-        if (rules.filter.isEmpty()) {
+        all.addAll(rules.filterRules);
+        if (rules.filterRules.isEmpty()) {
             all.removeLast();
         }
-        if (rules.nat.isEmpty()) {
+        if (rules.natRules.isEmpty()) {
             all.removeFirst();
         }
         return all;
     }
 
     private void renderClusterIps() {
-        boolean local = frontend.staysOnNodeInside();
-        List<ServiceEndpoint> inside = local ? usable.local() : usable.cluster();
+        boolean local = frontend.isInternalPolicyLocal();
+        List<ServiceEndpoint> inside = local ? usableEndpoints.local() : usableEndpoints.cluster();
         for (String ip : frontend.clusterIps()) {
             if (inside.isEmpty()) {
-                reject("KUBE-SERVICES", "-d " + ip + bits());
+                addRejectRule("KUBE-SERVICES", "-d " + ip + hostPrefixLength());
             } else {
-                nat("KUBE-SERVICES -d " + ip + bits(), "cluster IP", local ? "KUBE-SVL-" : "KUBE-SVC-");
+                addNatRule(
+                        "KUBE-SERVICES -d " + ip + hostPrefixLength(), "cluster IP", local ? "KUBE-SVL-" : "KUBE-SVC-");
             }
         }
     }
 
     private void renderExternal() {
-        boolean local = frontend.staysOnNodeFromOutside();
-        boolean open = !(local ? usable.local() : usable.cluster()).isEmpty();
-        boolean used = open || !usable.cluster().isEmpty();
+        boolean local = frontend.isExternalPolicyLocal();
+        boolean open = !(local ? usableEndpoints.local() : usableEndpoints.cluster()).isEmpty();
+        boolean used = open || !usableEndpoints.cluster().isEmpty();
         String balancer = frontend.sourceRanges().isEmpty() ? "KUBE-EXT-" : "KUBE-FW-";
         for (String ip : frontend.externalIps()) {
-            outer(ip, "external IP", "KUBE-EXT-", open, used);
+            renderExternalIp(ip, "external IP", "KUBE-EXT-", open, used);
         }
-        for (String ip : frontend.balancerIps()) {
-            outer(ip, "loadbalancer IP", balancer, open, used);
+        for (String ip : frontend.loadBalancerIps()) {
+            renderExternalIp(ip, "loadbalancer IP", balancer, open, used);
         }
         if (frontend.nodePort() > 0) {
             if (used) {
-                nat.add("-A KUBE-NODEPORTS -p %s %s -m %s --dport %d -j KUBE-EXT-%s"
-                        .formatted(protocol, comment(""), protocol, frontend.nodePort(), hashed));
+                natRules.add("-A KUBE-NODEPORTS -p %s %s -m %s --dport %d -j KUBE-EXT-%s"
+                        .formatted(protocol, comment(""), protocol, frontend.nodePort(), chainHash));
             }
             if (!open) {
-                filter.add("-A KUBE-EXTERNAL-SERVICES -p %s %s -m addrtype --dst-type LOCAL -m %s --dport %d -j %s"
-                        .formatted(protocol, comment(none()), protocol, frontend.nodePort(), rejection()));
+                filterRules.add("-A KUBE-EXTERNAL-SERVICES -p %s %s -m addrtype --dst-type LOCAL -m %s --dport %d -j %s"
+                        .formatted(
+                                protocol,
+                                comment(noEndpointsComment()),
+                                protocol,
+                                frontend.nodePort(),
+                                rejectTarget()));
             }
         }
         if (used) {
-            external(local);
+            renderExternalChain(local);
         }
         if (used
-                && !frontend.balancerIps().isEmpty()
+                && !frontend.loadBalancerIps().isEmpty()
                 && !frontend.sourceRanges().isEmpty()) {
-            firewall();
+            renderFirewall();
         }
     }
 
-    private void outer(String ip, String kind, String chain, boolean open, boolean used) {
+    private void renderExternalIp(String ip, String kind, String chain, boolean open, boolean used) {
         if (used) {
-            nat("KUBE-SERVICES -d " + ip + bits(), kind, chain);
+            addNatRule("KUBE-SERVICES -d " + ip + hostPrefixLength(), kind, chain);
         }
         if (!open) {
-            reject("KUBE-EXTERNAL-SERVICES", "-d " + ip + bits());
+            addRejectRule("KUBE-EXTERNAL-SERVICES", "-d " + ip + hostPrefixLength());
         }
     }
 
     /** Adds the rules for external traffic, which is masqueraded unless the traffic policy is Local. */
-    private void external(boolean local) {
-        String chain = "-A KUBE-EXT-" + hashed;
-        String service = " -j KUBE-SVC-" + hashed;
+    private void renderExternalChain(boolean local) {
+        String chain = "-A KUBE-EXT-" + chainHash;
+        String service = " -j KUBE-SVC-" + chainHash;
         String description = " " + frontend.name() + " external destinations";
         if (!local) {
-            nat.add(chain + " " + quote("masquerade traffic for" + description) + " -j " + MARK);
-            nat.add(chain + service);
+            natRules.add(chain + " " + quote("masquerade traffic for" + description) + " -j " + MARK_MASQ_CHAIN);
+            natRules.add(chain + service);
             return;
         }
-        nat.add(chain + " -s " + RuleFormat.PODS + " " + quote("pod traffic for" + description) + service);
-        nat.add(chain + " " + quote("masquerade LOCAL traffic for" + description) + " -m addrtype --src-type LOCAL -j "
-                + MARK);
-        nat.add(chain + " " + quote("route LOCAL traffic for" + description) + " -m addrtype --src-type LOCAL"
+        natRules.add(chain + " -s " + RuleFormat.PODS + " " + quote("pod traffic for" + description) + service);
+        natRules.add(chain + " " + quote("masquerade LOCAL traffic for" + description)
+                + " -m addrtype --src-type LOCAL -j " + MARK_MASQ_CHAIN);
+        natRules.add(chain + " " + quote("route LOCAL traffic for" + description) + " -m addrtype --src-type LOCAL"
                 + service);
-        if (!usable.local().isEmpty()) {
-            nat.add(chain + " -j KUBE-SVL-" + hashed);
+        if (!usableEndpoints.local().isEmpty()) {
+            natRules.add(chain + " -j KUBE-SVL-" + chainHash);
         }
     }
 
-    private void firewall() {
-        String chain = "-A KUBE-FW-" + hashed;
+    private void renderFirewall() {
+        String chain = "-A KUBE-FW-" + chainHash;
         for (String range : frontend.sourceRanges()) {
-            nat.add(chain + " -s " + range + " " + comment(" loadbalancer IP") + " -j KUBE-EXT-" + hashed);
+            natRules.add(chain + " -s " + range + " " + comment(" loadbalancer IP") + " -j KUBE-EXT-" + chainHash);
         }
-        nat.add(chain + " " + quote("other traffic to " + frontend.name() + " will be dropped by KUBE-PROXY-FIREWALL"));
-        for (String ip : frontend.balancerIps()) {
-            filter.add("-A KUBE-PROXY-FIREWALL -d %s -p %s %s -m %s --dport %d -j DROP"
+        natRules.add(
+                chain + " " + quote("other traffic to " + frontend.name() + " will be dropped by KUBE-PROXY-FIREWALL"));
+        for (String ip : frontend.loadBalancerIps()) {
+            filterRules.add("-A KUBE-PROXY-FIREWALL -d %s -p %s %s -m %s --dport %d -j DROP"
                     .formatted(
-                            ip + bits(),
+                            ip + hostPrefixLength(),
                             protocol,
-                            quote(frontend.name() + " traffic not accepted by KUBE-FW-" + hashed),
+                            quote(frontend.name() + " traffic not accepted by KUBE-FW-" + chainHash),
                             protocol,
                             frontend.port().getPort()));
         }
     }
 
     private void renderEndpoints() {
-        boolean outside = frontend.isReachableFromOutside();
-        boolean cluster = !frontend.staysOnNodeInside() || outside;
-        boolean local = frontend.staysOnNodeInside() || (outside && frontend.staysOnNodeFromOutside());
+        boolean outside = frontend.isExternallyAccessible();
+        boolean cluster = !frontend.isInternalPolicyLocal() || outside;
+        boolean local = frontend.isInternalPolicyLocal() || (outside && frontend.isExternalPolicyLocal());
         Set<ServiceEndpoint> used = new LinkedHashSet<>();
         if (cluster) {
-            balance("KUBE-SVC-" + hashed, usable.cluster());
-            used.addAll(usable.cluster());
+            renderLoadBalancing("KUBE-SVC-" + chainHash, usableEndpoints.cluster());
+            used.addAll(usableEndpoints.cluster());
         }
         if (local) {
-            balance("KUBE-SVL-" + hashed, usable.local());
-            used.addAll(usable.local());
+            renderLoadBalancing("KUBE-SVL-" + chainHash, usableEndpoints.local());
+            used.addAll(usableEndpoints.local());
         }
         used.forEach(this::renderEndpoint);
     }
 
-    private void balance(String chain, List<ServiceEndpoint> endpoints) {
+    private void renderLoadBalancing(String chain, List<ServiceEndpoint> endpoints) {
         if (endpoints.isEmpty()) {
             return;
         }
         for (String ip : frontend.clusterIps()) {
-            nat.add("-A %s ! -s %s -d %s -p %s %s -m %s --dport %d -j %s"
+            natRules.add("-A %s ! -s %s -d %s -p %s %s -m %s --dport %d -j %s"
                     .formatted(
                             chain,
                             RuleFormat.PODS,
-                            ip + bits(),
+                            ip + hostPrefixLength(),
                             protocol,
                             comment(" cluster IP"),
                             protocol,
                             frontend.port().getPort(),
-                            MARK));
+                            MARK_MASQ_CHAIN));
         }
         if (frontend.affinity() > 0) {
             for (ServiceEndpoint each : endpoints) {
-                nat.add("-A %s %s -m recent --rcheck --seconds %d --reap --name %s %s -j %s"
+                natRules.add("-A %s %s -m recent --rcheck --seconds %d --reap --name %s %s -j %s"
                         .formatted(
                                 chain,
                                 comment(" -> " + each),
                                 frontend.affinity(),
-                                chain(each),
-                                everySource(),
-                                chain(each)));
+                                endpointChain(each),
+                                sourceMaskOptions(),
+                                endpointChain(each)));
             }
         }
         int left = endpoints.size();
         for (ServiceEndpoint each : endpoints) {
             String chance = left == 1 ? "" : " -m statistic --mode random --probability " + probability(left);
-            nat.add("-A " + chain + " " + comment(" -> " + each) + chance + " -j " + chain(each));
+            natRules.add("-A " + chain + " " + comment(" -> " + each) + chance + " -j " + endpointChain(each));
             left--;
         }
     }
 
     private void renderEndpoint(ServiceEndpoint each) {
-        String chain = "-A " + chain(each);
-        String affinity = frontend.affinity() > 0 ? " -m recent --set --name " + chain(each) + " " + everySource() : "";
-        nat.add(chain + " -s " + each.address() + bits() + " " + comment("") + " -j " + MARK);
-        nat.add(chain + " -p " + protocol + " " + comment("") + affinity + " -m " + protocol
+        String chain = "-A " + endpointChain(each);
+        String affinity = frontend.affinity() > 0
+                ? " -m recent --set --name " + endpointChain(each) + " " + sourceMaskOptions()
+                : "";
+        natRules.add(
+                chain + " -s " + each.address() + hostPrefixLength() + " " + comment("") + " -j " + MARK_MASQ_CHAIN);
+        natRules.add(chain + " -p " + protocol + " " + comment("") + affinity + " -m " + protocol
                 + " -j DNAT --to-destination " + each);
     }
 
-    private String chain(ServiceEndpoint endpoint) {
+    private String endpointChain(ServiceEndpoint endpoint) {
         return "KUBE-SEP-" + RuleFormat.hash(frontend.name() + protocol + endpoint, 16);
     }
 
@@ -205,8 +215,8 @@ final class IptablesRenderer {
         return String.format(Locale.ROOT, "%.11f", Math.round(unit / n) / unit);
     }
 
-    private void nat(String location, String kind, String chain) {
-        nat.add("-A %s -p %s %s -m %s --dport %d -j %s%s"
+    private void addNatRule(String location, String kind, String chain) {
+        natRules.add("-A %s -p %s %s -m %s --dport %d -j %s%s"
                 .formatted(
                         location,
                         protocol,
@@ -214,27 +224,27 @@ final class IptablesRenderer {
                         protocol,
                         frontend.port().getPort(),
                         chain,
-                        hashed));
+                        chainHash));
     }
 
-    private void reject(String chain, String location) {
-        filter.add("-A %s %s -p %s %s -m %s --dport %d -j %s"
+    private void addRejectRule(String chain, String location) {
+        filterRules.add("-A %s %s -p %s %s -m %s --dport %d -j %s"
                 .formatted(
                         chain,
                         location,
                         protocol,
-                        comment(none()),
+                        comment(noEndpointsComment()),
                         protocol,
                         frontend.port().getPort(),
-                        rejection()));
+                        rejectTarget()));
     }
 
-    private String none() {
-        return usable.any() ? " has no local endpoints" : " has no endpoints";
+    private String noEndpointsComment() {
+        return usableEndpoints.hasAnyEndpoints() ? " has no local endpoints" : " has no endpoints";
     }
 
-    private String rejection() {
-        return usable.any()
+    private String rejectTarget() {
+        return usableEndpoints.hasAnyEndpoints()
                 ? "DROP"
                 : "REJECT --reject-with " + (frontend.six() ? "icmp6-port-unreachable" : "icmp-port-unreachable");
     }
@@ -247,12 +257,12 @@ final class IptablesRenderer {
         return "-m comment --comment \"" + comment + "\"";
     }
 
-    private String everySource() {
+    private String sourceMaskOptions() {
         return "--mask " + (frontend.six() ? "ffff:ffff:ffff:ffff:ffff:ffff:ffff:ffff" : "255.255.255.255")
                 + " --rsource";
     }
 
-    private String bits() {
+    private String hostPrefixLength() {
         return frontend.six() ? "/128" : "/32";
     }
 }

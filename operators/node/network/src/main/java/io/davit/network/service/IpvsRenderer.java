@@ -11,70 +11,71 @@ import java.util.Locale;
 final class IpvsRenderer {
 
     private final Frontend frontend;
-    private final UsableEndpoints usable;
+    private final UsableEndpoints usableEndpoints;
     private final String protocol;
-    private final List<String> servers = new ArrayList<>();
-    private final List<String> sets = new ArrayList<>();
+    private final List<String> virtualServers = new ArrayList<>();
+    private final List<String> ipsetEntries = new ArrayList<>();
 
     private IpvsRenderer(PortRules port) {
         this.frontend = port.frontend();
-        this.usable = port.usable();
+        this.usableEndpoints = port.usableEndpoints();
         this.protocol = frontend.protocol();
     }
 
-    static List<String> lines(PortRules port) {
+    static List<String> render(PortRules port) {
         IpvsRenderer rules = new IpvsRenderer(port);
-        rules.all();
-        List<String> lines = new ArrayList<>(rules.servers);
-        lines.addAll(rules.sets);
+        rules.renderAll();
+        List<String> lines = new ArrayList<>(rules.virtualServers);
+        lines.addAll(rules.ipsetEntries);
         return lines;
     }
 
-    private void all() {
+    private void renderAll() {
         int port = frontend.port().getPort();
-        boolean inside = frontend.staysOnNodeInside();
-        boolean outside = frontend.staysOnNodeFromOutside();
+        boolean inside = frontend.isInternalPolicyLocal();
+        boolean outside = frontend.isExternalPolicyLocal();
         for (String ip : frontend.clusterIps()) {
-            server(ip, port, inside);
-            set("KUBE-CLUSTER-IP", ip, port);
+            addVirtualServer(ip, port, inside);
+            addToIpset("KUBE-CLUSTER-IP", ip, port);
         }
         for (String ip : frontend.externalIps()) {
-            server(ip, port, outside);
-            set(outside ? "KUBE-EXTERNAL-IP-LOCAL" : "KUBE-EXTERNAL-IP", ip, port);
+            addVirtualServer(ip, port, outside);
+            addToIpset(outside ? "KUBE-EXTERNAL-IP-LOCAL" : "KUBE-EXTERNAL-IP", ip, port);
         }
-        for (String ip : frontend.balancerIps()) {
-            server(ip, port, outside);
-            set(outside ? "KUBE-LOAD-BALANCER-LOCAL" : "KUBE-LOAD-BALANCER", ip, port);
+        for (String ip : frontend.loadBalancerIps()) {
+            addVirtualServer(ip, port, outside);
+            addToIpset(outside ? "KUBE-LOAD-BALANCER-LOCAL" : "KUBE-LOAD-BALANCER", ip, port);
             if (!frontend.sourceRanges().isEmpty()) {
-                set("KUBE-LOAD-BALANCER-FW", ip, port);
+                addToIpset("KUBE-LOAD-BALANCER-FW", ip, port);
                 frontend.sourceRanges()
-                        .forEach(range -> sets.add("KUBE-LOAD-BALANCER-SOURCE-CIDR " + entry(ip, port) + "," + range));
+                        .forEach(range ->
+                                ipsetEntries.add("KUBE-LOAD-BALANCER-SOURCE-CIDR " + entry(ip, port) + "," + range));
             }
         }
         if (frontend.nodePort() > 0) {
-            server("NODE-IP", frontend.nodePort(), outside);
-            sets.add("KUBE-NODE-PORT-" + (outside ? "LOCAL-" : "") + protocol + " " + frontend.nodePort());
+            addVirtualServer("NODE-IP", frontend.nodePort(), outside);
+            ipsetEntries.add("KUBE-NODE-PORT-" + (outside ? "LOCAL-" : "") + protocol + " " + frontend.nodePort());
         }
-        usable.cluster().stream()
-                .filter(usable.local()::contains)
-                .forEach(each ->
-                        sets.add("KUBE-LOOP-BACK " + entry(each.address(), each.port()) + "," + each.address()));
+        usableEndpoints.cluster().stream()
+                .filter(usableEndpoints.local()::contains)
+                .forEach(each -> ipsetEntries.add(
+                        "KUBE-LOOP-BACK " + entry(each.address(), each.port()) + "," + each.address()));
     }
 
-    private void server(String ip, int port, boolean local) {
-        servers.add("%-4s %s:%d rr%s"
+    private void addVirtualServer(String ip, int port, boolean local) {
+        virtualServers.add("%-4s %s:%d rr%s"
                 .formatted(
                         protocol,
                         frontend.six() ? "[" + ip + "]" : ip,
                         port,
                         frontend.affinity() > 0 ? " persistent " + frontend.affinity() : ""));
-        for (ServiceEndpoint each : local ? usable.local() : usable.cluster()) {
-            servers.add("  -> %-28s Masq    1      0          0".formatted(each));
+        for (ServiceEndpoint each : local ? usableEndpoints.local() : usableEndpoints.cluster()) {
+            virtualServers.add("  -> %-28s Masq    1      0          0".formatted(each));
         }
     }
 
-    private void set(String name, String ip, int port) {
-        sets.add(name + " " + entry(ip, port));
+    private void addToIpset(String name, String ip, int port) {
+        ipsetEntries.add(name + " " + entry(ip, port));
     }
 
     private String entry(String ip, int port) {

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 final class NftablesRenderer {
 
     private final Frontend frontend;
-    private final UsableEndpoints usable;
+    private final UsableEndpoints usableEndpoints;
     private final String protocol;
     private final String family;
     private final String id;
@@ -25,7 +25,7 @@ final class NftablesRenderer {
 
     private NftablesRenderer(PortRules port) {
         this.frontend = port.frontend();
-        this.usable = port.usable();
+        this.usableEndpoints = port.usableEndpoints();
         this.protocol = frontend.protocol().toLowerCase(Locale.ROOT);
         this.family = frontend.six() ? "ip6" : "ip";
         this.id = chainSuffix("");
@@ -34,7 +34,7 @@ final class NftablesRenderer {
     static NftablesRenderer of(PortRules port) {
         NftablesRenderer rules = new NftablesRenderer(port);
         rules.renderClusterIps();
-        if (port.hasOuterRules()) {
+        if (port.hasExternalRules()) {
             rules.renderExternal();
         }
         rules.renderEndpoints();
@@ -53,7 +53,7 @@ final class NftablesRenderer {
         return affinitySets;
     }
 
-    static List<String> lines(PortRules port) {
+    static List<String> render(PortRules port) {
         NftablesRenderer rules = of(port);
         List<String> all = new ArrayList<>();
         all.add("table " + rules.family + " kube-proxy {");
@@ -72,103 +72,105 @@ final class NftablesRenderer {
     }
 
     private void renderClusterIps() {
-        boolean local = frontend.staysOnNodeInside();
-        boolean none = (local ? usable.local() : usable.cluster()).isEmpty();
+        boolean local = frontend.isInternalPolicyLocal();
+        boolean none = (local ? usableEndpoints.local() : usableEndpoints.cluster()).isEmpty();
         for (String ip : frontend.clusterIps()) {
             if (none) {
-                reject(ip);
+                addRejectElement(ip);
             } else {
-                element("service-ips", at(ip) + " : goto " + (local ? "local-" : "service-") + id);
+                addElement("service-ips", mapKey(ip) + " : goto " + (local ? "local-" : "service-") + id);
             }
         }
     }
 
     private void renderExternal() {
-        boolean local = frontend.staysOnNodeFromOutside();
-        boolean open = !(local ? usable.local() : usable.cluster()).isEmpty();
-        boolean used = !usable.cluster().isEmpty() || open;
+        boolean local = frontend.isExternalPolicyLocal();
+        boolean open = !(local ? usableEndpoints.local() : usableEndpoints.cluster()).isEmpty();
+        boolean used = !usableEndpoints.cluster().isEmpty() || open;
         List<String> ips = new ArrayList<>(frontend.externalIps());
-        ips.addAll(frontend.balancerIps());
+        ips.addAll(frontend.loadBalancerIps());
         for (String ip : ips) {
             if (used) {
-                element("service-ips", at(ip) + " : goto external-" + id);
+                addElement("service-ips", mapKey(ip) + " : goto external-" + id);
             }
             if (!open) {
-                reject(ip);
+                addRejectElement(ip);
             }
         }
         if (frontend.nodePort() > 0) {
             String port = protocol + " . " + frontend.nodePort();
             if (used) {
-                element("service-nodeports", port + " : goto external-" + id);
+                addElement("service-nodeports", port + " : goto external-" + id);
             }
             if (!open) {
-                element("no-endpoint-nodeports", port + rejection());
+                addElement("no-endpoint-nodeports", port + rejectVerdict());
             }
         }
-        if (!frontend.sourceRanges().isEmpty() && !frontend.balancerIps().isEmpty()) {
-            frontend.balancerIps().forEach(ip -> element("firewall-ips", at(ip) + " : goto firewall-" + id));
-            rule(
+        if (!frontend.sourceRanges().isEmpty() && !frontend.loadBalancerIps().isEmpty()) {
+            frontend.loadBalancerIps().forEach(ip -> addElement("firewall-ips", mapKey(ip) + " : goto firewall-" + id));
+            addRule(
                     "firewall-" + id,
                     "%s saddr != { %s } drop".formatted(family, String.join(", ", frontend.sourceRanges())));
         }
         if (used) {
-            external("external-" + id, local);
+            renderExternalChain("external-" + id, local);
         }
     }
 
-    private void external(String chain, boolean local) {
+    private void renderExternalChain(String chain, boolean local) {
         String service = "goto service-" + id;
         if (!local) {
-            rule(chain, "jump mark-for-masquerade");
-            rule(chain, service);
+            addRule(chain, "jump mark-for-masquerade");
+            addRule(chain, service);
             return;
         }
-        rule(chain, "%s saddr %s %s comment \"short-circuit pod traffic\"".formatted(family, RuleFormat.PODS, service));
-        rule(chain, "fib saddr type local jump mark-for-masquerade comment \"masquerade local traffic\"");
-        rule(chain, "fib saddr type local " + service + " comment \"short-circuit local traffic\"");
-        if (!usable.local().isEmpty()) {
-            rule(chain, "goto local-" + id);
+        addRule(
+                chain,
+                "%s saddr %s %s comment \"short-circuit pod traffic\"".formatted(family, RuleFormat.PODS, service));
+        addRule(chain, "fib saddr type local jump mark-for-masquerade comment \"masquerade local traffic\"");
+        addRule(chain, "fib saddr type local " + service + " comment \"short-circuit local traffic\"");
+        if (!usableEndpoints.local().isEmpty()) {
+            addRule(chain, "goto local-" + id);
         }
     }
 
     private void renderEndpoints() {
-        boolean outside = frontend.isReachableFromOutside();
+        boolean outside = frontend.isExternallyAccessible();
         Set<ServiceEndpoint> used = new LinkedHashSet<>();
-        if (!frontend.staysOnNodeInside() || outside) {
-            balance("service-" + id, usable.cluster());
-            used.addAll(usable.cluster());
+        if (!frontend.isInternalPolicyLocal() || outside) {
+            renderLoadBalancing("service-" + id, usableEndpoints.cluster());
+            used.addAll(usableEndpoints.cluster());
         }
-        if (frontend.staysOnNodeInside() || (outside && frontend.staysOnNodeFromOutside())) {
-            balance("local-" + id, usable.local());
-            used.addAll(usable.local());
+        if (frontend.isInternalPolicyLocal() || (outside && frontend.isExternalPolicyLocal())) {
+            renderLoadBalancing("local-" + id, usableEndpoints.local());
+            used.addAll(usableEndpoints.local());
         }
         for (ServiceEndpoint each : used) {
             String chain = "endpoint-" + endpoint(each);
-            rule(chain, "%s saddr %s jump mark-for-masquerade".formatted(family, each.address()));
+            addRule(chain, "%s saddr %s jump mark-for-masquerade".formatted(family, each.address()));
             if (frontend.affinity() > 0) {
                 affinitySets.add("affinity-" + endpoint(each));
-                rule(chain, "update @affinity-%s { %s saddr }".formatted(endpoint(each), family));
+                addRule(chain, "update @affinity-%s { %s saddr }".formatted(endpoint(each), family));
             }
-            rule(chain, "meta l4proto %s dnat to %s".formatted(protocol, each));
+            addRule(chain, "meta l4proto %s dnat to %s".formatted(protocol, each));
         }
     }
 
-    private void balance(String chain, List<ServiceEndpoint> endpoints) {
+    private void renderLoadBalancing(String chain, List<ServiceEndpoint> endpoints) {
         if (endpoints.isEmpty()) {
             return;
         }
         for (String ip : frontend.clusterIps()) {
-            rule(
+            addRule(
                     chain,
                     "%s daddr %s %s dport %d %s saddr != %s jump mark-for-masquerade"
                             .formatted(family, ip, protocol, frontend.port().getPort(), family, RuleFormat.PODS));
         }
         if (frontend.affinity() > 0) {
-            endpoints.forEach(each -> rule(
+            endpoints.forEach(each -> addRule(
                     chain, "%s saddr @affinity-%s goto endpoint-%s".formatted(family, endpoint(each), endpoint(each))));
         }
-        rule(
+        addRule(
                 chain,
                 "numgen random mod %d vmap { %s }"
                         .formatted(
@@ -178,15 +180,16 @@ final class NftablesRenderer {
                                         .collect(joining(", "))));
     }
 
-    private void reject(String ip) {
-        element("no-endpoint-services", at(ip) + rejection());
+    private void addRejectElement(String ip) {
+        addElement("no-endpoint-services", mapKey(ip) + rejectVerdict());
     }
 
-    private String rejection() {
-        return " comment \"" + frontend.name() + "\" : " + (usable.any() ? "drop" : "goto reject-chain");
+    private String rejectVerdict() {
+        return " comment \"" + frontend.name() + "\" : "
+                + (usableEndpoints.hasAnyEndpoints() ? "drop" : "goto reject-chain");
     }
 
-    private String at(String ip) {
+    private String mapKey(String ip) {
         return ip + " . " + protocol + " . " + frontend.port().getPort();
     }
 
@@ -200,11 +203,11 @@ final class NftablesRenderer {
         return RuleFormat.hash(name, 8) + "-" + name;
     }
 
-    private void element(String map, String element) {
+    private void addElement(String map, String element) {
         maps.computeIfAbsent(map, any -> new ArrayList<>()).add(element);
     }
 
-    private void rule(String chain, String rule) {
+    private void addRule(String chain, String rule) {
         chains.computeIfAbsent(chain, any -> new ArrayList<>()).add(rule);
     }
 }

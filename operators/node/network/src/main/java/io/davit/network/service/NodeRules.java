@@ -29,7 +29,7 @@ public final class NodeRules {
          * Returns whether the inputs are unchanged. Compares by identity, because a changed object is a new instance.
          */
         @SuppressWarnings("ReferenceEquality")
-        boolean isOf(Service other, List<EndpointSlice> others) {
+        boolean hasSameInputs(Service other, List<EndpointSlice> others) {
             if (service != other || slices.size() != others.size()) {
                 return false;
             }
@@ -51,7 +51,7 @@ public final class NodeRules {
         }
         List<EndpointSlice> slices = network.slicesOf(service);
         CachedRules before = cache.get(service);
-        CachedRules now = before != null && before.isOf(existing, slices) ? before : compute(existing, slices);
+        CachedRules now = before != null && before.hasSameInputs(existing, slices) ? before : compute(existing, slices);
         cache.put(service, now);
         return now.rules();
     }
@@ -65,7 +65,7 @@ public final class NodeRules {
     }
 
     /** Renders the rules, for comparison with those of a real node. */
-    public String text(Key service, RuleFormat format) {
+    public String render(Key service, RuleFormat format) {
         List<String> lines = new ArrayList<>();
         of(service).forEach(port -> lines.addAll(format.lines(port)));
         return lines.isEmpty() ? "" : String.join("\n", lines) + "\n";

@@ -15,7 +15,7 @@ public sealed interface ProxyDecision {
      *
      * @param masqueraded whether it is masqueraded (SNAT), so that the endpoint sees the node's address
      */
-    record Sent(List<ServiceEndpoint> to, boolean masqueraded, String reason) implements ProxyDecision {}
+    record Forwarded(List<ServiceEndpoint> endpoints, boolean masqueraded, String reason) implements ProxyDecision {}
 
     /** The connection is rejected immediately. */
     record Rejected(String reason) implements ProxyDecision {}
@@ -30,15 +30,15 @@ public sealed interface ProxyDecision {
         LOAD_BALANCER("load balancer"),
         NODE_PORT("NodePort");
 
-        private final String title;
+        private final String displayName;
 
-        EntryPoint(String title) {
-            this.title = title;
+        EntryPoint(String displayName) {
+            this.displayName = displayName;
         }
 
         @Override
         public String toString() {
-            return title;
+            return displayName;
         }
     }
 
@@ -64,36 +64,36 @@ public sealed interface ProxyDecision {
             List<ServiceEndpoint> all,
             Viewpoint at) {
         UsableEndpoints usable = UsableEndpoints.of(all, at);
-        if (entryPoint == EntryPoint.LOAD_BALANCER && origin != Origin.NODE && !isServed(frontend, client)) {
+        if (entryPoint == EntryPoint.LOAD_BALANCER && origin != Origin.NODE && !isInSourceRanges(frontend, client)) {
             return new Dropped("loadBalancerSourceRanges: only " + String.join(", ", frontend.sourceRanges())
                     + " may use the load balancer's address");
         }
-        if (!usable.any()) {
+        if (!usable.hasAnyEndpoints()) {
             return new Rejected(frontend.name() + " has no endpoints");
         }
         if (entryPoint == EntryPoint.CLUSTER_IP) {
-            return frontend.staysOnNodeInside()
-                    ? local(usable, "internalTrafficPolicy: Local", at)
-                    : new Sent(usable.cluster(), false, near(usable));
+            return frontend.isInternalPolicyLocal()
+                    ? forLocalPolicy(usable, "internalTrafficPolicy: Local", at)
+                    : new Forwarded(usable.cluster(), false, describeHints(usable));
         }
-        if (!frontend.staysOnNodeFromOutside()) {
-            return new Sent(usable.cluster(), true, near(usable));
+        if (!frontend.isExternalPolicyLocal()) {
+            return new Forwarded(usable.cluster(), true, describeHints(usable));
         }
         if (origin != Origin.OUTSIDE) {
-            return new Sent(
+            return new Forwarded(
                     usable.cluster(),
                     origin == Origin.NODE,
                     "externalTrafficPolicy: Local applies only to external clients");
         }
         return entryPoint == EntryPoint.LOAD_BALANCER
-                ? new Sent(
-                        readyNodes(all),
+                ? new Forwarded(
+                        localEndpointsOfAllNodes(all),
                         false,
                         "externalTrafficPolicy: Local: the load balancer uses only nodes that have an endpoint")
-                : local(usable, "externalTrafficPolicy: Local", at);
+                : forLocalPolicy(usable, "externalTrafficPolicy: Local", at);
     }
 
-    private static boolean isServed(Frontend frontend, @Nullable Ip client) {
+    private static boolean isInSourceRanges(Frontend frontend, @Nullable Ip client) {
         List<String> ranges = frontend.sourceRanges();
         return ranges.isEmpty()
                 || ranges.stream()
@@ -102,14 +102,14 @@ public sealed interface ProxyDecision {
                                 range != null && (client == null ? range.length() == 0 : range.contains(client)));
     }
 
-    private static ProxyDecision local(UsableEndpoints usable, String policy, Viewpoint at) {
+    private static ProxyDecision forLocalPolicy(UsableEndpoints usable, String policy, Viewpoint at) {
         String node = at.node().isEmpty() ? "that node" : at.node();
         return usable.local().isEmpty()
                 ? new Dropped(policy + ": there is no endpoint on " + node)
-                : new Sent(usable.local(), false, policy + ": only endpoints on " + node);
+                : new Forwarded(usable.local(), false, policy + ": only endpoints on " + node);
     }
 
-    private static List<ServiceEndpoint> readyNodes(List<ServiceEndpoint> all) {
+    private static List<ServiceEndpoint> localEndpointsOfAllNodes(List<ServiceEndpoint> all) {
         return all.stream()
                 .map(ServiceEndpoint::node)
                 .distinct()
@@ -117,7 +117,7 @@ public sealed interface ProxyDecision {
                 .toList();
     }
 
-    private static String near(UsableEndpoints usable) {
-        return usable.near().isEmpty() ? "" : "topology hints: only endpoints for " + usable.near();
+    private static String describeHints(UsableEndpoints usable) {
+        return usable.hintedTopology().isEmpty() ? "" : "topology hints: only endpoints for " + usable.hintedTopology();
     }
 }

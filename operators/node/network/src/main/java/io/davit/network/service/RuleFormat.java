@@ -27,9 +27,9 @@ public enum RuleFormat {
 
     public List<String> lines(PortRules port) {
         return switch (this) {
-            case NFTABLES -> NftablesRenderer.lines(port);
-            case IPTABLES -> IptablesRenderer.lines(port);
-            case IPVS -> IpvsRenderer.lines(port);
+            case NFTABLES -> NftablesRenderer.render(port);
+            case IPTABLES -> IptablesRenderer.render(port);
+            case IPVS -> IpvsRenderer.render(port);
         };
     }
 

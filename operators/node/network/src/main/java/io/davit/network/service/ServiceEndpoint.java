@@ -93,6 +93,6 @@ public record ServiceEndpoint(
     /** Returns the address and port, such as {@code 10.0.0.7:80} or {@code [fd00::7]:80}. */
     @Override
     public String toString() {
-        return (Frontend.isSix(address) ? "[" + address + "]" : address) + ":" + port;
+        return (Frontend.isIpv6(address) ? "[" + address + "]" : address) + ":" + port;
     }
 }

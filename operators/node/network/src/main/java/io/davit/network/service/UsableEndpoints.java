@@ -10,11 +10,12 @@ import java.util.function.Predicate;
  *
  * @param cluster the endpoints for the Cluster traffic policy
  * @param local the endpoints for the Local traffic policy
- * @param any whether any node has an endpoint
- * @param near the node or zone to which topology hints restrict the endpoints; empty if hints do not apply
+ * @param hasAnyEndpoints whether any node has an endpoint
+ * @param hintedTopology the node or zone to which topology hints restrict the endpoints; empty if hints do not apply
  * @see <a href="https://kubernetes.io/docs/reference/networking/virtual-ips/">Virtual IPs and service proxies</a>
  */
-public record UsableEndpoints(List<ServiceEndpoint> cluster, List<ServiceEndpoint> local, boolean any, String near) {
+public record UsableEndpoints(
+        List<ServiceEndpoint> cluster, List<ServiceEndpoint> local, boolean hasAnyEndpoints, String hintedTopology) {
 
     static UsableEndpoints of(List<ServiceEndpoint> all, Viewpoint from) {
         List<ServiceEndpoint> ready =

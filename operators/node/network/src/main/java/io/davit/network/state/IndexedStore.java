@@ -19,37 +19,37 @@ import org.jspecify.annotations.Nullable;
 final class IndexedStore<T extends HasMetadata> {
 
     private final Class<T> kind;
-    private final Function<T, Set<String>> terms;
+    private final Function<T, Set<String>> indexer;
     private final Map<Key, T> byKey = new ConcurrentHashMap<>();
-    private final Map<String, Map<Key, T>> byTerm = new ConcurrentHashMap<>();
+    private final Map<String, Map<Key, T>> index = new ConcurrentHashMap<>();
 
     /**
-     * @param terms returns an object's index terms
+     * @param indexer returns an object's index terms
      */
-    IndexedStore(Class<T> kind, Function<T, Set<String>> terms) {
+    IndexedStore(Class<T> kind, Function<T, Set<String>> indexer) {
         this.kind = kind;
-        this.terms = terms;
+        this.indexer = indexer;
     }
 
     synchronized void put(HasMetadata object) {
         T existing = kind.cast(object);
         Key key = Key.of(object);
-        forget(byKey.put(key, existing), key);
-        terms.apply(existing)
-                .forEach(term -> byTerm.computeIfAbsent(term, any -> new ConcurrentHashMap<>())
+        removeFromIndex(byKey.put(key, existing), key);
+        indexer.apply(existing)
+                .forEach(term -> index.computeIfAbsent(term, any -> new ConcurrentHashMap<>())
                         .put(key, existing));
     }
 
     synchronized void remove(Key key) {
-        forget(byKey.remove(key), key);
+        removeFromIndex(byKey.remove(key), key);
     }
 
-    private void forget(@Nullable T object, Key key) {
+    private void removeFromIndex(@Nullable T object, Key key) {
         if (object == null) {
             return;
         }
-        for (String term : terms.apply(object)) {
-            byTerm.computeIfPresent(term, (any, found) -> {
+        for (String term : indexer.apply(object)) {
+            index.computeIfPresent(term, (any, found) -> {
                 found.remove(key);
                 return found.isEmpty() ? null : found;
             });
@@ -62,7 +62,7 @@ final class IndexedStore<T extends HasMetadata> {
 
     /** Returns the objects with an index term, sorted by namespace and name. */
     List<T> find(String term) {
-        return sorted(byTerm.getOrDefault(term, Map.of()).values());
+        return sorted(index.getOrDefault(term, Map.of()).values());
     }
 
     List<T> all() {

@@ -51,7 +51,7 @@ public final class IpAddresses {
                         pod.getStatus().getPodIPs().stream().map(PodIP::getIp)));
     }
 
-    public static boolean sharesNodesNetwork(Pod pod) {
+    public static boolean isHostNetwork(Pod pod) {
         return Boolean.TRUE.equals(pod.getSpec().getHostNetwork());
     }
 
@@ -63,36 +63,36 @@ public final class IpAddresses {
     }
 
     /** Returns the cluster IPs; none for a headless Service. */
-    public static Set<String> ofCluster(Service service) {
+    public static Set<String> clusterIps(Service service) {
         List<String> all = service.getSpec().getClusterIPs();
         return canonical(
                 all == null || all.isEmpty() ? Stream.of(service.getSpec().getClusterIP()) : all.stream());
     }
 
-    public static Set<String> external(Service service) {
+    public static Set<String> externalIps(Service service) {
         List<String> all = service.getSpec().getExternalIPs();
         return all == null ? Set.of() : canonical(all.stream());
     }
 
     /** Returns the Service's load balancer IPs. */
-    public static Set<String> ofBalancer(Service service) {
-        return canonical(balancer(service).map(LoadBalancerIngress::getIp));
+    public static Set<String> loadBalancerIps(Service service) {
+        return canonical(loadBalancerIngresses(service).map(LoadBalancerIngress::getIp));
     }
 
     /** Returns the load balancer IPs that nodes route directly, bypassing the load balancer. */
-    public static Set<String> ofBalancerOnNodes(Service service) {
-        return canonical(balancer(service)
+    public static Set<String> loadBalancerVips(Service service) {
+        return canonical(loadBalancerIngresses(service)
                 .filter(each -> !"Proxy".equals(each.getIpMode()))
                 .map(LoadBalancerIngress::getIp));
     }
 
-    private static Stream<LoadBalancerIngress> balancer(Service service) {
+    private static Stream<LoadBalancerIngress> loadBalancerIngresses(Service service) {
         return service.getStatus() == null || service.getStatus().getLoadBalancer() == null
                 ? Stream.empty()
                 : service.getStatus().getLoadBalancer().getIngress().stream();
     }
 
-    static String nodePort(int port) {
+    static String nodePortKey(int port) {
         return "port " + port;
     }
 
@@ -100,33 +100,33 @@ public final class IpAddresses {
         return "name " + service;
     }
 
-    static String onNetworkOf(String node) {
+    static String hostNetworkKey(String node) {
         return "node " + node;
     }
 
-    static Set<String> withNodePorts(Service service) {
-        Set<String> terms = new LinkedHashSet<>(ofCluster(service));
-        terms.addAll(external(service));
-        terms.addAll(ofBalancer(service));
+    static Set<String> serviceIndexKeys(Service service) {
+        Set<String> terms = new LinkedHashSet<>(clusterIps(service));
+        terms.addAll(externalIps(service));
+        terms.addAll(loadBalancerIps(service));
         terms.add(nameKey(service.getMetadata().getName()));
         service.getSpec().getPorts().stream()
                 .map(ServicePort::getNodePort)
                 .filter(port -> port != null && port > 0)
-                .forEach(port -> terms.add(nodePort(port)));
+                .forEach(port -> terms.add(nodePortKey(port)));
         return terms;
     }
 
-    static Set<String> withNamespace(Pod pod) {
+    static Set<String> podIndexKeys(Pod pod) {
         Set<String> terms = new LinkedHashSet<>();
         if (!isFinished(pod)) {
             terms.addAll(
-                    sharesNodesNetwork(pod) ? Set.of(onNetworkOf(pod.getSpec().getNodeName())) : of(pod));
+                    isHostNetwork(pod) ? Set.of(hostNetworkKey(pod.getSpec().getNodeName())) : of(pod));
         }
         terms.add(pod.getMetadata().getNamespace());
         return terms;
     }
 
-    static Set<String> withService(EndpointSlice slice) {
+    static Set<String> sliceIndexKeys(EndpointSlice slice) {
         Set<String> terms = canonical(
                 slice.getEndpoints().stream().map(each -> each.getAddresses()).flatMap(Collection::stream));
         NetworkState.serviceKey(slice).ifPresent(service -> terms.add(service.toString()));

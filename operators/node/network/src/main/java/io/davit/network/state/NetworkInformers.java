@@ -15,7 +15,7 @@ public final class NetworkInformers {
 
     private final NetworkState state;
     private final List<WatchedKind<?>> kinds = new ArrayList<>();
-    private boolean used;
+    private boolean initialized;
 
     private NetworkInformers(NetworkState state) {
         this.state = state;
@@ -46,7 +46,7 @@ public final class NetworkInformers {
     }
 
     private synchronized <T extends HasMetadata> void apply(Class<T> kind, ObjectChange<T> change) {
-        if (used) {
+        if (initialized) {
             if (change.after() == null) {
                 state.remove(kind, Key.of(change.object()));
             } else {
@@ -57,15 +57,15 @@ public final class NetworkInformers {
 
     /** Returns the state, which is kept up to date from now on. */
     public synchronized NetworkState state() {
-        if (!used) {
-            used = true;
+        if (!initialized) {
+            initialized = true;
             kinds.forEach(each -> each.objects().all().forEach(state::put));
         }
         return state;
     }
 
     /** Returns whether the caches have synced. */
-    public boolean isComplete() {
+    public boolean hasSynced() {
         return kinds.stream().allMatch(each -> each.objects().isHealthy());
     }
 }

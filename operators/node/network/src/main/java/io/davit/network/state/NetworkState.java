@@ -34,21 +34,21 @@ public final class NetworkState {
             Ingress.class,
             IngressClass.class);
 
-    private static final String SERVICE = "kubernetes.io/service-name";
+    private static final String SERVICE_NAME_LABEL = "kubernetes.io/service-name";
 
     private final IndexedStore<Namespace> namespaces = new IndexedStore<>(Namespace.class, any -> Set.of());
     private final IndexedStore<Node> nodes = new IndexedStore<>(Node.class, IpAddresses::of);
-    private final IndexedStore<Pod> pods = new IndexedStore<>(Pod.class, IpAddresses::withNamespace);
-    private final IndexedStore<Service> services = new IndexedStore<>(Service.class, IpAddresses::withNodePorts);
+    private final IndexedStore<Pod> pods = new IndexedStore<>(Pod.class, IpAddresses::podIndexKeys);
+    private final IndexedStore<Service> services = new IndexedStore<>(Service.class, IpAddresses::serviceIndexKeys);
     private final IndexedStore<EndpointSlice> slices =
-            new IndexedStore<>(EndpointSlice.class, IpAddresses::withService);
+            new IndexedStore<>(EndpointSlice.class, IpAddresses::sliceIndexKeys);
     private final IndexedStore<NetworkPolicy> policies = new IndexedStore<>(
             NetworkPolicy.class, policy -> Set.of(policy.getMetadata().getNamespace()));
     private final IndexedStore<Ingress> ingresses = new IndexedStore<>(Ingress.class, any -> Set.of());
     private final IndexedStore<IngressClass> ingressClasses = new IndexedStore<>(IngressClass.class, any -> Set.of());
     private final IndexedStore<Secret> secrets = new IndexedStore<>(Secret.class, any -> Set.of());
 
-    private final Map<Class<?>, IndexedStore<?>> kinds = Map.of(
+    private final Map<Class<?>, IndexedStore<?>> storesByKind = Map.of(
             Namespace.class, namespaces,
             Node.class, nodes,
             Pod.class, pods,
@@ -69,7 +69,7 @@ public final class NetworkState {
     }
 
     private IndexedStore<?> of(Class<?> kind) {
-        IndexedStore<?> found = kinds.get(kind);
+        IndexedStore<?> found = storesByKind.get(kind);
         if (found == null) {
             throw new IllegalArgumentException(kind.getSimpleName() + " is not a kind that affects connectivity");
         }
@@ -118,7 +118,7 @@ public final class NetworkState {
 
     /** Returns a node's {@code hostNetwork} pods. */
     public List<Pod> podsOnNetworkOf(String node) {
-        return pods.find(IpAddresses.onNetworkOf(node));
+        return pods.find(IpAddresses.hostNetworkKey(node));
     }
 
     public List<Service> services() {
@@ -142,7 +142,7 @@ public final class NetworkState {
     }
 
     public List<Service> servicesOnNodePort(int port) {
-        return services.find(IpAddresses.nodePort(port));
+        return services.find(IpAddresses.nodePortKey(port));
     }
 
     public List<EndpointSlice> slicesOf(Key service) {
@@ -157,7 +157,7 @@ public final class NetworkState {
     public static Optional<Key> serviceKey(EndpointSlice slice) {
         return Optional.ofNullable(
                         Objects.requireNonNullElse(slice.getMetadata().getLabels(), Map.<String, String>of())
-                                .get(SERVICE))
+                                .get(SERVICE_NAME_LABEL))
                 .map(name -> new Key(slice.getMetadata().getNamespace(), name));
     }
 

@@ -11,10 +11,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ClusterDnsZoneTest {
 
-    private static final String SHOP = "shop.svc.cluster.local.";
+    private static final String SHOP_DOMAIN = "shop.svc.cluster.local.";
 
-    private final ClusterDnsZone names =
-            new ClusterDnsZone(new NetworkFixture().lines("""
+    private final ClusterDnsZone dnsZone =
+            new ClusterDnsZone(new NetworkFixture().addLines("""
                     namespace shop
                     namespace kube-system
                     pod shop/web-0 app=web 10.1.0.1 node1 http:8080
@@ -22,7 +22,7 @@ class ClusterDnsZoneTest {
                     service kube-system/kube-dns a=b 10.0.0.10 dns:53/UDP>53
                     service shop/web app=web 10.0.1.1 http:80/TCP>http admin:81/TCP>8080
                     service shop/empty app=none None http:80/TCP>http
-                    """).yaml("""
+                    """).addYaml("""
                     {apiVersion: v1, kind: Service, metadata: {namespace: shop, name: peers},
                      spec: {clusterIP: None, selector: {app: web}, ports: [{name: http, port: 80, targetPort: http}]}}
                     ---
@@ -45,7 +45,7 @@ class ClusterDnsZoneTest {
         "_http._tcp.web, A, 10.0.1.1"
     })
     void resolvesServiceAddresses(String name, RecordType type, String addresses) {
-        assertThat(names.resolve(name + "." + SHOP, type).records())
+        assertThat(dnsZone.resolve(name + "." + SHOP_DOMAIN, type).records())
                 .extracting(each -> ((DnsRecord.Address) each).address())
                 .containsExactlyInAnyOrder(addresses.split(" "));
     }
@@ -66,55 +66,57 @@ class ClusterDnsZoneTest {
         "notcluster.local, ELSEWHERE"
     })
     void distinguishesExistingFromUnknownNames(String name, Outcome outcome) {
-        assertThat(names.resolve(name, RecordType.A).outcome()).isEqualTo(outcome);
+        assertThat(dnsZone.resolve(name, RecordType.A).outcome()).isEqualTo(outcome);
     }
 
     @Test
     void resolvesSrvRecords() {
-        DnsResponse response = names.resolve("_http._tcp.web." + SHOP, RecordType.SRV);
+        DnsResponse response = dnsZone.resolve("_http._tcp.web." + SHOP_DOMAIN, RecordType.SRV);
         assertThat(response.records())
-                .containsExactly(new DnsRecord.Location("_http._tcp.web." + SHOP, 100, 80, "web." + SHOP));
-        assertThat(response.additional()).containsExactly(new DnsRecord.Address("web." + SHOP, "10.0.1.1"));
+                .containsExactly(new DnsRecord.Srv("_http._tcp.web." + SHOP_DOMAIN, 100, 80, "web." + SHOP_DOMAIN));
+        assertThat(response.additional()).containsExactly(new DnsRecord.Address("web." + SHOP_DOMAIN, "10.0.1.1"));
 
-        assertThat(names.resolve("_http._tcp.peers." + SHOP, RecordType.SRV).records())
+        assertThat(dnsZone.resolve("_http._tcp.peers." + SHOP_DOMAIN, RecordType.SRV)
+                        .records())
                 .containsExactlyInAnyOrder(
-                        new DnsRecord.Location("_http._tcp.peers." + SHOP, 50, 8080, "10-1-0-1.peers." + SHOP),
-                        new DnsRecord.Location("_http._tcp.peers." + SHOP, 50, 8080, "10-1-0-2.peers." + SHOP));
+                        new DnsRecord.Srv("_http._tcp.peers." + SHOP_DOMAIN, 50, 8080, "10-1-0-1.peers." + SHOP_DOMAIN),
+                        new DnsRecord.Srv(
+                                "_http._tcp.peers." + SHOP_DOMAIN, 50, 8080, "10-1-0-2.peers." + SHOP_DOMAIN));
     }
 
     @Test
-    void aliasesAreFollowedWithinTheCluster() {
-        assertThat(names.resolve("mail." + SHOP, RecordType.A).records())
-                .containsExactly(new DnsRecord.Alias("mail." + SHOP, "mail.example.com."));
-        assertThat(names.resolve("alias." + SHOP, RecordType.A).records())
+    void followsCnamesWithinTheCluster() {
+        assertThat(dnsZone.resolve("mail." + SHOP_DOMAIN, RecordType.A).records())
+                .containsExactly(new DnsRecord.Cname("mail." + SHOP_DOMAIN, "mail.example.com."));
+        assertThat(dnsZone.resolve("alias." + SHOP_DOMAIN, RecordType.A).records())
                 .containsExactly(
-                        new DnsRecord.Alias("alias." + SHOP, "web." + SHOP),
-                        new DnsRecord.Address("web." + SHOP, "10.0.1.1"));
+                        new DnsRecord.Cname("alias." + SHOP_DOMAIN, "web." + SHOP_DOMAIN),
+                        new DnsRecord.Address("web." + SHOP_DOMAIN, "10.0.1.1"));
     }
 
     @Test
     void resolvesPtrRecords() {
-        assertThat(names.resolve("1.1.0.10.in-addr.arpa.", RecordType.PTR).records())
-                .containsExactly(new DnsRecord.Pointer("1.1.0.10.in-addr.arpa.", "web." + SHOP));
-        assertThat(names.resolve("2.0.1.10.in-addr.arpa.", RecordType.PTR).records())
-                .contains(new DnsRecord.Pointer("2.0.1.10.in-addr.arpa.", "10-1-0-2.peers." + SHOP));
+        assertThat(dnsZone.resolve("1.1.0.10.in-addr.arpa.", RecordType.PTR).records())
+                .containsExactly(new DnsRecord.Ptr("1.1.0.10.in-addr.arpa.", "web." + SHOP_DOMAIN));
+        assertThat(dnsZone.resolve("2.0.1.10.in-addr.arpa.", RecordType.PTR).records())
+                .contains(new DnsRecord.Ptr("2.0.1.10.in-addr.arpa.", "10-1-0-2.peers." + SHOP_DOMAIN));
         String six = "2." + "0.".repeat(27) + "0.0.d.f.ip6.arpa.";
-        assertThat(names.resolve(six, RecordType.PTR).records())
-                .containsExactly(new DnsRecord.Pointer(six, "both." + SHOP));
-        assertThat(names.resolve("9.9.9.9.in-addr.arpa.", RecordType.PTR).outcome())
+        assertThat(dnsZone.resolve(six, RecordType.PTR).records())
+                .containsExactly(new DnsRecord.Ptr(six, "both." + SHOP_DOMAIN));
+        assertThat(dnsZone.resolve("9.9.9.9.in-addr.arpa.", RecordType.PTR).outcome())
                 .isEqualTo(Outcome.UNKNOWN);
     }
 
     @Test
     void resolvesPodAndZoneRecords() {
-        assertThat(names.resolve("10-9-8-7.shop.pod.cluster.local.", RecordType.A)
+        assertThat(dnsZone.resolve("10-9-8-7.shop.pod.cluster.local.", RecordType.A)
                         .records())
                 .containsExactly(new DnsRecord.Address("10-9-8-7.shop.pod.cluster.local.", "10.9.8.7"));
-        assertThat(names.resolve("dns-version.cluster.local.", RecordType.TXT).records())
-                .containsExactly(new DnsRecord.Text("dns-version.cluster.local.", "1.1.0"));
-        assertThat(names.resolve("cluster.local.", RecordType.NS).records())
-                .containsExactly(new DnsRecord.Server("cluster.local.", "ns.dns.cluster.local."));
-        assertThat(names.resolve("ns.dns.cluster.local.", RecordType.A).records())
+        assertThat(dnsZone.resolve("dns-version.cluster.local.", RecordType.TXT).records())
+                .containsExactly(new DnsRecord.Txt("dns-version.cluster.local.", "1.1.0"));
+        assertThat(dnsZone.resolve("cluster.local.", RecordType.NS).records())
+                .containsExactly(new DnsRecord.Ns("cluster.local.", "ns.dns.cluster.local."));
+        assertThat(dnsZone.resolve("ns.dns.cluster.local.", RecordType.A).records())
                 .containsExactly(new DnsRecord.Address("ns.dns.cluster.local.", "10.0.0.10"));
     }
 

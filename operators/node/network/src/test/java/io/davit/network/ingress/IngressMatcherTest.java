@@ -56,7 +56,7 @@ class IngressMatcherTest {
         "Prefix, /aaa/bbb, /aaa/bbb/ccc, true",
         "Prefix, /aaa/bbb, /aaa/bbbxyz, false"
     })
-    void pathsMatchByElements(String type, String path, String asked, boolean matches) {
+    void matchesPathsElementByElement(String type, String path, String asked, boolean matches) {
         assertThat(new PathRule(path, type).matches(asked, false)).isEqualTo(matches);
     }
 
@@ -71,7 +71,7 @@ class IngressMatcherTest {
     })
     void theMostSpecificRuleWins(String host, String path, String service) {
         NetworkFixture networkFixture = new NetworkFixture()
-                .yaml(ingress(
+                .addYaml(ingress(
                         "a",
                         "",
                         rule(
@@ -79,7 +79,7 @@ class IngressMatcherTest {
                                 path("/", "Prefix", "short"),
                                 path("/x", "Prefix", "long"),
                                 path("/x", "Exact", "exact"))))
-                .yaml(ingress("c", "", rule("*.c.example", path("/", "Prefix", "star"))));
+                .addYaml(ingress("c", "", rule("*.c.example", path("/", "Prefix", "star"))));
 
         IngressRoute route = route(networkFixture, host, path);
 
@@ -99,7 +99,7 @@ class IngressMatcherTest {
     })
     void pathsAreRewritten(String path, String target, String asked, String seen) {
         NetworkFixture networkFixture = new NetworkFixture()
-                .yaml(ingress(
+                .addYaml(ingress(
                         "a",
                         ", annotations: {nginx.ingress.kubernetes.io/rewrite-target: \"" + target + "\"}",
                         rule("a.example", path(path, "ImplementationSpecific", "cart"))));
@@ -111,12 +111,12 @@ class IngressMatcherTest {
     @Test
     void ignoresAnIngressOfAMissingClass() {
         NetworkFixture networkFixture = new NetworkFixture()
-                .yaml(ingress("a", "", "ingressClassName: nginx, " + rule("a.example", path("/", "Prefix", "s"))));
+                .addYaml(ingress("a", "", "ingressClassName: nginx, " + rule("a.example", path("/", "Prefix", "s"))));
 
         assertThat(route(networkFixture, "a.example", "/"))
                 .hasToString("Ingress shop/a specifies the class nginx, which does not exist");
 
-        networkFixture.yaml("""
+        networkFixture.addYaml("""
                 apiVersion: networking.k8s.io/v1
                 kind: IngressClass
                 metadata: {name: nginx}
@@ -141,10 +141,10 @@ class IngressMatcherTest {
         "nginx.ingress.kubernetes.io/rewrite-target: /, /admin, false",
         "example.com/author: jane, /admin, false"
     })
-    void accessControlsBlockOnlyDavitsController(String annotation, String path, boolean blocked) {
+    void accessControlAnnotationsBlockOnlyTheBuiltInController(String annotation, String path, boolean blocked) {
         NetworkFixture cluster = new NetworkFixture()
-                .yaml(ingress("open", "", rule("a.example", path("/", "Prefix", "s"))))
-                .yaml(ingress(
+                .addYaml(ingress("open", "", rule("a.example", path("/", "Prefix", "s"))))
+                .addYaml(ingress(
                         "admin",
                         ", annotations: {" + annotation + "}",
                         rule("a.example", path("/admin", "Prefix", "s"))));
@@ -163,9 +163,9 @@ class IngressMatcherTest {
     })
     void davitsControllerServesOnlyItsOwnClasses(String name, String controller, boolean isDefault, boolean served) {
         NetworkFixture cluster = new NetworkFixture()
-                .yaml(ingress(
+                .addYaml(ingress(
                         "a", "", "ingressClassName: " + name + ", " + rule("a.example", path("/", "Prefix", "s"))))
-                .yaml("""
+                .addYaml("""
                         apiVersion: networking.k8s.io/v1
                         kind: IngressClass
                         metadata: {name: nginx, annotations: {ingressclass.kubernetes.io/is-default-class: "%s"}}
@@ -179,7 +179,7 @@ class IngressMatcherTest {
     @Test
     void certificatesComeFromSecrets() {
         NetworkFixture networkFixture = new NetworkFixture()
-                .yaml(ingress(
+                .addYaml(ingress(
                         "a",
                         "",
                         "tls: [{hosts: [\"*.example\"], secretName: cert}], "
@@ -188,12 +188,12 @@ class IngressMatcherTest {
         assertThat(tls("a.b.example", networkFixture).problem())
                 .isEqualTo("no Ingress specifies a TLS Secret for a.b.example");
 
-        networkFixture.yaml(
+        networkFixture.addYaml(
                 "{apiVersion: v1, kind: Secret, metadata: {namespace: shop, name: cert}, data: {tls.crt: aGk=}}");
         assertThat(tls("a.example", networkFixture).problem())
                 .isEqualTo("the Secret shop/cert lacks tls.crt or tls.key");
 
-        networkFixture.yaml(
+        networkFixture.addYaml(
                 "{apiVersion: v1, kind: Secret, metadata: {namespace: shop, name: cert}, data: {tls.crt: aGk=, tls.key: aGk=}}");
         assertThat(tls("a.example", networkFixture).problem())
                 .isEqualTo("the Secret shop/cert holds no certificate in tls.crt");

@@ -37,16 +37,17 @@ class AllowedTrafficTest {
                 "{from: [{ipBlock: {cidr: 10.1.2.0/24}}], ports: [{port: http}]}",
                 "{from: [{podSelector: {matchLabels: {app: none}}}]}"
             })
-    void agreesWithTheVerdictsOfPolicies(String rule) {
+    void agreesWithTheNetworkPolicyEvaluator(String rule) {
         NetworkState network = new NetworkFixture()
-                .lines(CLUSTER)
-                .yaml("""
+                .addLines(CLUSTER)
+                .addYaml("""
                 {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {namespace: shop, name: p},
                 spec: {podSelector: {}, ingress: [%s], egress: [%s]}}""".formatted(rule, rule.replace("from", "to")))
                 .network();
         NetworkPolicyEvaluator evaluator = new NetworkPolicyEvaluator(network);
         List<Peer> peers = new ArrayList<>(network.pods().stream().map(Peer::of).toList());
-        peers.addAll(List.of(new Peer.Outside(Ip.lenient("10.9.9.9")), new Peer.Outside(Ip.lenient("192.0.2.1"))));
+        peers.addAll(
+                List.of(new Peer.ExternalPeer(Ip.lenient("10.9.9.9")), new Peer.ExternalPeer(Ip.lenient("192.0.2.1"))));
 
         for (Pod pod : network.pods()) {
             Peer own = Peer.of(pod);
@@ -54,24 +55,26 @@ class AllowedTrafficTest {
                 for (String protocol : List.of("TCP", "UDP")) {
                     for (int number : List.of(53, 80, 8080, 9090)) {
                         DestinationPort inbound = DestinationPort.of(number, protocol, pod);
-                        DestinationPort outbound = other instanceof Peer.OfPod(Pod target)
+                        DestinationPort outbound = other instanceof Peer.PodPeer(Pod target)
                                 ? DestinationPort.of(number, protocol, target)
                                 : new DestinationPort(number, protocol, List.of());
-                        assertThat(passes(pod, Direction.INGRESS, other, inbound, network))
+                        assertThat(isAllowed(pod, Direction.INGRESS, other, inbound, network))
                                 .as("%s from %s %s", own, other, inbound)
-                                .isEqualTo(
-                                        evaluator.ingress(other, own, inbound).isAllowed());
-                        assertThat(passes(pod, Direction.EGRESS, other, outbound, network))
+                                .isEqualTo(evaluator
+                                        .evaluateIngress(other, own, inbound)
+                                        .isAllowed());
+                        assertThat(isAllowed(pod, Direction.EGRESS, other, outbound, network))
                                 .as("%s to %s %s", own, other, outbound)
-                                .isEqualTo(
-                                        evaluator.egress(own, other, outbound).isAllowed());
+                                .isEqualTo(evaluator
+                                        .evaluateEgress(own, other, outbound)
+                                        .isAllowed());
                     }
                 }
             }
         }
     }
 
-    private static boolean passes(
+    private static boolean isAllowed(
             Pod pod, Direction direction, Peer other, DestinationPort port, NetworkState network) {
         String address = other.addresses().iterator().next();
         return AllowedTraffic.of(pod, direction, network.pods(), network)

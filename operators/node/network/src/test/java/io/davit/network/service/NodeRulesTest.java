@@ -19,7 +19,7 @@ class NodeRulesTest {
 
     private static NodeRules rules(String spec, String... pods) {
         NetworkFixture networkFixture =
-                new NetworkFixture().lines(String.join("\n", pods)).yaml("""
+                new NetworkFixture().addLines(String.join("\n", pods)).addYaml("""
                 apiVersion: v1
                 kind: Service
                 metadata: {namespace: shop, name: db}
@@ -28,8 +28,8 @@ class NodeRulesTest {
         return new NodeRules(networkFixture.network(), NODE);
     }
 
-    private static final String ONE = "pod shop/a app=db 10.1.0.1 node1 pg:5432";
-    private static final String TWO = "pod shop/b app=db 10.1.0.2 node2 pg:5432";
+    private static final String POD_ON_NODE1 = "pod shop/a app=db 10.1.0.1 node1 pg:5432";
+    private static final String POD_ON_NODE2 = "pod shop/b app=db 10.1.0.2 node2 pg:5432";
 
     @Test
     void chainsAreNamedLikeKubeProxys() {
@@ -39,7 +39,8 @@ class NodeRulesTest {
 
     @Test
     void iptablesBalancesAmongEndpoints() {
-        assertThat(rules("ports: [{name: pg, port: 5432}]", ONE, TWO).text(DB, RuleFormat.IPTABLES))
+        assertThat(rules("ports: [{name: pg, port: 5432}]", POD_ON_NODE1, POD_ON_NODE2)
+                        .render(DB, RuleFormat.IPTABLES))
                 .isEqualTo("""
                         *nat
                         -A KUBE-SERVICES -d 10.0.0.7/32 -p tcp -m comment --comment "shop/db:pg cluster IP" -m tcp --dport 5432 -j KUBE-SVC-$S
@@ -57,8 +58,10 @@ class NodeRulesTest {
 
     @Test
     void iptablesKeepsExternalTrafficLocal() {
-        String text = rules("type: NodePort, externalTrafficPolicy: Local, ports: [{port: 5432, nodePort: 30432}]", TWO)
-                .text(DB, RuleFormat.IPTABLES);
+        String text = rules(
+                        "type: NodePort, externalTrafficPolicy: Local, ports: [{port: 5432, nodePort: 30432}]",
+                        POD_ON_NODE2)
+                .render(DB, RuleFormat.IPTABLES);
 
         assertThat(text)
                 .contains(
@@ -72,18 +75,18 @@ class NodeRulesTest {
     void everyModeRejectsConnectionsWithoutEndpoints() {
         NodeRules rules = rules("ports: [{port: 5432}]");
 
-        assertThat(rules.text(DB, RuleFormat.IPTABLES)).isEqualTo("""
+        assertThat(rules.render(DB, RuleFormat.IPTABLES)).isEqualTo("""
                 *filter
                 -A KUBE-SERVICES -d 10.0.0.7/32 -p tcp -m comment --comment "shop/db has no endpoints" -m tcp --dport 5432 -j REJECT --reject-with icmp-port-unreachable
                 """);
-        assertThat(rules.text(DB, RuleFormat.NFTABLES)).isEqualTo("""
+        assertThat(rules.render(DB, RuleFormat.NFTABLES)).isEqualTo("""
                 table ip kube-proxy {
                 	map no-endpoint-services {
                 		elements = { 10.0.0.7 . tcp . 5432 comment "shop/db" : goto reject-chain }
                 	}
                 }
                 """);
-        assertThat(rules.text(DB, RuleFormat.IPVS)).isEqualTo("""
+        assertThat(rules.render(DB, RuleFormat.IPVS)).isEqualTo("""
                 TCP  10.0.0.7:5432 rr
                 KUBE-CLUSTER-IP 10.0.0.7,tcp:5432
                 """);
@@ -94,8 +97,8 @@ class NodeRulesTest {
         String id = RuleFormat.hash("shop/db/tcp/pg", 8) + "-shop/db/tcp/pg";
         String endpoint = RuleFormat.hash("shop/db/tcp/pg__10.1.0.1/5432", 8) + "-shop/db/tcp/pg__10.1.0.1/5432";
 
-        assertThat(rules("sessionAffinity: ClientIP, ports: [{name: pg, port: 5432}]", ONE)
-                        .text(DB, RuleFormat.NFTABLES))
+        assertThat(rules("sessionAffinity: ClientIP, ports: [{name: pg, port: 5432}]", POD_ON_NODE1)
+                        .render(DB, RuleFormat.NFTABLES))
                 .isEqualTo("""
                         table ip kube-proxy {
                         	map service-ips {
@@ -116,12 +119,12 @@ class NodeRulesTest {
     }
 
     @Test
-    void ipvsHasAServerForEachAddress() {
+    void ipvsHasAVirtualServerForEachAddress() {
         assertThat(rules(
                                 "type: NodePort, externalIPs: [198.51.100.1], sessionAffinity: ClientIP,"
                                         + " ports: [{port: 5432, nodePort: 30432}]",
-                                ONE)
-                        .text(DB, RuleFormat.IPVS))
+                                POD_ON_NODE1)
+                        .render(DB, RuleFormat.IPVS))
                 .contains(
                         "TCP  10.0.0.7:5432 rr persistent 10800\n  -> 10.1.0.1:5432                Masq    1      0          0\n",
                         "TCP  198.51.100.1:5432 rr persistent 10800\n",
@@ -131,9 +134,11 @@ class NodeRulesTest {
     }
 
     @Test
-    void aServiceOfTwoFamiliesHasRulesForEach() {
-        assertThat(rules("ipFamilies: [IPv4, IPv6], clusterIPs: [10.0.0.7, \"fd00::7\"], ports: [{port: 5432}]", ONE)
-                        .text(DB, RuleFormat.NFTABLES))
+    void aDualStackServiceHasRulesForBothIpFamilies() {
+        assertThat(rules(
+                                "ipFamilies: [IPv4, IPv6], clusterIPs: [10.0.0.7, \"fd00::7\"], ports: [{port: 5432}]",
+                                POD_ON_NODE1)
+                        .render(DB, RuleFormat.NFTABLES))
                 .contains("table ip kube-proxy", "table ip6 kube-proxy", "fd00::7 . tcp . 5432 comment");
     }
 
@@ -167,7 +172,7 @@ class NodeRulesTest {
         for (int i = 0; i < services.size(); i++) {
             List<PortRules> now = rules.of(services.get(i));
             if (i == 7) {
-                assertThat(now.getFirst().usable().cluster()).hasSize(4);
+                assertThat(now.getFirst().usableEndpoints().cluster()).hasSize(4);
             } else {
                 assertThat(now).isSameAs(before.get(i));
             }

@@ -36,52 +36,52 @@ import org.jspecify.annotations.Nullable;
 final class CronJobSync {
 
     private static final int MAX_MISSED_SCHEDULES = 100;
-    private static final String SCHEDULED = "batch.kubernetes.io/cronjob-scheduled-timestamp";
+    private static final String SCHEDULED_TIMESTAMP_ANNOTATION = "batch.kubernetes.io/cronjob-scheduled-timestamp";
 
     private final Cluster cluster;
     private final ControllerClient controllerClient;
-    private final CronJob cron;
+    private final CronJob cronJob;
     private final CronJobSpec spec;
     private final List<Job> jobs;
     private final Instant now;
-    private final Instant rescheduled;
+    private final Instant scheduleChangedAt;
     private final List<ObjectReference> active;
-    private @Nullable String lastSchedule;
-    private @Nullable String lastSuccess;
+    private @Nullable String lastScheduleTime;
+    private @Nullable String lastSuccessfulTime;
 
-    /** @param rescheduled when the schedule or time zone last changed; no Job starts for an earlier time */
-    CronJobSync(Cluster cluster, CronJob cron, List<Job> jobs, Instant rescheduled) {
-        this.rescheduled = rescheduled;
+    /** @param scheduleChangedAt when the schedule or time zone last changed; no Job starts for an earlier time */
+    CronJobSync(Cluster cluster, CronJob cronJob, List<Job> jobs, Instant scheduleChangedAt) {
+        this.scheduleChangedAt = scheduleChangedAt;
         this.cluster = cluster;
         this.controllerClient = new ControllerClient(cluster.api());
-        this.cron = cron;
-        this.spec = cron.getSpec();
+        this.cronJob = cronJob;
+        this.spec = cronJob.getSpec();
         this.jobs = jobs;
         this.now = cluster.now();
         CronJobStatus status = status();
         this.active = new ArrayList<>(status.getActive());
-        this.lastSchedule = status.getLastScheduleTime();
-        this.lastSuccess = status.getLastSuccessfulTime();
+        this.lastScheduleTime = status.getLastScheduleTime();
+        this.lastSuccessfulTime = status.getLastSuccessfulTime();
     }
 
     private CronJobStatus status() {
-        return cron.getStatus() == null ? new CronJobStatus() : cron.getStatus();
+        return cronJob.getStatus() == null ? new CronJobStatus() : cronJob.getStatus();
     }
 
     Result sync() {
         recordFinishedJobs();
-        Result next = cron.getMetadata().getDeletionTimestamp() != null || Boolean.TRUE.equals(spec.getSuspend())
+        Result next = cronJob.getMetadata().getDeletionTimestamp() != null || Boolean.TRUE.equals(spec.getSuspend())
                 ? Result.done()
                 : start();
         cleanUp();
         CronJobStatus status = new CronJobStatusBuilder()
                 .withActive(active)
-                .withLastScheduleTime(lastSchedule)
-                .withLastSuccessfulTime(lastSuccess)
+                .withLastScheduleTime(lastScheduleTime)
+                .withLastSuccessfulTime(lastSuccessfulTime)
                 .build();
         if (!status.equals(status())) {
             controllerClient.replaceStatus(
-                    new CronJobBuilder(cron).withStatus(status).build());
+                    new CronJobBuilder(cronJob).withStatus(status).build());
         }
         return next;
     }
@@ -90,28 +90,28 @@ final class CronJobSync {
         for (Job job : jobs) {
             Optional<String> end = finishedCondition(job);
             String name = job.getMetadata().getName();
-            boolean isActive = active.stream().anyMatch(each -> refers(each, job));
+            boolean isActive = active.stream().anyMatch(each -> refersTo(each, job));
             if (end.isEmpty() && !isActive) {
-                record(
+                recordEvent(
                         Events.Type.WARNING,
                         "UnexpectedJob",
                         "Saw a job that the controller did not create or forgot: " + name);
             } else if (end.isPresent() && isActive) {
-                active.removeIf(each -> refers(each, job));
-                record("SawCompletedJob", "Saw completed job: %s, condition: %s".formatted(name, end.get()));
+                active.removeIf(each -> refersTo(each, job));
+                recordEvent("SawCompletedJob", "Saw completed job: %s, condition: %s".formatted(name, end.get()));
             }
             String completed = job.getStatus() == null ? null : job.getStatus().getCompletionTime();
-            if (completed != null && (lastSuccess == null || completed.compareTo(lastSuccess) > 0)) {
-                lastSuccess = completed;
+            if (completed != null && (lastSuccessfulTime == null || completed.compareTo(lastSuccessfulTime) > 0)) {
+                lastSuccessfulTime = completed;
             }
         }
         active.removeIf(each -> {
-            boolean missing = jobs.stream().noneMatch(job -> refers(each, job))
+            boolean missing = jobs.stream().noneMatch(job -> refersTo(each, job))
                     && cluster.api()
                             .get(Job.class, each.getNamespace(), each.getName())
                             .isEmpty();
             if (missing) {
-                record("MissingJob", "Active job went missing: " + each.getName());
+                recordEvent("MissingJob", "Active job went missing: " + each.getName());
             }
             return missing;
         });
@@ -123,7 +123,7 @@ final class CronJobSync {
         Optional<ZoneId> zone = zoneName == null ? Optional.of(ZoneId.systemDefault()) : TimeZones.find(zoneName);
         if (zone.isEmpty()) {
             String message = "invalid timeZone: \"%s\": unknown time zone %s".formatted(zoneName, zoneName);
-            record(Events.Type.WARNING, "UnknownTimeZone", message);
+            recordEvent(Events.Type.WARNING, "UnknownTimeZone", message);
             return Result.done();
         }
         CronSchedule schedule;
@@ -131,24 +131,26 @@ final class CronJobSync {
             schedule = CronSchedule.parse(spec.getSchedule(), zone.get());
         } catch (IllegalArgumentException e) {
             String message = "unparseable schedule: \"%s\" : %s".formatted(spec.getSchedule(), e.getMessage());
-            record(Events.Type.WARNING, "UnparseableSchedule", message);
+            recordEvent(Events.Type.WARNING, "UnparseableSchedule", message);
             return Result.done();
         }
-        Instant since = earliest();
+        Instant since = earliestScheduleTime();
         schedule.latest(since, now)
-                .filter(time -> time.isAfter(rescheduled))
-                .ifPresent(time -> startAt(time, schedule, since, zone.get()));
-        Optional<Instant> next = schedule.next(earliest(), now);
+                .filter(time -> time.isAfter(scheduleChangedAt))
+                .ifPresent(time -> startJob(time, schedule, since, zone.get()));
+        Optional<Instant> next = schedule.next(earliestScheduleTime(), now);
         if (next.isEmpty()) {
             String message = "invalid schedule: %s : it does not occur within five years".formatted(spec.getSchedule());
-            record(Events.Type.WARNING, "InvalidSchedule", message);
+            recordEvent(Events.Type.WARNING, "InvalidSchedule", message);
             return Result.done();
         }
         return Result.requeueAfter(Duration.between(now, next.get()));
     }
 
-    private Instant earliest() {
-        String last = lastSchedule != null ? lastSchedule : cron.getMetadata().getCreationTimestamp();
+    private Instant earliestScheduleTime() {
+        String last = lastScheduleTime != null
+                ? lastScheduleTime
+                : cronJob.getMetadata().getCreationTimestamp();
         Instant since = Instant.parse(last);
         Long deadline = spec.getStartingDeadlineSeconds();
         // Compared in seconds: the deadline may exceed the range of Instant.
@@ -157,9 +159,9 @@ final class CronJobSync {
                 : now.minusSeconds(deadline);
     }
 
-    private void startAt(Instant time, CronSchedule schedule, Instant since, ZoneId zone) {
+    private void startJob(Instant time, CronSchedule schedule, Instant since, ZoneId zone) {
         if (schedule.count(since, now, MAX_MISSED_SCHEDULES + 1) > MAX_MISSED_SCHEDULES) {
-            record(
+            recordEvent(
                     Events.Type.WARNING,
                     "TooManyMissedTimes",
                     "too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check clock skew");
@@ -167,33 +169,34 @@ final class CronJobSync {
         Long deadline = spec.getStartingDeadlineSeconds();
         if (deadline != null && Duration.between(time, now).compareTo(Duration.ofSeconds(deadline)) > 0) {
             String missed = DateTimeFormatter.RFC_1123_DATE_TIME.format(time.atZone(ZoneOffset.UTC));
-            record(Events.Type.WARNING, "MissSchedule", "Missed scheduled time to start a job: " + missed);
+            recordEvent(Events.Type.WARNING, "MissSchedule", "Missed scheduled time to start a job: " + missed);
             return;
         }
         if (active.stream().anyMatch(each -> jobName(time).equals(each.getName()))) {
             return; // names have a resolution of one minute, and @every can be shorter
         }
         if ("Forbid".equals(spec.getConcurrencyPolicy()) && !active.isEmpty()) {
-            record(
+            recordEvent(
                     "JobAlreadyActive",
                     "Not starting job because prior execution is running and concurrency policy is Forbid");
             return;
         }
         if ("Replace".equals(spec.getConcurrencyPolicy())) {
             jobs.stream()
-                    .filter(job -> active.stream().anyMatch(each -> refers(each, job)))
+                    .filter(job -> active.stream().anyMatch(each -> refersTo(each, job)))
                     .forEach(this::delete);
         }
-        create(time, zone);
-        lastSchedule = text(time);
+        createJob(time, zone);
+        lastScheduleTime = formatTime(time);
     }
 
-    private void create(Instant time, ZoneId zone) {
-        Job desired = job(time, zone);
+    private void createJob(Instant time, ZoneId zone) {
+        Job desired = buildJob(time, zone);
         Job job;
         try {
             job = controllerClient.create(desired);
-            record("SuccessfulCreate", "Created job " + desired.getMetadata().getName());
+            recordEvent(
+                    "SuccessfulCreate", "Created job " + desired.getMetadata().getName());
         } catch (KubernetesClientException e) {
             Optional<Job> existing = !ControllerClient.isAlreadyExists(e)
                     ? Optional.empty()
@@ -202,11 +205,11 @@ final class CronJobSync {
                                     Job.class,
                                     desired.getMetadata().getNamespace(),
                                     desired.getMetadata().getName())
-                            .filter(found -> ControllerRefs.controls(cron, found)
+                            .filter(found -> ControllerRefs.controls(cronJob, found)
                                     && finishedCondition(found).isEmpty());
             if (existing.isEmpty()) {
                 if (!ControllerClient.isAlreadyExists(e) && !ControllerClient.isNamespaceTerminating(e)) {
-                    record(Events.Type.WARNING, "FailedCreate", "Error creating job: " + e.getMessage());
+                    recordEvent(Events.Type.WARNING, "FailedCreate", "Error creating job: " + e.getMessage());
                     throw e;
                 }
                 return;
@@ -225,20 +228,22 @@ final class CronJobSync {
     }
 
     private String jobName(Instant time) {
-        return cron.getMetadata().getName() + "-" + time.getEpochSecond() / 60;
+        return cronJob.getMetadata().getName() + "-" + time.getEpochSecond() / 60;
     }
 
-    private Job job(Instant time, ZoneId zone) {
+    private Job buildJob(Instant time, ZoneId zone) {
         ObjectMeta template =
                 Objects.requireNonNullElseGet(spec.getJobTemplate().getMetadata(), ObjectMeta::new);
         return new JobBuilder()
                 .withNewMetadata()
-                .withNamespace(cron.getMetadata().getNamespace())
+                .withNamespace(cronJob.getMetadata().getNamespace())
                 .withName(jobName(time))
                 .withLabels(template.getLabels())
                 .withAnnotations(template.getAnnotations())
-                .addToAnnotations(SCHEDULED, DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(time.atZone(zone)))
-                .withOwnerReferences(ControllerRefs.reference(cron))
+                .addToAnnotations(
+                        SCHEDULED_TIMESTAMP_ANNOTATION,
+                        DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(time.atZone(zone)))
+                .withOwnerReferences(ControllerRefs.newControllerRef(cronJob))
                 .endMetadata()
                 .withSpec(spec.getJobTemplate().getSpec())
                 .build();
@@ -263,8 +268,8 @@ final class CronJobSync {
 
     private void delete(Job job) {
         if (controllerClient.delete(job)) {
-            active.removeIf(each -> refers(each, job));
-            record("SuccessfulDelete", "Deleted job " + job.getMetadata().getName());
+            active.removeIf(each -> refersTo(each, job));
+            recordEvent("SuccessfulDelete", "Deleted job " + job.getMetadata().getName());
         }
     }
 
@@ -279,19 +284,19 @@ final class CronJobSync {
                         .findFirst();
     }
 
-    private static boolean refers(ObjectReference reference, Job job) {
+    private static boolean refersTo(ObjectReference reference, Job job) {
         return reference.getUid().equals(job.getMetadata().getUid());
     }
 
-    private void record(String reason, String message) {
-        record(Events.Type.NORMAL, reason, message);
+    private void recordEvent(String reason, String message) {
+        recordEvent(Events.Type.NORMAL, reason, message);
     }
 
-    private void record(Events.Type type, String reason, String message) {
-        cluster.events().from(CronJobController.NAME).record(cron, type, reason, message);
+    private void recordEvent(Events.Type type, String reason, String message) {
+        cluster.events().from(CronJobController.NAME).record(cronJob, type, reason, message);
     }
 
-    private static String text(Instant time) {
+    private static String formatTime(Instant time) {
         return time.truncatedTo(ChronoUnit.SECONDS).toString();
     }
 }

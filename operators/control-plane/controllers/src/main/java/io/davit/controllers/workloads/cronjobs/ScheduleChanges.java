@@ -13,9 +13,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class ScheduleChanges {
 
-    private record Observed(String schedule, @Nullable String timeZone, Instant changed) {}
+    private record ObservedSchedule(
+            String schedule, @Nullable String timeZone, Instant changedAt) {}
 
-    private final Map<String, Observed> byUid = new ConcurrentHashMap<>();
+    private final Map<String, ObservedSchedule> byUid = new ConcurrentHashMap<>();
 
     /** Returns when the current schedule was first observed, or {@link Instant#MIN} if no other one was observed before it. */
     Instant lastChange(CronJob cron, Instant now) {
@@ -23,11 +24,11 @@ final class ScheduleChanges {
         String zone = cron.getSpec().getTimeZone();
         return byUid.merge(
                         cron.getMetadata().getUid(),
-                        new Observed(schedule, zone, Instant.MIN),
+                        new ObservedSchedule(schedule, zone, Instant.MIN),
                         (old, unused) -> old.schedule().equals(schedule) && Objects.equals(old.timeZone(), zone)
                                 ? old
-                                : new Observed(schedule, zone, now))
-                .changed();
+                                : new ObservedSchedule(schedule, zone, now))
+                .changedAt();
     }
 
     void forget(CronJob cron) {

@@ -23,14 +23,14 @@ import org.jspecify.annotations.Nullable;
 /** Builds a DaemonSet's pod for a node, and decides which nodes should run one. */
 final class DaemonPod {
 
-    private static final String GENERATION = "pod-template-generation";
+    private static final String GENERATION_LABEL = "pod-template-generation";
     private static final String TEMPLATE_GENERATION = "deprecated.daemonset.template.generation";
-    private static final String PREFIX = "node.kubernetes.io/";
+    private static final String TAINT_PREFIX = "node.kubernetes.io/";
 
     private DaemonPod() {}
 
     /** Returns whether the node should run a pod. */
-    static boolean belongs(DaemonSet set, Node node) {
+    static boolean shouldRun(DaemonSet set, Node node) {
         return fits(set, node, List.of(Taints.NO_SCHEDULE, Taints.NO_EXECUTE));
     }
 
@@ -44,20 +44,20 @@ final class DaemonPod {
         String name = spec.getNodeName();
         List<Taint> taints = node.getSpec() == null ? List.of() : node.getSpec().getTaints();
         return (name == null || name.isEmpty() || name.equals(node.getMetadata().getName()))
-                && NodeMatcher.allow(spec, node)
+                && NodeMatcher.matchesSelectorAndAffinity(spec, node)
                 && Taints.findUntolerated(taints, tolerations(spec), effects).isEmpty();
     }
 
     /** Builds the pod, with a node affinity that lets the scheduler bind it only to this node. */
     static Pod build(DaemonSet set, String node, String revision) {
         PodSpec template = set.getSpec().getTemplate().getSpec();
-        return new PodBuilder(PodControl.pod(set, set.getSpec().getTemplate()))
+        return new PodBuilder(PodControl.podFromTemplate(set, set.getSpec().getTemplate()))
                 .editMetadata()
                 .addToLabels(ControllerHistory.REVISION_HASH, revision)
-                .addToLabels(GENERATION, generation(set))
+                .addToLabels(GENERATION_LABEL, generation(set))
                 .endMetadata()
                 .editSpec()
-                .withAffinity(only(template.getAffinity(), node))
+                .withAffinity(pinToNode(template.getAffinity(), node))
                 .withTolerations(tolerations(template))
                 .endSpec()
                 .build();
@@ -73,7 +73,7 @@ final class DaemonPod {
      */
     static boolean isUpdated(DaemonSet set, Pod pod, Set<String> currentHashes) {
         return currentHashes.contains(revision(pod))
-                || (generation(set).equals(pod.getMetadata().getLabels().get(GENERATION))
+                || (generation(set).equals(pod.getMetadata().getLabels().get(GENERATION_LABEL))
                         && pod.getMetadata()
                                         .getCreationTimestamp()
                                         .compareTo(set.getMetadata().getCreationTimestamp())
@@ -88,7 +88,7 @@ final class DaemonPod {
                 generation, () -> String.valueOf(set.getMetadata().getGeneration()));
     }
 
-    private static Affinity only(@Nullable Affinity affinity, String node) {
+    private static Affinity pinToNode(@Nullable Affinity affinity, String node) {
         return (affinity == null ? new AffinityBuilder() : new AffinityBuilder(affinity))
                 .editOrNewNodeAffinity()
                 .withNewRequiredDuringSchedulingIgnoredDuringExecution()
@@ -105,11 +105,11 @@ final class DaemonPod {
     }
 
     /** Returns the node that a pod is bound to or targets. */
-    static String node(Pod pod) {
+    static String targetNode(Pod pod) {
         if (PodStates.isScheduled(pod)) {
             return pod.getSpec().getNodeName();
         }
-        return NodeMatcher.required(pod.getSpec()).orElse(List.of()).stream()
+        return NodeMatcher.requiredTerms(pod.getSpec()).orElse(List.of()).stream()
                 .flatMap(term -> term.getMatchFields().stream())
                 .flatMap(field -> field.getValues().stream())
                 .findFirst()
@@ -118,20 +118,20 @@ final class DaemonPod {
 
     private static List<Toleration> tolerations(PodSpec template) {
         List<Toleration> all = new ArrayList<>(template.getTolerations());
-        tolerate(all, "not-ready", Taints.NO_EXECUTE);
-        tolerate(all, "unreachable", Taints.NO_EXECUTE);
-        tolerate(all, "disk-pressure", Taints.NO_SCHEDULE);
-        tolerate(all, "memory-pressure", Taints.NO_SCHEDULE);
-        tolerate(all, "pid-pressure", Taints.NO_SCHEDULE);
-        tolerate(all, "unschedulable", Taints.NO_SCHEDULE);
+        addToleration(all, "not-ready", Taints.NO_EXECUTE);
+        addToleration(all, "unreachable", Taints.NO_EXECUTE);
+        addToleration(all, "disk-pressure", Taints.NO_SCHEDULE);
+        addToleration(all, "memory-pressure", Taints.NO_SCHEDULE);
+        addToleration(all, "pid-pressure", Taints.NO_SCHEDULE);
+        addToleration(all, "unschedulable", Taints.NO_SCHEDULE);
         if (Boolean.TRUE.equals(template.getHostNetwork())) {
-            tolerate(all, "network-unavailable", Taints.NO_SCHEDULE);
+            addToleration(all, "network-unavailable", Taints.NO_SCHEDULE);
         }
         return all;
     }
 
-    private static void tolerate(List<Toleration> all, String taint, String effect) {
-        Toleration toleration = new Toleration(effect, PREFIX + taint, "Exists", null, null);
+    private static void addToleration(List<Toleration> all, String taint, String effect) {
+        Toleration toleration = new Toleration(effect, TAINT_PREFIX + taint, "Exists", null, null);
         if (!all.contains(toleration)) {
             all.add(toleration);
         }

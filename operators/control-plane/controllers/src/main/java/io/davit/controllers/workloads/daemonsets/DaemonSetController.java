@@ -19,7 +19,7 @@ import io.fabric8.kubernetes.api.model.apps.DaemonSet;
  */
 public final class DaemonSetController implements Controller {
 
-    static final String SOURCE = "daemonset-controller";
+    static final String EVENT_SOURCE = "daemonset-controller";
 
     @Override
     public String name() {
@@ -38,7 +38,7 @@ public final class DaemonSetController implements Controller {
                 DaemonSet.class,
                 set -> set.getSpec().getSelector(),
                 set -> set.getSpec().getTemplate());
-        PodControl<DaemonSet> podControl = new PodControl<>(cluster, SOURCE, pods);
+        PodControl<DaemonSet> podControl = new PodControl<>(cluster, EVENT_SOURCE, pods);
         FailureBackoff backoff = new FailureBackoff();
         return ControllerClient.requeueOnConflict(key -> sets.get(key)
                 .filter(set -> !set.isMarkedForDeletion())

@@ -1,6 +1,6 @@
 package io.davit.controllers.workloads.daemonsets;
 
-import static io.davit.controllers.workloads.ReplicaCounts.orNull;
+import static io.davit.controllers.workloads.ReplicaCounts.nullIfZero;
 import static io.davit.controllers.workloads.ReplicaCounts.orZero;
 
 import io.davit.controllers.workloads.ControlledObjects;
@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 /** One sync of a DaemonSet, node by node. */
 final class DaemonSetSync {
 
-    private static final int MAX_AT_ONCE = 250;
+    private static final int BURST_REPLICAS = 250;
 
     private final Cluster cluster;
     private final DaemonSet set;
@@ -51,7 +51,7 @@ final class DaemonSetSync {
     private List<NodeState> nodeStates;
     private final List<Pod> toCreate = new ArrayList<>();
     private final List<Pod> toDelete = new ArrayList<>();
-    private final List<Instant> delays = new ArrayList<>();
+    private final List<Instant> backoffExpiries = new ArrayList<>();
 
     DaemonSetSync(
             Cluster cluster,
@@ -77,11 +77,11 @@ final class DaemonSetSync {
     /**
      * A node.
      *
-     * @param existing the pods of this DaemonSet on it, the oldest first, including those that are still terminating
+     * @param allPods the pods of this DaemonSet on it, the oldest first, including those that are still terminating
      * @param pods the same without the terminating ones
      */
     private record NodeState(
-            String node, boolean selected, boolean shouldContinueRunning, List<Pod> existing, List<Pod> pods) {}
+            String node, boolean shouldRun, boolean shouldContinueRunning, List<Pod> allPods, List<Pod> pods) {}
 
     private List<NodeState> nodeStates() {
         Map<String, List<Pod>> byNode = pods.of(set).stream()
@@ -90,7 +90,7 @@ final class DaemonSetSync {
                         .thenComparing(pod -> pod.getMetadata().getCreationTimestamp())
                         .thenComparing(this::isUpdated)
                         .thenComparing(pod -> pod.getMetadata().getName()))
-                .collect(Collectors.groupingBy(DaemonPod::node));
+                .collect(Collectors.groupingBy(DaemonPod::targetNode));
         // The taints of an unreadable node may be missing, so its pods are neither created nor deleted.
         return nodes.stream()
                 .filter(node -> Unreadable.of(node).isEmpty())
@@ -99,7 +99,7 @@ final class DaemonSetSync {
                     List<Pod> existing = byNode.getOrDefault(name, List.of());
                     return new NodeState(
                             name,
-                            DaemonPod.belongs(set, node),
+                            DaemonPod.shouldRun(set, node),
                             DaemonPod.shouldContinueRunning(set, node),
                             existing,
                             existing.stream()
@@ -115,19 +115,19 @@ final class DaemonSetSync {
 
     Result sync() {
         nodeStates.forEach(this::syncNode);
-        toDelete.addAll(unschedulable());
-        if (toCreate.isEmpty() && toDelete.isEmpty() && isRolling()) {
-            roll();
+        toDelete.addAll(podsWithoutNode());
+        if (toCreate.isEmpty() && toDelete.isEmpty() && isRollingUpdate()) {
+            performRollingUpdate();
         }
-        podControl.delete(set, toDelete.stream().limit(MAX_AT_ONCE).toList());
-        podControl.create(set, toCreate.stream().limit(MAX_AT_ONCE).toList());
+        podControl.delete(set, toDelete.stream().limit(BURST_REPLICAS).toList());
+        podControl.create(set, toCreate.stream().limit(BURST_REPLICAS).toList());
         nodeStates = nodeStates();
-        report();
+        updateStatus();
         Stream<Instant> available = nodeStates.stream()
                 .flatMap(nodeState -> nodeState.pods().stream())
                 .flatMap(
                         pod -> PodStates.availableFrom(pod, orZero(set.getSpec().getMinReadySeconds())).stream());
-        return Stream.concat(available, delays.stream())
+        return Stream.concat(available, backoffExpiries.stream())
                 .filter(time -> time.isAfter(now))
                 .min(Comparator.naturalOrder())
                 .map(time -> Result.requeueAfter(Duration.between(now, time)))
@@ -135,17 +135,17 @@ final class DaemonSetSync {
     }
 
     /** Pods that wait for a node that no longer exists. The pod garbage collector deletes only those that were bound to it. */
-    private List<Pod> unschedulable() {
+    private List<Pod> podsWithoutNode() {
         Set<String> names =
                 nodes.stream().map(node -> node.getMetadata().getName()).collect(Collectors.toSet());
         return pods.of(set).stream()
                 .filter(pod -> !PodStates.isScheduled(pod) && !pods.isDeleted(pod))
-                .filter(pod -> !DaemonPod.node(pod).isEmpty() && !names.contains(DaemonPod.node(pod)))
+                .filter(pod -> !DaemonPod.targetNode(pod).isEmpty() && !names.contains(DaemonPod.targetNode(pod)))
                 .toList();
     }
 
     private void syncNode(NodeState nodeState) {
-        if (!nodeState.selected() && !nodeState.shouldContinueRunning()) {
+        if (!nodeState.shouldRun() && !nodeState.shouldContinueRunning()) {
             toDelete.addAll(nodeState.pods());
             return;
         }
@@ -160,7 +160,7 @@ final class DaemonSetSync {
                 .toList();
         boolean surges = maxSurge(1) > 0;
         // Without surge two pods never run on a node: the next is created when the last has terminated.
-        if (nodeState.selected() && !delayed && (surges ? running : nodeState.existing()).isEmpty()) {
+        if (nodeState.shouldRun() && !delayed && (surges ? running : nodeState.allPods()).isEmpty()) {
             create(nodeState);
         }
         if (!surges) {
@@ -181,15 +181,15 @@ final class DaemonSetSync {
     /** Returns false if the pod stays until the backoff of its node ends. */
     private boolean deleteFinished(Pod pod, String node) {
         boolean failed = PodStates.phase(pod).equals("Failed");
-        Optional<Instant> delay = failed ? backoff.delay(set, node, now) : Optional.empty();
+        Optional<Instant> delay = failed ? backoff.backoffUntil(set, node, now) : Optional.empty();
         if (delay.isPresent()) {
-            delays.add(delay.get());
+            backoffExpiries.add(delay.get());
             return false;
         }
         String message = "Found %s daemon pod %s on node %s, will try to %s it"
                 .formatted(failed ? "failed" : "succeeded", Key.of(pod), node, failed ? "kill" : "delete");
         cluster.events()
-                .from(DaemonSetController.SOURCE)
+                .from(DaemonSetController.EVENT_SOURCE)
                 .record(
                         set,
                         failed ? Events.Type.WARNING : Events.Type.NORMAL,
@@ -200,34 +200,36 @@ final class DaemonSetSync {
     }
 
     private void create(NodeState nodeState) {
-        toCreate.add(DaemonPod.build(set, nodeState.node(), ControllerHistory.hash(revisions.update())));
+        toCreate.add(DaemonPod.build(set, nodeState.node(), ControllerHistory.hash(revisions.updateRevision())));
     }
 
-    private boolean isRolling() {
+    private boolean isRollingUpdate() {
         return !"OnDelete".equals(set.getSpec().getUpdateStrategy().getType());
     }
 
     private int maxSurge(int desired) {
         RollingUpdateDaemonSet limits = set.getSpec().getUpdateStrategy().getRollingUpdate();
-        return limits == null || !isRolling() ? 0 : ReplicaCounts.share(limits.getMaxSurge(), desired, true);
+        return limits == null || !isRollingUpdate()
+                ? 0
+                : ReplicaCounts.resolveIntOrPercent(limits.getMaxSurge(), desired, true);
     }
 
     private int maxUnavailable(int desired) {
         RollingUpdateDaemonSet limits = set.getSpec().getUpdateStrategy().getRollingUpdate();
         return Math.max(
                 Math.min(1, desired),
-                limits == null ? 1 : ReplicaCounts.share(limits.getMaxUnavailable(), desired, true));
+                limits == null ? 1 : ReplicaCounts.resolveIntOrPercent(limits.getMaxUnavailable(), desired, true));
     }
 
-    private int desired() {
-        return (int) nodeStates.stream().filter(NodeState::selected).count();
+    private int desiredNumberScheduled() {
+        return (int) nodeStates.stream().filter(NodeState::shouldRun).count();
     }
 
     /** Replaces the pods of older revisions. An unavailable one is replaced at once, the others within the strategy's limit. */
-    private void roll() {
+    private void performRollingUpdate() {
         List<NodeState> used = nodeStates.stream()
                 .filter(nodeState ->
-                        nodeState.selected() || !nodeState.existing().isEmpty())
+                        nodeState.shouldRun() || !nodeState.allPods().isEmpty())
                 .toList();
         List<NodeState> outdated = used.stream()
                 .filter(nodeState -> nodeState.pods().size() == 1
@@ -236,7 +238,7 @@ final class DaemonSetSync {
         long available = used.stream()
                 .filter(nodeState -> nodeState.pods().stream().anyMatch(this::isAvailable))
                 .count();
-        int desired = desired();
+        int desired = desiredNumberScheduled();
         if (maxSurge(desired) == 0) {
             long budget = maxUnavailable(desired) - (used.size() - available);
             for (NodeState nodeState : outdated) {
@@ -251,9 +253,9 @@ final class DaemonSetSync {
         long surplus = available - desired;
         for (NodeState nodeState : outdated) {
             Pod old = nodeState.pods().getFirst();
-            if (nodeState.selected() && (!isAvailable(old) || budget-- > 0)) {
+            if (nodeState.shouldRun() && (!isAvailable(old) || budget-- > 0)) {
                 create(nodeState);
-            } else if (!nodeState.selected() && isAvailable(old) && surplus-- > 0) {
+            } else if (!nodeState.shouldRun() && isAvailable(old) && surplus-- > 0) {
                 toDelete.add(old);
             }
         }
@@ -269,22 +271,22 @@ final class DaemonSetSync {
                 .isPresent();
     }
 
-    private void report() {
-        int desired = desired();
-        int available = count(this::isAvailable);
+    private void updateStatus() {
+        int desired = desiredNumberScheduled();
+        int available = countNodes(this::isAvailable);
         DaemonSetStatus status = new DaemonSetStatusBuilder(status())
                 .withObservedGeneration(set.getMetadata().getGeneration())
                 .withDesiredNumberScheduled(desired)
-                .withCurrentNumberScheduled(count(pod -> true))
+                .withCurrentNumberScheduled(countNodes(pod -> true))
                 .withNumberMisscheduled((int) nodeStates.stream()
                         .filter(nodeState ->
-                                !nodeState.selected() && !nodeState.existing().isEmpty())
+                                !nodeState.shouldRun() && !nodeState.allPods().isEmpty())
                         .count())
-                .withNumberReady(count(PodStates::isReady))
-                .withUpdatedNumberScheduled(orNull(count(this::isUpdated)))
-                .withNumberAvailable(orNull(available))
-                .withNumberUnavailable(orNull(desired - available))
-                .withCollisionCount(orNull(revisions.collisions()))
+                .withNumberReady(countNodes(PodStates::isReady))
+                .withUpdatedNumberScheduled(nullIfZero(countNodes(this::isUpdated)))
+                .withNumberAvailable(nullIfZero(available))
+                .withNumberUnavailable(nullIfZero(desired - available))
+                .withCollisionCount(nullIfZero(revisions.collisions()))
                 .build();
         if (!status.equals(set.getStatus())) {
             pods.replaceStatus(new DaemonSetBuilder(set).withStatus(status).build());
@@ -295,11 +297,12 @@ final class DaemonSetSync {
     /** Old revisions that still have pods are kept, and count toward the limit. */
     private void cleanUpHistory() {
         Set<String> hashes = nodeStates.stream()
-                .flatMap(nodeState -> nodeState.existing().stream())
+                .flatMap(nodeState -> nodeState.allPods().stream())
                 .map(DaemonPod::revision)
                 .collect(Collectors.toSet());
         Set<String> used = revisions.all().stream()
-                .filter(each -> !each.equals(revisions.update()) && hashes.contains(ControllerHistory.hash(each)))
+                .filter(each ->
+                        !each.equals(revisions.updateRevision()) && hashes.contains(ControllerHistory.hash(each)))
                 .map(each -> each.getMetadata().getName())
                 .collect(Collectors.toSet());
         int limit = Objects.requireNonNullElse(set.getSpec().getRevisionHistoryLimit(), 10);
@@ -307,10 +310,10 @@ final class DaemonSetSync {
     }
 
     /** Counts the selected nodes by their oldest pod. During a surge, a node is therefore not updated until its old pod has terminated. */
-    private int count(Predicate<Pod> condition) {
+    private int countNodes(Predicate<Pod> condition) {
         return (int) nodeStates.stream()
-                .filter(nodeState -> nodeState.selected()
-                        && nodeState.existing().stream().limit(1).anyMatch(condition))
+                .filter(nodeState -> nodeState.shouldRun()
+                        && nodeState.allPods().stream().limit(1).anyMatch(condition))
                 .count();
     }
 }

@@ -11,33 +11,33 @@ import java.util.Optional;
 /** Delays the replacement of pods that keep failing on a node. Without it, a kubelet that rejects a pod and the controller would loop at full speed. */
 final class FailureBackoff {
 
-    private static final Duration INITIAL = Duration.ofSeconds(1);
-    private static final Duration MAXIMUM = Duration.ofMinutes(15);
+    private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(1);
+    private static final Duration MAX_BACKOFF = Duration.ofMinutes(15);
 
-    private record Placement(String uid, long generation, String node) {}
+    private record BackoffKey(String uid, long generation, String node) {}
 
-    private final Backoff<Placement> backoff = new Backoff<>(INITIAL, MAXIMUM, 2);
-    private final Map<Placement, Instant> ends = new HashMap<>();
+    private final Backoff<BackoffKey> backoff = new Backoff<>(INITIAL_BACKOFF, MAX_BACKOFF, 2);
+    private final Map<BackoffKey, Instant> expiries = new HashMap<>();
 
     /** Returns the end of the current delay. If there is none, the caller replaces the failed pod, and the next delay begins. */
-    synchronized Optional<Instant> delay(DaemonSet set, String node, Instant now) {
-        forgetBefore(now.minus(MAXIMUM));
-        Placement placement =
-                new Placement(set.getMetadata().getUid(), set.getMetadata().getGeneration(), node);
-        Optional<Instant> end = Optional.ofNullable(ends.get(placement)).filter(now::isBefore);
+    synchronized Optional<Instant> backoffUntil(DaemonSet set, String node, Instant now) {
+        forgetBefore(now.minus(MAX_BACKOFF));
+        BackoffKey placement =
+                new BackoffKey(set.getMetadata().getUid(), set.getMetadata().getGeneration(), node);
+        Optional<Instant> end = Optional.ofNullable(expiries.get(placement)).filter(now::isBefore);
         if (end.isEmpty()) {
-            ends.put(placement, now.plus(backoff.next(placement)));
+            expiries.put(placement, now.plus(backoff.next(placement)));
         }
         return end;
     }
 
     private void forgetBefore(Instant limit) {
-        ends.entrySet().stream()
+        expiries.entrySet().stream()
                 .filter(entry -> entry.getValue().isBefore(limit))
                 .map(Map.Entry::getKey)
                 .toList()
                 .forEach(placement -> {
-                    ends.remove(placement);
+                    expiries.remove(placement);
                     backoff.reset(placement);
                 });
     }

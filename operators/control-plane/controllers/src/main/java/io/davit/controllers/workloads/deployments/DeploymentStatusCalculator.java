@@ -1,6 +1,6 @@
 package io.davit.controllers.workloads.deployments;
 
-import static io.davit.controllers.workloads.ReplicaCounts.orNull;
+import static io.davit.controllers.workloads.ReplicaCounts.nullIfZero;
 import static io.davit.controllers.workloads.ReplicaCounts.orZero;
 
 import io.fabric8.kubernetes.api.model.apps.Deployment;
@@ -30,8 +30,8 @@ final class DeploymentStatusCalculator {
 
     private static final String PROGRESSING = "Progressing";
     private static final String AVAILABLE = "Available";
-    private static final String FAILURE = "ReplicaFailure";
-    private static final String DONE = "NewReplicaSetAvailable";
+    private static final String REPLICA_FAILURE = "ReplicaFailure";
+    private static final String NEW_REPLICA_SET_AVAILABLE = "NewReplicaSetAvailable";
     private static final String TIMED_OUT = "ProgressDeadlineExceeded";
     private static final String PAUSED = "DeploymentPaused";
     private static final int NO_LIMIT = Integer.MAX_VALUE;
@@ -39,26 +39,26 @@ final class DeploymentStatusCalculator {
     private final Deployment deployment;
     private final Instant now;
     private final List<DeploymentCondition> conditions;
-    private int collisions;
+    private int collisionCount;
 
     DeploymentStatusCalculator(Deployment deployment, Instant now) {
         this.deployment = deployment;
         this.now = now;
-        this.conditions = new ArrayList<>(before().getConditions());
-        this.collisions = orZero(before().getCollisionCount());
+        this.conditions = new ArrayList<>(previousStatus().getConditions());
+        this.collisionCount = orZero(previousStatus().getCollisionCount());
     }
 
-    private DeploymentStatus before() {
+    private DeploymentStatus previousStatus() {
         return deployment.getStatus() == null ? new DeploymentStatus() : deployment.getStatus();
     }
 
-    int collisions() {
-        return collisions;
+    int collisionCount() {
+        return collisionCount;
     }
 
     /** Increments the collision count after a name collision, so that the next ReplicaSet gets a different hash. */
-    void countCollision() {
-        collisions++;
+    void incrementCollisionCount() {
+        collisionCount++;
     }
 
     boolean hasDeadline() {
@@ -68,19 +68,19 @@ final class DeploymentStatusCalculator {
 
     void onReplicaSetFound(ReplicaSet set) {
         if (hasDeadline() && condition(PROGRESSING).isEmpty()) {
-            progress("True", "FoundNewReplicaSet", "Found new replica set \"%s\"".formatted(name(set)));
+            setProgressing("True", "FoundNewReplicaSet", "Found new replica set \"%s\"".formatted(name(set)));
         }
     }
 
     void onReplicaSetCreated(ReplicaSet set) {
         if (hasDeadline()) {
-            progress("True", "NewReplicaSetCreated", "Created new replica set \"%s\"".formatted(name(set)));
+            setProgressing("True", "NewReplicaSetCreated", "Created new replica set \"%s\"".formatted(name(set)));
         }
     }
 
-    void notCreated(String message) {
+    void onCreateFailed(String message) {
         if (hasDeadline()) {
-            progress("False", "ReplicaSetCreateError", message);
+            setProgressing("False", "ReplicaSetCreateError", message);
         }
     }
 
@@ -93,63 +93,65 @@ final class DeploymentStatusCalculator {
         }
         boolean paused = Boolean.TRUE.equals(deployment.getSpec().getPaused());
         if (paused && !reason.equals(PAUSED)) {
-            progress("Unknown", PAUSED, "Deployment is paused");
+            setProgressing("Unknown", PAUSED, "Deployment is paused");
         } else if (!paused && reason.equals(PAUSED)) {
-            progress("Unknown", "DeploymentResumed", "Deployment is resumed");
+            setProgressing("Unknown", "DeploymentResumed", "Deployment is resumed");
         }
     }
 
     /** Computes the replica counts and the {@code Available} condition. */
-    DeploymentStatus count(Rollout rollout, @Nullable ReplicaSet current, List<ReplicaSet> all) {
+    DeploymentStatus calculateStatus(Rollout rollout, @Nullable ReplicaSet current, List<ReplicaSet> all) {
         int available = sum(all, ReplicaSetStatus::getAvailableReplicas);
         int desired = all.stream().mapToInt(set -> set.getSpec().getReplicas()).sum();
         if (available >= rollout.minAvailable()) {
-            set(AVAILABLE, "True", "MinimumReplicasAvailable", "Deployment has minimum availability.");
+            setCondition(AVAILABLE, "True", "MinimumReplicasAvailable", "Deployment has minimum availability.");
         } else {
-            set(AVAILABLE, "False", "MinimumReplicasUnavailable", "Deployment does not have minimum availability.");
+            setCondition(
+                    AVAILABLE, "False", "MinimumReplicasUnavailable", "Deployment does not have minimum availability.");
         }
         return new DeploymentStatusBuilder()
                 .withObservedGeneration(deployment.getMetadata().getGeneration())
-                .withReplicas(orNull(sum(all, ReplicaSetStatus::getReplicas)))
-                .withUpdatedReplicas(orNull(current == null ? 0 : sum(List.of(current), ReplicaSetStatus::getReplicas)))
-                .withReadyReplicas(orNull(sum(all, ReplicaSetStatus::getReadyReplicas)))
-                .withAvailableReplicas(orNull(available))
-                .withUnavailableReplicas(orNull(Math.max(0, desired - available)))
+                .withReplicas(nullIfZero(sum(all, ReplicaSetStatus::getReplicas)))
+                .withUpdatedReplicas(
+                        nullIfZero(current == null ? 0 : sum(List.of(current), ReplicaSetStatus::getReplicas)))
+                .withReadyReplicas(nullIfZero(sum(all, ReplicaSetStatus::getReadyReplicas)))
+                .withAvailableReplicas(nullIfZero(available))
+                .withUnavailableReplicas(nullIfZero(Math.max(0, desired - available)))
                 .withTerminatingReplicas(sum(all, ReplicaSetStatus::getTerminatingReplicas))
-                .withCollisionCount(orNull(collisions))
+                .withCollisionCount(nullIfZero(collisionCount))
                 .withConditions(conditions)
                 .build();
     }
 
-    /** Like {@link #count}, and also computes the {@code Progressing} condition. */
-    DeploymentStatus withProgress(Rollout rollout, @Nullable ReplicaSet current, List<ReplicaSet> all) {
-        DeploymentStatus status = count(rollout, current, all);
+    /** Like {@link #calculateStatus}, and also computes the {@code Progressing} condition. */
+    DeploymentStatus calculateStatusWithProgress(Rollout rollout, @Nullable ReplicaSet current, List<ReplicaSet> all) {
+        DeploymentStatus status = calculateStatus(rollout, current, all);
         if (!hasDeadline()) {
             conditions.removeIf(each -> each.getType().equals(PROGRESSING));
-        } else if (!(isSettled(status) && reason().equals(DONE))) {
+        } else if (!(allReplicasUpdated(status) && reason().equals(NEW_REPLICA_SET_AVAILABLE))) {
             String name = current == null
                     ? "Deployment \"%s\"".formatted(deployment.getMetadata().getName())
                     : "ReplicaSet \"%s\"".formatted(name(current));
             if (isComplete(status)) {
-                progress("True", DONE, name + " has successfully progressed.");
-            } else if (hasMoved(status)) {
+                setProgressing("True", NEW_REPLICA_SET_AVAILABLE, name + " has successfully progressed.");
+            } else if (hasProgressed(status)) {
                 String since = condition(PROGRESSING)
                         .filter(each -> each.getStatus().equals("True"))
                         .map(DeploymentCondition::getLastTransitionTime)
-                        .orElseGet(this::time);
+                        .orElseGet(this::timestamp);
                 conditions.removeIf(each -> each.getType().equals(PROGRESSING));
                 conditions.add(condition(PROGRESSING, "True", "ReplicaSetUpdated", name + " is progressing.", since));
             } else if (deadline().filter(end -> !end.isAfter(now)).isPresent()) {
-                progress("False", TIMED_OUT, name + " has timed out progressing.");
+                setProgressing("False", TIMED_OUT, name + " has timed out progressing.");
             }
         }
-        failures(current, all);
+        copyReplicaFailure(current, all);
         return new DeploymentStatusBuilder(status).withConditions(conditions).build();
     }
 
     /** Returns the progress deadline; empty if the rollout is complete or cannot time out. */
     Optional<Instant> deadline() {
-        return hasDeadline() && !reason().equals(DONE) && !reason().equals(TIMED_OUT)
+        return hasDeadline() && !reason().equals(NEW_REPLICA_SET_AVAILABLE) && !reason().equals(TIMED_OUT)
                 ? condition(PROGRESSING)
                         .map(each -> Instant.parse(each.getLastUpdateTime())
                                 .plusSeconds(deployment.getSpec().getProgressDeadlineSeconds()))
@@ -163,12 +165,12 @@ final class DeploymentStatusCalculator {
                 && orZero(status.getAvailableReplicas()) == replicas;
     }
 
-    private static boolean isSettled(DeploymentStatus status) {
+    private static boolean allReplicasUpdated(DeploymentStatus status) {
         return orZero(status.getReplicas()) == orZero(status.getUpdatedReplicas());
     }
 
-    private boolean hasMoved(DeploymentStatus status) {
-        DeploymentStatus before = before();
+    private boolean hasProgressed(DeploymentStatus status) {
+        DeploymentStatus before = previousStatus();
         int updated = orZero(status.getUpdatedReplicas());
         int updatedBefore = orZero(before.getUpdatedReplicas());
         return updated > updatedBefore
@@ -178,29 +180,29 @@ final class DeploymentStatusCalculator {
     }
 
     /** Copies a ReplicaSet's failure condition to the Deployment, preferring the current ReplicaSet's. */
-    private void failures(@Nullable ReplicaSet current, List<ReplicaSet> all) {
+    private void copyReplicaFailure(@Nullable ReplicaSet current, List<ReplicaSet> all) {
         Optional<ReplicaSetCondition> failure = Optional.ofNullable(current)
                 .flatMap(DeploymentStatusCalculator::failure)
                 .or(() -> all.stream().flatMap(set -> failure(set).stream()).findFirst());
         failure.ifPresentOrElse(
-                each -> set(FAILURE, each.getStatus(), each.getReason(), each.getMessage()),
-                () -> conditions.removeIf(each -> each.getType().equals(FAILURE)));
+                each -> setCondition(REPLICA_FAILURE, each.getStatus(), each.getReason(), each.getMessage()),
+                () -> conditions.removeIf(each -> each.getType().equals(REPLICA_FAILURE)));
     }
 
     private static Optional<ReplicaSetCondition> failure(ReplicaSet set) {
         return set.getStatus() == null
                 ? Optional.empty()
                 : set.getStatus().getConditions().stream()
-                        .filter(each -> each.getType().equals(FAILURE))
+                        .filter(each -> each.getType().equals(REPLICA_FAILURE))
                         .findFirst();
     }
 
-    private void progress(String status, String reason, String message) {
-        set(PROGRESSING, status, reason, message);
+    private void setProgressing(String status, String reason, String message) {
+        setCondition(PROGRESSING, status, reason, message);
     }
 
     /** Sets a condition, unless it already has this status and reason. */
-    private void set(String type, String status, String reason, String message) {
+    private void setCondition(String type, String status, String reason, String message) {
         Optional<DeploymentCondition> existing = condition(type);
         if (existing.filter(each -> each.getStatus().equals(status) && reason.equals(each.getReason()))
                 .isPresent()) {
@@ -208,7 +210,7 @@ final class DeploymentStatusCalculator {
         }
         String since = existing.filter(each -> each.getStatus().equals(status))
                 .map(DeploymentCondition::getLastTransitionTime)
-                .orElseGet(this::time);
+                .orElseGet(this::timestamp);
         conditions.removeIf(each -> each.getType().equals(type));
         conditions.add(condition(type, status, reason, message, since));
     }
@@ -219,7 +221,7 @@ final class DeploymentStatusCalculator {
                 .withStatus(status)
                 .withReason(reason)
                 .withMessage(message)
-                .withLastUpdateTime(time())
+                .withLastUpdateTime(timestamp())
                 .withLastTransitionTime(since)
                 .build();
     }
@@ -234,7 +236,7 @@ final class DeploymentStatusCalculator {
                 .orElse("");
     }
 
-    private String time() {
+    private String timestamp() {
         return now.truncatedTo(ChronoUnit.SECONDS).toString();
     }
 

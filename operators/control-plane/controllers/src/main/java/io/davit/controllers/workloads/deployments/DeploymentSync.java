@@ -41,71 +41,76 @@ final class DeploymentSync {
     private final Cluster cluster;
     private final ControllerClient controllerClient;
     private final Deployment deployment;
-    private final ControlledObjects<Deployment, ReplicaSet> sets;
+    private final ControlledObjects<Deployment, ReplicaSet> replicaSets;
     private final Cache<Pod> pods;
     private final Rollout rollout;
     private final Instant now;
-    private final DeploymentStatusCalculator report;
+    private final DeploymentStatusCalculator statusCalculator;
 
     /** The ReplicaSet with the Deployment's current template. */
-    private @Nullable ReplicaSet current;
+    private @Nullable ReplicaSet newReplicaSet;
 
     /** The old ReplicaSets, oldest first. */
-    private final List<ReplicaSet> old;
+    private final List<ReplicaSet> oldReplicaSets;
 
     private long revision;
 
     DeploymentSync(
-            Cluster cluster, Deployment deployment, ControlledObjects<Deployment, ReplicaSet> sets, Cache<Pod> pods) {
+            Cluster cluster,
+            Deployment deployment,
+            ControlledObjects<Deployment, ReplicaSet> replicaSets,
+            Cache<Pod> pods) {
         this.cluster = cluster;
         this.controllerClient = new ControllerClient(cluster.api());
         this.deployment = deployment;
-        this.sets = sets;
+        this.replicaSets = replicaSets;
         this.pods = pods;
         this.rollout = Rollout.of(deployment);
         this.now = cluster.now();
-        this.report = new DeploymentStatusCalculator(deployment, now);
+        this.statusCalculator = new DeploymentStatusCalculator(deployment, now);
         this.revision = RevisionAnnotations.of(deployment);
-        this.old = new ArrayList<>(sets.of(deployment));
-        old.sort(OLDEST_FIRST);
-        this.current = old.stream()
-                .filter(set -> PodTemplates.areSame(
+        this.oldReplicaSets = new ArrayList<>(replicaSets.of(deployment));
+        oldReplicaSets.sort(OLDEST_FIRST);
+        this.newReplicaSet = oldReplicaSets.stream()
+                .filter(set -> PodTemplates.equalIgnoreHash(
                         set.getSpec().getTemplate(), deployment.getSpec().getTemplate()))
                 .findFirst()
                 .orElse(null);
-        old.remove(current);
+        oldReplicaSets.remove(newReplicaSet);
     }
 
     Result sync() {
         if (selectsEverything()) {
             String message = "This deployment is selecting all pods. A non-empty selector is required.";
-            record(Events.Type.WARNING, "SelectingAll", message);
+            recordEvent(Events.Type.WARNING, "SelectingAll", message);
             return Result.done();
         }
         if (deployment.getMetadata().getDeletionTimestamp() != null) {
-            write(report.count(rollout, current, all()));
+            updateStatus(statusCalculator.calculateStatus(rollout, newReplicaSet, allReplicaSets()));
             return Result.done();
         }
-        report.updatePausedCondition();
-        refresh();
+        statusCalculator.updatePausedCondition();
+        syncNewReplicaSet();
         boolean paused = Boolean.TRUE.equals(deployment.getSpec().getPaused());
-        if (paused || isBeingScaled()) {
+        if (paused || isScalingEvent()) {
             scale();
             if (paused) {
                 cleanUp();
             }
-            write(report.count(rollout, current, all()));
+            updateStatus(statusCalculator.calculateStatus(rollout, newReplicaSet, allReplicaSets()));
             return Result.done();
         }
-        if (!(isRecreated() ? recreate() : roll())) {
+        if (!(isRecreateStrategy() ? rolloutRecreate() : rolloutRolling())) {
             return Result.done();
         }
-        DeploymentStatus status = report.withProgress(rollout, current, all());
-        if (current != null && report.isComplete(status) && !(isRecreated() && haveOldPods())) {
+        DeploymentStatus status =
+                statusCalculator.calculateStatusWithProgress(rollout, newReplicaSet, allReplicaSets());
+        if (newReplicaSet != null && statusCalculator.isComplete(status) && !(isRecreateStrategy() && hasOldPods())) {
             cleanUp();
         }
-        write(status);
-        return report.deadline()
+        updateStatus(status);
+        return statusCalculator
+                .deadline()
                 .map(end -> Result.requeueAfter(Duration.between(now, end.plusSeconds(1))))
                 .orElse(Result.done());
     }
@@ -117,27 +122,27 @@ final class DeploymentSync {
                         || selector.getMatchLabels().isEmpty());
     }
 
-    private boolean isRecreated() {
+    private boolean isRecreateStrategy() {
         return "Recreate".equals(deployment.getSpec().getStrategy().getType());
     }
 
-    private boolean isBeingScaled() {
-        return all().stream().anyMatch(this::isSizedForOtherReplicas);
+    private boolean isScalingEvent() {
+        return allReplicaSets().stream().anyMatch(this::hasStaleDesiredReplicas);
     }
 
-    private boolean isSizedForOtherReplicas(ReplicaSet set) {
-        int desired = RevisionAnnotations.desired(set);
+    private boolean hasStaleDesiredReplicas(ReplicaSet set) {
+        int desired = RevisionAnnotations.desiredReplicas(set);
         return set.getSpec().getReplicas() > 0 && desired >= 0 && desired != rollout.replicas();
     }
 
     /** Gives the current ReplicaSet the newest revision and the fields that it inherits from the Deployment. */
-    private void refresh() {
-        ReplicaSet set = current;
+    private void syncNewReplicaSet() {
+        ReplicaSet set = newReplicaSet;
         if (set == null) {
             return;
         }
-        Map<String, String> annotations =
-                RevisionAnnotations.ofCurrent(deployment, set, RevisionAnnotations.latest(old) + 1, rollout);
+        Map<String, String> annotations = RevisionAnnotations.forNewReplicaSet(
+                deployment, set, RevisionAnnotations.maxRevision(oldReplicaSets) + 1, rollout);
         int minReady = orZero(deployment.getSpec().getMinReadySeconds());
         if (!annotations.equals(RevisionAnnotations.annotations(set))
                 || minReady != orZero(set.getSpec().getMinReadySeconds())) {
@@ -149,92 +154,92 @@ final class DeploymentSync {
                     .withMinReadySeconds(minReady)
                     .endSpec()
                     .build());
-            current = set;
+            newReplicaSet = set;
         }
         revision = RevisionAnnotations.of(set);
-        report.onReplicaSetFound(set);
+        statusCalculator.onReplicaSetFound(set);
     }
 
     /** Performs one step of a rolling update. Returns whether the status still needs to be written. */
-    private boolean roll() {
-        if (current == null) {
-            return create();
+    private boolean rolloutRolling() {
+        if (newReplicaSet == null) {
+            return createReplicaSet();
         }
-        ReplicaSet set = current;
-        int size = rollout.grown(part(set), parts(old));
+        ReplicaSet set = newReplicaSet;
+        int size = rollout.scaledUpSize(sizeOf(set), sizesOf(oldReplicaSets));
         if (size != set.getSpec().getReplicas()) {
-            current = resize(set, size);
+            newReplicaSet = resize(set, size);
         } else {
-            resize(rollout.shrunk(part(set), parts(old)));
+            resize(rollout.scaledDownSizes(sizeOf(set), sizesOf(oldReplicaSets)));
         }
         return true;
     }
 
     /** Performs one step of the {@code Recreate} strategy: no new pod starts until all old pods have terminated. */
-    private boolean recreate() {
+    private boolean rolloutRecreate() {
         Map<String, Integer> none = new TreeMap<>();
-        active().stream().filter(old::contains).forEach(set -> none.put(name(set), 0));
+        activeReplicaSets().stream().filter(oldReplicaSets::contains).forEach(set -> none.put(name(set), 0));
         if (!none.isEmpty()) {
             resize(none);
             return true;
         }
-        if (haveOldPods()) {
+        if (hasOldPods()) {
             return true;
         }
-        if (current == null) {
-            return create();
+        if (newReplicaSet == null) {
+            return createReplicaSet();
         }
-        current = resize(current, rollout.replicas());
+        newReplicaSet = resize(newReplicaSet, rollout.replicas());
         return true;
     }
 
-    private boolean haveOldPods() {
-        return old.stream()
+    private boolean hasOldPods() {
+        return oldReplicaSets.stream()
                 .flatMap(set ->
                         ControlledObjects.controlledBy(pods, set.getMetadata().getUid()).stream())
                 .anyMatch(pod -> !PodStates.isTerminal(pod));
     }
 
     /** Creates the current ReplicaSet. Returns false on a name collision; the next sync tries another name. */
-    private boolean create() {
+    private boolean createReplicaSet() {
         ReplicaSet desired = desiredReplicaSet();
         ReplicaSet created;
         try {
-            created = sets.recordWrite(deployment, controllerClient.create(desired));
+            created = replicaSets.recordWrite(deployment, controllerClient.create(desired));
             int size = desired.getSpec().getReplicas();
             if (size > 0) {
-                record(
+                recordEvent(
                         Events.Type.NORMAL,
                         "ScalingReplicaSet",
                         "Scaled up replica set %s from 0 to %d".formatted(name(created), size));
             }
-            report.onReplicaSetCreated(created);
+            statusCalculator.onReplicaSetCreated(created);
         } catch (KubernetesClientException e) {
             Optional<ReplicaSet> same = ControllerClient.isAlreadyExists(e) ? findExisting(desired) : Optional.empty();
             if (same.isEmpty()) {
-                notCreated(desired, e);
+                onCreateFailed(desired, e);
                 return false;
             }
             created = same.get();
         }
-        current = created;
+        newReplicaSet = created;
         revision = RevisionAnnotations.of(created);
         return true;
     }
 
-    private void notCreated(ReplicaSet desired, KubernetesClientException e) {
+    private void onCreateFailed(ReplicaSet desired, KubernetesClientException e) {
         if (ControllerClient.isNamespaceTerminating(e)) {
             return;
         }
         if (ControllerClient.isAlreadyExists(e)) {
-            report.countCollision();
-            write(report.count(rollout, current, all()));
+            statusCalculator.incrementCollisionCount();
+            updateStatus(statusCalculator.calculateStatus(rollout, newReplicaSet, allReplicaSets()));
             return;
         }
         String message = "Failed to create new replica set \"%s\": %s".formatted(name(desired), e.getMessage());
-        report.notCreated(message);
-        write(report.count(rollout, current, all()));
-        record(Events.Type.WARNING, "ReplicaSetCreateError", message);
+        statusCalculator.onCreateFailed(message);
+        updateStatus(statusCalculator.calculateStatus(rollout, newReplicaSet, allReplicaSets()));
+        recordEvent(Events.Type.WARNING, "ReplicaSetCreateError", message);
         throw e;
     }
 
@@ -246,50 +251,50 @@ final class DeploymentSync {
         return cluster.api()
                 .get(ReplicaSet.class, desired.getMetadata().getNamespace(), name(desired))
                 .filter(set -> ControllerRefs.controls(deployment, set)
-                        && PodTemplates.areSame(
+                        && PodTemplates.equalIgnoreHash(
                                 set.getSpec().getTemplate(), desired.getSpec().getTemplate()));
     }
 
     private ReplicaSet desiredReplicaSet() {
-        String hash =
-                PodTemplates.hash(cluster.api().toTree(deployment.getSpec().getTemplate()), report.collisions());
+        String hash = PodTemplates.hash(
+                cluster.api().toTree(deployment.getSpec().getTemplate()), statusCalculator.collisionCount());
         ReplicaSet set = NewReplicaSet.of(deployment, hash);
-        int size = isRecreated()
+        int size = isRecreateStrategy()
                 ? rollout.replicas()
-                : rollout.grown(new Rollout.ReplicaSetSize(name(set), 0, 0, 0), parts(old));
+                : rollout.scaledUpSize(new Rollout.ReplicaSetSize(name(set), 0, 0, 0), sizesOf(oldReplicaSets));
         set.getMetadata()
-                .setAnnotations(
-                        RevisionAnnotations.ofCurrent(deployment, null, RevisionAnnotations.latest(old) + 1, rollout));
+                .setAnnotations(RevisionAnnotations.forNewReplicaSet(
+                        deployment, null, RevisionAnnotations.maxRevision(oldReplicaSets) + 1, rollout));
         set.getSpec().setReplicas(size);
         return set;
     }
 
     /** Distributes a new replica count over the active ReplicaSets. */
     private void scale() {
-        List<ReplicaSet> active = active();
-        ReplicaSet set = current;
+        List<ReplicaSet> active = activeReplicaSets();
+        ReplicaSet set = newReplicaSet;
         if (active.size() <= 1) {
             active.stream()
                     .findFirst()
                     .or(() -> Optional.ofNullable(set))
-                    .or(() -> old.reversed().stream().findFirst())
+                    .or(() -> oldReplicaSets.reversed().stream().findFirst())
                     .ifPresent(only -> resize(Map.of(name(only), rollout.replicas())));
         } else if (set != null && isSaturated(set)) {
             Map<String, Integer> none = new TreeMap<>();
-            active.stream().filter(old::contains).forEach(each -> none.put(name(each), 0));
+            active.stream().filter(oldReplicaSets::contains).forEach(each -> none.put(name(each), 0));
             resize(none);
-        } else if (!isRecreated()) {
+        } else if (!isRecreateStrategy()) {
             int existing = deployment.getStatus() == null
                     ? 0
                     : orZero(deployment.getStatus().getReplicas());
-            resize(rollout.spread(parts(active), existing), this::writeSize);
+            resize(rollout.proportionalSizes(sizesOf(active), existing), this::updateReplicas);
         }
     }
 
     private boolean isSaturated(ReplicaSet set) {
         return set.getSpec().getReplicas() == rollout.replicas()
-                && RevisionAnnotations.desired(set) == rollout.replicas()
-                && part(set).available() == rollout.replicas();
+                && RevisionAnnotations.desiredReplicas(set) == rollout.replicas()
+                && sizeOf(set).available() == rollout.replicas();
     }
 
     /** Deletes old ReplicaSets beyond the revision history limit, oldest first. */
@@ -298,10 +303,10 @@ final class DeploymentSync {
         if (limit == null || limit == NO_LIMIT) {
             return;
         }
-        old.stream()
+        oldReplicaSets.stream()
                 .filter(set -> set.getMetadata().getDeletionTimestamp() == null)
                 .sorted(Comparator.comparingLong(RevisionAnnotations::of))
-                .limit(Math.max(0, old.size() - limit))
+                .limit(Math.max(0, oldReplicaSets.size() - limit))
                 .filter(DeploymentSync::isEmpty)
                 .forEach(controllerClient::delete);
     }
@@ -322,18 +327,18 @@ final class DeploymentSync {
             Integer size = sizes.get(name(set));
             return size == null ? set : resize.apply(set, size);
         };
-        if (current != null) {
-            current = resized.apply(current);
+        if (newReplicaSet != null) {
+            newReplicaSet = resized.apply(newReplicaSet);
         }
-        old.replaceAll(resized);
+        oldReplicaSets.replaceAll(resized);
     }
 
     /** A ReplicaSet that keeps its size keeps its annotations, unless they would make the Deployment look scaled forever. */
     private ReplicaSet resize(ReplicaSet set, int size) {
-        return set.getSpec().getReplicas() == size && !isSizedForOtherReplicas(set) ? set : writeSize(set, size);
+        return set.getSpec().getReplicas() == size && !hasStaleDesiredReplicas(set) ? set : updateReplicas(set, size);
     }
 
-    private ReplicaSet writeSize(ReplicaSet set, int size) {
+    private ReplicaSet updateReplicas(ReplicaSet set, int size) {
         int before = set.getSpec().getReplicas();
         Map<String, String> annotations = RevisionAnnotations.withReplicaAnnotations(set, rollout);
         if (before == size && annotations.equals(RevisionAnnotations.annotations(set))) {
@@ -348,7 +353,7 @@ final class DeploymentSync {
                 .endSpec()
                 .build());
         if (before != size) {
-            record(
+            recordEvent(
                     Events.Type.NORMAL,
                     "ScalingReplicaSet",
                     "Scaled %s replica set %s from %d to %d"
@@ -358,17 +363,17 @@ final class DeploymentSync {
     }
 
     private ReplicaSet replace(ReplicaSet set) {
-        return sets.recordWrite(deployment, controllerClient.replace(set));
+        return replicaSets.recordWrite(deployment, controllerClient.replace(set));
     }
 
-    private void write(DeploymentStatus status) {
+    private void updateStatus(DeploymentStatus status) {
         Map<String, String> annotations = RevisionAnnotations.annotations(deployment);
         if (revision > 0) {
             annotations.put(RevisionAnnotations.REVISION, Long.toString(revision));
         }
         if (!status.equals(deployment.getStatus())
                 || !annotations.equals(RevisionAnnotations.annotations(deployment))) {
-            sets.replaceStatus(new DeploymentBuilder(deployment)
+            replicaSets.replaceStatus(new DeploymentBuilder(deployment)
                     .editMetadata()
                     .withAnnotations(annotations)
                     .endMetadata()
@@ -377,33 +382,35 @@ final class DeploymentSync {
         }
     }
 
-    private void record(Events.Type type, String reason, String message) {
+    private void recordEvent(Events.Type type, String reason, String message) {
         cluster.events().from(DeploymentController.NAME).record(deployment, type, reason, message);
     }
 
     /** Returns all ReplicaSets, oldest first. */
-    private List<ReplicaSet> all() {
-        List<ReplicaSet> all = new ArrayList<>(old);
-        if (current != null) {
-            all.add(current);
+    private List<ReplicaSet> allReplicaSets() {
+        List<ReplicaSet> all = new ArrayList<>(oldReplicaSets);
+        if (newReplicaSet != null) {
+            all.add(newReplicaSet);
         }
         all.sort(OLDEST_FIRST);
         return all;
     }
 
-    private List<ReplicaSet> active() {
-        return all().stream().filter(set -> set.getSpec().getReplicas() > 0).toList();
+    private List<ReplicaSet> activeReplicaSets() {
+        return allReplicaSets().stream()
+                .filter(set -> set.getSpec().getReplicas() > 0)
+                .toList();
     }
 
-    private static List<Rollout.ReplicaSetSize> parts(List<ReplicaSet> sets) {
-        return sets.stream().map(DeploymentSync::part).toList();
+    private static List<Rollout.ReplicaSetSize> sizesOf(List<ReplicaSet> sets) {
+        return sets.stream().map(DeploymentSync::sizeOf).toList();
     }
 
     /**
      * Returns a ReplicaSet's counts. Pods that it is about to delete do not count as available, although its status
      * still includes them.
      */
-    private static Rollout.ReplicaSetSize part(ReplicaSet set) {
+    private static Rollout.ReplicaSetSize sizeOf(ReplicaSet set) {
         int size = set.getSpec().getReplicas();
         int available = set.getStatus() == null ? 0 : orZero(set.getStatus().getAvailableReplicas());
         return new Rollout.ReplicaSetSize(

@@ -22,7 +22,7 @@ final class NewReplicaSet {
         PodTemplateSpec template = new PodTemplateSpecBuilder(
                         deployment.getSpec().getTemplate())
                 .editOrNewMetadata()
-                .addToLabels(PodTemplates.HASH, hash)
+                .addToLabels(PodTemplates.HASH_LABEL, hash)
                 .endMetadata()
                 .build();
         return new ReplicaSetBuilder()
@@ -30,12 +30,12 @@ final class NewReplicaSet {
                 .withNamespace(deployment.getMetadata().getNamespace())
                 .withName(ControllerRefs.revisionName(deployment, hash))
                 .withLabels(template.getMetadata().getLabels())
-                .withOwnerReferences(ControllerRefs.reference(deployment))
+                .withOwnerReferences(ControllerRefs.newControllerRef(deployment))
                 .endMetadata()
                 .withNewSpec()
                 .withMinReadySeconds(orZero(deployment.getSpec().getMinReadySeconds()))
                 .withSelector(new LabelSelectorBuilder(deployment.getSpec().getSelector())
-                        .addToMatchLabels(PodTemplates.HASH, hash)
+                        .addToMatchLabels(PodTemplates.HASH_LABEL, hash)
                         .build())
                 .withTemplate(template)
                 .endSpec()

@@ -9,23 +9,23 @@ import java.util.TreeMap;
 /** Compares and hashes the pod templates that distinguish a Deployment's ReplicaSets. */
 final class PodTemplates {
 
-    static final String HASH = "pod-template-hash";
+    static final String HASH_LABEL = "pod-template-hash";
 
-    private static final String DIGITS = "456789bcdf";
+    private static final String HASH_ALPHABET = "456789bcdf";
     private static final int FNV_OFFSET = 0x811c9dc5;
     private static final int FNV_PRIME = 0x01000193;
 
     private PodTemplates() {}
 
     /** Returns whether two templates are equal, ignoring the {@code pod-template-hash} label. */
-    static boolean areSame(PodTemplateSpec one, PodTemplateSpec other) {
+    static boolean equalIgnoreHash(PodTemplateSpec one, PodTemplateSpec other) {
         return withoutHash(one).equals(withoutHash(other));
     }
 
     private static PodTemplateSpec withoutHash(PodTemplateSpec template) {
         return new PodTemplateSpecBuilder(template)
                 .editOrNewMetadata()
-                .removeFromLabels(HASH)
+                .removeFromLabels(HASH_LABEL)
                 .endMetadata()
                 .build();
     }
@@ -33,7 +33,7 @@ final class PodTemplates {
     /** Returns the hash of a template, encoded with characters that cannot form words. */
     static String hash(JsonNode template, int collisions) {
         StringBuilder text = new StringBuilder();
-        write(template, text);
+        writeCanonical(template, text);
         if (collisions > 0) {
             text.append(collisions);
         }
@@ -42,23 +42,23 @@ final class PodTemplates {
             hash = (hash ^ (each & 0xff)) * FNV_PRIME;
         }
         StringBuilder name = new StringBuilder();
-        Integer.toUnsignedString(hash).chars().forEach(digit -> name.append(DIGITS.charAt(digit - '0')));
+        Integer.toUnsignedString(hash).chars().forEach(digit -> name.append(HASH_ALPHABET.charAt(digit - '0')));
         return name.toString();
     }
 
     /** Writes a canonical form that does not depend on field order. */
-    private static void write(JsonNode node, StringBuilder text) {
+    private static void writeCanonical(JsonNode node, StringBuilder text) {
         if (node.isObject()) {
             TreeMap<String, JsonNode> fields = new TreeMap<>();
             node.properties().forEach(field -> fields.put(field.getKey(), field.getValue()));
             fields.forEach((name, value) -> {
                 text.append(name).append('{');
-                write(value, text);
+                writeCanonical(value, text);
                 text.append('}');
             });
         } else if (node.isArray()) {
             node.forEach(element -> {
-                write(element, text);
+                writeCanonical(element, text);
                 text.append(',');
             });
         } else {

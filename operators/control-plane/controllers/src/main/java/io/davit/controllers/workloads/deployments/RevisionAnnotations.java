@@ -15,13 +15,13 @@ final class RevisionAnnotations {
 
     private static final String PREFIX = "deployment.kubernetes.io/";
     static final String REVISION = PREFIX + "revision";
-    private static final String HISTORY = PREFIX + "revision-history";
-    private static final String DESIRED = PREFIX + "desired-replicas";
+    private static final String REVISION_HISTORY = PREFIX + "revision-history";
+    private static final String DESIRED_REPLICAS = PREFIX + "desired-replicas";
     private static final String MAX_REPLICAS = PREFIX + "max-replicas";
-    private static final Set<String> NOT_COPIED = Set.of(
+    private static final Set<String> SKIPPED_ANNOTATIONS = Set.of(
             REVISION,
-            HISTORY,
-            DESIRED,
+            REVISION_HISTORY,
+            DESIRED_REPLICAS,
             MAX_REPLICAS,
             "kubectl.kubernetes.io/last-applied-configuration",
             "deprecated.deployment.rollback.to");
@@ -29,28 +29,28 @@ final class RevisionAnnotations {
     private RevisionAnnotations() {}
 
     static long of(HasMetadata object) {
-        return number(object, REVISION);
+        return longAnnotation(object, REVISION);
     }
 
-    static long latest(Collection<ReplicaSet> sets) {
+    static long maxRevision(Collection<ReplicaSet> sets) {
         return sets.stream().mapToLong(RevisionAnnotations::of).max().orElse(0);
     }
 
     /** Returns the Deployment's desired replicas when the ReplicaSet was last scaled; -1 if unknown. */
-    static int desired(ReplicaSet set) {
-        return annotation(set, DESIRED) == null ? -1 : (int) number(set, DESIRED);
+    static int desiredReplicas(ReplicaSet set) {
+        return annotation(set, DESIRED_REPLICAS) == null ? -1 : (int) longAnnotation(set, DESIRED_REPLICAS);
     }
 
     static int maxReplicas(ReplicaSet set) {
-        return (int) number(set, MAX_REPLICAS);
+        return (int) longAnnotation(set, MAX_REPLICAS);
     }
 
     /** Returns the annotations for the ReplicaSet with the Deployment's current template. */
-    static Map<String, String> ofCurrent(
+    static Map<String, String> forNewReplicaSet(
             Deployment deployment, @Nullable ReplicaSet set, long revision, Rollout rollout) {
         Map<String, String> annotations = set == null ? new TreeMap<>() : annotations(set);
         annotations(deployment).forEach((name, value) -> {
-            if (!NOT_COPIED.contains(name)) {
+            if (!SKIPPED_ANNOTATIONS.contains(name)) {
                 annotations.put(name, value);
             }
         });
@@ -58,24 +58,24 @@ final class RevisionAnnotations {
         if (before < revision) {
             annotations.put(REVISION, Long.toString(revision));
             if (before > 0) {
-                annotations.merge(HISTORY, Long.toString(before), (all, last) -> all + "," + last);
+                annotations.merge(REVISION_HISTORY, Long.toString(before), (all, last) -> all + "," + last);
             }
         }
         if (set == null) {
-            annotations.putAll(sizes(rollout));
+            annotations.putAll(replicaAnnotations(rollout));
         }
         return annotations;
     }
 
     static Map<String, String> withReplicaAnnotations(ReplicaSet set, Rollout rollout) {
         Map<String, String> annotations = annotations(set);
-        annotations.putAll(sizes(rollout));
+        annotations.putAll(replicaAnnotations(rollout));
         return annotations;
     }
 
-    private static Map<String, String> sizes(Rollout rollout) {
+    private static Map<String, String> replicaAnnotations(Rollout rollout) {
         return Map.of(
-                DESIRED,
+                DESIRED_REPLICAS,
                 Integer.toString(rollout.replicas()),
                 MAX_REPLICAS,
                 Integer.toString(rollout.replicas() + rollout.surge()));
@@ -86,7 +86,7 @@ final class RevisionAnnotations {
         return new TreeMap<>(Objects.requireNonNullElse(object.getMetadata().getAnnotations(), Map.of()));
     }
 
-    private static long number(HasMetadata object, String name) {
+    private static long longAnnotation(HasMetadata object, String name) {
         try {
             String text = annotation(object, name);
             return text == null ? 0 : Long.parseLong(text);

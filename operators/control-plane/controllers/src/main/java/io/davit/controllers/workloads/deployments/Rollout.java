@@ -24,9 +24,9 @@ record Rollout(int replicas, int surge, int unavailable) {
     /**
      * The replica counts of a ReplicaSet.
      *
-     * @param max the Deployment's maximum number of pods when this size was chosen; 0 if unknown
+     * @param maxReplicas the Deployment's maximum number of pods when this size was chosen; 0 if unknown
      */
-    record ReplicaSetSize(String name, int size, int available, int max) {}
+    record ReplicaSetSize(String name, int size, int available, int maxReplicas) {}
 
     static Rollout of(Deployment deployment) {
         int replicas = deployment.getSpec().getReplicas();
@@ -34,8 +34,10 @@ record Rollout(int replicas, int surge, int unavailable) {
         if (strategy.getRollingUpdate() == null) {
             return new Rollout(replicas, 0, 0);
         }
-        int surge = ReplicaCounts.share(strategy.getRollingUpdate().getMaxSurge(), replicas, true);
-        int unavailable = ReplicaCounts.share(strategy.getRollingUpdate().getMaxUnavailable(), replicas, false);
+        int surge =
+                ReplicaCounts.resolveIntOrPercent(strategy.getRollingUpdate().getMaxSurge(), replicas, true);
+        int unavailable =
+                ReplicaCounts.resolveIntOrPercent(strategy.getRollingUpdate().getMaxUnavailable(), replicas, false);
         return new Rollout(replicas, surge, surge == 0 && unavailable == 0 ? 1 : Math.min(unavailable, replicas));
     }
 
@@ -49,11 +51,11 @@ record Rollout(int replicas, int surge, int unavailable) {
     }
 
     /** Returns the next size of the new ReplicaSet. */
-    int grown(ReplicaSetSize current, List<ReplicaSetSize> old) {
+    int scaledUpSize(ReplicaSetSize current, List<ReplicaSetSize> old) {
         if (current.size() >= replicas) {
             return replicas;
         }
-        int headroom = replicas + surge - current.size() - size(old);
+        int headroom = replicas + surge - current.size() - totalSize(old);
         return headroom <= 0 ? current.size() : Math.min(replicas, current.size() + headroom);
     }
 
@@ -63,9 +65,9 @@ record Rollout(int replicas, int surge, int unavailable) {
      *
      * @param old oldest first
      */
-    Map<String, Integer> shrunk(ReplicaSetSize current, List<ReplicaSetSize> old) {
+    Map<String, Integer> scaledDownSizes(ReplicaSetSize current, List<ReplicaSetSize> old) {
         Map<String, Integer> sizes = new LinkedHashMap<>();
-        int spare = current.size() + size(old) - minAvailable() - (current.size() - current.available());
+        int spare = current.size() + totalSize(old) - minAvailable() - (current.size() - current.available());
         if (spare <= 0) {
             return sizes;
         }
@@ -92,7 +94,10 @@ record Rollout(int replicas, int surge, int unavailable) {
         }
         sizes.put(replicaSetSize.name(), replicaSetSize.size() - less);
         return new ReplicaSetSize(
-                replicaSetSize.name(), replicaSetSize.size() - less, replicaSetSize.available(), replicaSetSize.max());
+                replicaSetSize.name(),
+                replicaSetSize.size() - less,
+                replicaSetSize.available(),
+                replicaSetSize.maxReplicas());
     }
 
     /**
@@ -102,14 +107,14 @@ record Rollout(int replicas, int surge, int unavailable) {
      * @param active the ReplicaSets that have pods, oldest first
      * @param existing the Deployment's current number of pods
      */
-    Map<String, Integer> spread(List<ReplicaSetSize> active, int existing) {
-        int change = maxPods() - size(active);
+    Map<String, Integer> proportionalSizes(List<ReplicaSetSize> active, int existing) {
+        int change = maxPods() - totalSize(active);
         List<ReplicaSetSize> largestFirst = new ArrayList<>(change > 0 ? active.reversed() : active);
         largestFirst.sort(Comparator.comparingInt(ReplicaSetSize::size).reversed());
         Map<String, Integer> sizes = new LinkedHashMap<>();
         int left = change;
         for (ReplicaSetSize replicaSetSize : largestFirst) {
-            int share = change == 0 ? 0 : share(replicaSetSize, existing);
+            int share = change == 0 ? 0 : proportion(replicaSetSize, existing);
             int more = change > 0 ? Math.min(share, left) : Math.max(share, left);
             left -= more;
             sizes.put(replicaSetSize.name(), replicaSetSize.size() + more);
@@ -121,18 +126,18 @@ record Rollout(int replicas, int surge, int unavailable) {
         return sizes;
     }
 
-    private int share(ReplicaSetSize replicaSetSize, int existing) {
+    private int proportion(ReplicaSetSize replicaSetSize, int existing) {
         if (replicas == 0) {
             return -replicaSetSize.size();
         }
-        int before = replicaSetSize.max() > 0 ? replicaSetSize.max() : existing;
+        int before = replicaSetSize.maxReplicas() > 0 ? replicaSetSize.maxReplicas() : existing;
         return before == 0
                 ? 0
                 : (int) Math.round((double) replicaSetSize.size() * (replicas + surge) / before)
                         - replicaSetSize.size();
     }
 
-    private static int size(List<ReplicaSetSize> parts) {
+    private static int totalSize(List<ReplicaSetSize> parts) {
         return parts.stream().mapToInt(ReplicaSetSize::size).sum();
     }
 }

@@ -24,7 +24,7 @@ public final class JobController implements Controller {
     /** Stands for the Job of pods that have no controller. It is not a valid name. */
     private static final String NO_JOB = "-";
 
-    private static final String HELD = "held for a job";
+    private static final String TRACKED_POD_INDEX = "held for a job";
 
     @Override
     public String name() {
@@ -37,13 +37,15 @@ public final class JobController implements Controller {
         ControlledObjects<Job, Pod> pods = new ControlledObjects<>(
                 cluster, Job.class, Pod.class, job -> job.getSpec().getSelector());
         Cache<Pod> held = cluster.indexed(
-                Pod.class, HELD, pod -> holder(pod).map(Key::toString).stream().toList());
-        cluster.watch(Pod.class, pod -> holder(pod).orElse(null));
+                Pod.class,
+                TRACKED_POD_INDEX,
+                pod -> trackingKey(pod).map(Key::toString).stream().toList());
+        cluster.watch(Pod.class, pod -> trackingKey(pod).orElse(null));
         TrackingFinalizers finalizers = new TrackingFinalizers(cluster, held);
         PodControl<Job> podControl = new PodControl<>(cluster, NAME, pods);
         return ControllerClient.requeueOnConflict(key -> {
             Optional<Job> job = jobs.get(key);
-            held.find(HELD, key.toString()).stream()
+            held.find(TRACKED_POD_INDEX, key.toString()).stream()
                     .filter(pod -> job.filter(owner -> ControllerRefs.controls(owner, pod))
                             .isEmpty())
                     .forEach(finalizers::removeFinalizer);
@@ -54,7 +56,7 @@ public final class JobController implements Controller {
     }
 
     /** The key under which the tracking finalizer of a pod is removed; empty if it has none, or if its controller is not a Job. */
-    private static Optional<Key> holder(Pod pod) {
+    private static Optional<Key> trackingKey(Pod pod) {
         if (!JobPods.isTracked(pod)) {
             return Optional.empty();
         }

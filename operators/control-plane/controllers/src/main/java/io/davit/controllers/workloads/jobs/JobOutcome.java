@@ -21,11 +21,11 @@ import java.util.Optional;
 record JobOutcome(boolean success, String reason, String message) {
 
     private static final String FAILURE_TARGET = "FailureTarget";
-    private static final String SUCCESS_TARGET = "SuccessCriteriaMet";
+    private static final String SUCCESS_CRITERIA_MET = "SuccessCriteriaMet";
 
     /** Returns the type of the interim condition. */
-    String target() {
-        return success ? SUCCESS_TARGET : FAILURE_TARGET;
+    String interimCondition() {
+        return success ? SUCCESS_CRITERIA_MET : FAILURE_TARGET;
     }
 
     /** Returns the type of the terminal condition. */
@@ -40,14 +40,14 @@ record JobOutcome(boolean success, String reason, String message) {
                 : job.getStatus().getConditions().stream()
                         .filter(each -> each.getStatus().equals("True"))
                         .filter(each -> each.getType().equals(FAILURE_TARGET)
-                                || each.getType().equals(SUCCESS_TARGET))
+                                || each.getType().equals(SUCCESS_CRITERIA_MET))
                         .findFirst()
                         .map(JobOutcome::of);
     }
 
     private static JobOutcome of(JobCondition condition) {
         return new JobOutcome(
-                condition.getType().equals(SUCCESS_TARGET), condition.getReason(), condition.getMessage());
+                condition.getType().equals(SUCCESS_CRITERIA_MET), condition.getReason(), condition.getMessage());
     }
 
     /**
@@ -85,7 +85,7 @@ record JobOutcome(boolean success, String reason, String message) {
                 && counter.failedIndexes().size() + counter.completedIndexes().size() >= completions) {
             return failure("FailedIndexes", "Job has failed indexes");
         }
-        Optional<JobOutcome> early = early(spec, counter.completedIndexes());
+        Optional<JobOutcome> early = matchSuccessPolicy(spec, counter.completedIndexes());
         if (early.isPresent()) {
             return early;
         }
@@ -126,7 +126,7 @@ record JobOutcome(boolean success, String reason, String message) {
     }
 
     /** Evaluates the success policy. */
-    private static Optional<JobOutcome> early(JobSpec spec, NavigableSet<Integer> completed) {
+    private static Optional<JobOutcome> matchSuccessPolicy(JobSpec spec, NavigableSet<Integer> completed) {
         if (spec.getSuccessPolicy() == null) {
             return Optional.empty();
         }

@@ -29,15 +29,15 @@ import org.jspecify.annotations.Nullable;
 final class JobPods {
 
     /** The finalizer that retains a pod until it has been counted. */
-    static final String TRACKING = "batch.kubernetes.io/job-tracking";
+    static final String TRACKING_FINALIZER = "batch.kubernetes.io/job-tracking";
 
-    private static final String INDEX = "batch.kubernetes.io/job-completion-index";
-    private static final String FAILURES = "batch.kubernetes.io/job-index-failure-count";
-    private static final String IGNORED_FAILURES = "batch.kubernetes.io/job-index-ignored-failure-count";
+    private static final String COMPLETION_INDEX = "batch.kubernetes.io/job-completion-index";
+    private static final String INDEX_FAILURE_COUNT = "batch.kubernetes.io/job-index-failure-count";
+    private static final String INDEX_IGNORED_FAILURE_COUNT = "batch.kubernetes.io/job-index-ignored-failure-count";
     private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(10);
     private static final Duration MAX_BACKOFF = Duration.ofMinutes(10);
 
-    private static final Comparator<Pod> MIN_ADVANCED_FIRST = Comparator.comparing(PodStates::isScheduled)
+    private static final Comparator<Pod> DELETION_ORDER = Comparator.comparing(PodStates::isScheduled)
             .thenComparing(pod -> PodStates.phase(pod).equals("Running"))
             .thenComparing(PodStates::isReady)
             .thenComparing(pod -> PodStates.readySince(pod).orElse(Instant.MAX), Comparator.reverseOrder())
@@ -51,9 +51,9 @@ final class JobPods {
     }
 
     static Pod build(Job job) {
-        Pod pod = PodControl.pod(job, job.getSpec().getTemplate());
+        Pod pod = PodControl.podFromTemplate(job, job.getSpec().getTemplate());
         pod.getMetadata()
-                .setFinalizers(Stream.concat(pod.getMetadata().getFinalizers().stream(), Stream.of(TRACKING))
+                .setFinalizers(Stream.concat(pod.getMetadata().getFinalizers().stream(), Stream.of(TRACKING_FINALIZER))
                         .distinct()
                         .toList());
         return pod;
@@ -66,8 +66,8 @@ final class JobPods {
         PodBuilder pod = new PodBuilder(plain)
                 .editMetadata()
                 .withGenerateName(job.getMetadata().getName() + "-" + number + "-")
-                .addToLabels(INDEX, number)
-                .addToAnnotations(INDEX, number)
+                .addToLabels(COMPLETION_INDEX, number)
+                .addToAnnotations(COMPLETION_INDEX, number)
                 .endMetadata()
                 .editSpec()
                 .withHostname(job.getMetadata().getName() + "-" + number)
@@ -85,24 +85,30 @@ final class JobPods {
             return Map.of();
         }
         if (replaced == null) {
-            return Map.of(FAILURES, "0");
+            return Map.of(INDEX_FAILURE_COUNT, "0");
         }
         int counted = previousFailures(replaced)
                 + (PodFailureRules.evaluate(job, replaced).isIgnored() ? 0 : 1);
         int ignored = attempt(replaced) - counted;
         return ignored == 0
-                ? Map.of(FAILURES, Integer.toString(counted))
-                : Map.of(FAILURES, Integer.toString(counted), IGNORED_FAILURES, Integer.toString(ignored));
+                ? Map.of(INDEX_FAILURE_COUNT, Integer.toString(counted))
+                : Map.of(
+                        INDEX_FAILURE_COUNT,
+                        Integer.toString(counted),
+                        INDEX_IGNORED_FAILURE_COUNT,
+                        Integer.toString(ignored));
     }
 
     /** Returns the attempt number of the pod's index, starting at 1. Applies only with {@code backoffLimitPerIndex}. */
     static int attempt(Pod pod) {
-        return previousFailures(pod) + number(pod, IGNORED_FAILURES).orElse(0) + 1;
+        return previousFailures(pod)
+                + intAnnotation(pod, INDEX_IGNORED_FAILURE_COUNT).orElse(0)
+                + 1;
     }
 
     /** The pod's index, if it is one of the Job's. */
-    static OptionalInt index(Job job, Pod pod) {
-        return number(pod, INDEX).stream()
+    static OptionalInt completionIndex(Job job, Pod pod) {
+        return intAnnotation(pod, COMPLETION_INDEX).stream()
                 .filter(index ->
                         index >= 0 && index < ReplicaCounts.orZero(job.getSpec().getCompletions()))
                 .findFirst();
@@ -113,12 +119,13 @@ final class JobPods {
      *
      * @param desired how many may remain
      */
-    static List<Pod> surplus(Job job, List<Pod> active, int desired) {
+    static List<Pod> excessPods(Job job, List<Pod> active, int desired) {
         List<Pod> surplus = new ArrayList<>();
         Set<Integer> indexes = new HashSet<>();
         int retained = 0;
-        for (Pod pod : active.stream().sorted(MIN_ADVANCED_FIRST.reversed()).toList()) {
-            boolean valid = !isIndexed(job) || index(job, pod).stream().anyMatch(indexes::add);
+        for (Pod pod : active.stream().sorted(DELETION_ORDER.reversed()).toList()) {
+            boolean valid =
+                    !isIndexed(job) || completionIndex(job, pod).stream().anyMatch(indexes::add);
             if (!valid || retained++ >= desired) {
                 surplus.add(pod);
             }
@@ -138,7 +145,7 @@ final class JobPods {
                 .withName("JOB_COMPLETION_INDEX")
                 .withNewValueFrom()
                 .withNewFieldRef()
-                .withFieldPath("metadata.labels['" + INDEX + "']")
+                .withFieldPath("metadata.labels['" + COMPLETION_INDEX + "']")
                 .endFieldRef()
                 .endValueFrom()
                 .build();
@@ -148,10 +155,10 @@ final class JobPods {
     }
 
     static int previousFailures(Pod pod) {
-        return number(pod, FAILURES).orElse(0);
+        return intAnnotation(pod, INDEX_FAILURE_COUNT).orElse(0);
     }
 
-    private static OptionalInt number(Pod pod, String annotation) {
+    private static OptionalInt intAnnotation(Pod pod, String annotation) {
         String text = pod.getMetadata().getAnnotations() == null
                 ? null
                 : pod.getMetadata().getAnnotations().get(annotation);
@@ -164,14 +171,14 @@ final class JobPods {
 
     static boolean isTracked(Pod pod) {
         return pod.getMetadata().getFinalizers() != null
-                && pod.getMetadata().getFinalizers().contains(TRACKING);
+                && pod.getMetadata().getFinalizers().contains(TRACKING_FINALIZER);
     }
 
     static int restarts(Pod pod) {
-        return containers(pod).mapToInt(ContainerStatus::getRestartCount).sum();
+        return containerStatuses(pod).mapToInt(ContainerStatus::getRestartCount).sum();
     }
 
-    static Stream<ContainerStatus> containers(Pod pod) {
+    static Stream<ContainerStatus> containerStatuses(Pod pod) {
         return pod.getStatus() == null
                 ? Stream.empty()
                 : Stream.concat(
@@ -180,7 +187,7 @@ final class JobPods {
     }
 
     static Instant finishTime(Pod pod) {
-        Optional<Instant> last = containers(pod)
+        Optional<Instant> last = containerStatuses(pod)
                 .map(status ->
                         status.getState() == null ? null : status.getState().getTerminated())
                 .filter(Objects::nonNull)
@@ -201,11 +208,11 @@ final class JobPods {
         long failures = finished.stream()
                 .takeWhile(pod -> PodStates.phase(pod).equals("Failed"))
                 .count();
-        return failures == 0 ? Instant.MIN : afterBackoff(finished.getFirst(), failures);
+        return failures == 0 ? Instant.MIN : backoffExpiry(finished.getFirst(), failures);
     }
 
     /** When the backoff ends that this pod's failure has begun. */
-    static Instant afterBackoff(Pod failed, long failures) {
+    static Instant backoffExpiry(Pod failed, long failures) {
         Duration delay = INITIAL_BACKOFF.multipliedBy(1L << Math.min(failures - 1, 10));
         return finishTime(failed).plus(delay.compareTo(MAX_BACKOFF) > 0 ? MAX_BACKOFF : delay);
     }

@@ -1,6 +1,6 @@
 package io.davit.controllers.workloads.jobs;
 
-import static io.davit.controllers.workloads.ReplicaCounts.orNull;
+import static io.davit.controllers.workloads.ReplicaCounts.nullIfZero;
 import static io.davit.controllers.workloads.ReplicaCounts.orZero;
 
 import io.davit.controllers.workloads.ControlledObjects;
@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 /** One sync of a Job: counts the terminated pods, creates or deletes pods, and updates the status. */
 final class JobSync {
 
-    private static final int MAX_AT_ONCE = 500;
+    private static final int MAX_PODS_PER_SYNC = 500;
     private static final String SUSPENDED = "Suspended";
 
     private final Cluster cluster;
@@ -57,7 +57,7 @@ final class JobSync {
     /** With {@code backoffLimitPerIndex}: the failed pod of each index that keeps its finalizer until a new pod carries on its failure count. */
     private final Map<Integer, Pod> awaitingReplacement = new HashMap<>();
 
-    private Optional<Instant> next = Optional.empty();
+    private Optional<Instant> nextSyncTime = Optional.empty();
 
     JobSync(
             Cluster cluster,
@@ -83,19 +83,19 @@ final class JobSync {
             all.forEach(finalizers::removeFinalizer);
             return Result.done();
         }
-        List<Pod> active = active(all);
-        count(all, active);
+        List<Pod> active = activePods(all);
+        trackFinishedPods(all, active);
         if (outcome.filter(JobOutcome::success).isPresent()) {
-            dismiss(active);
+            deleteExcessPods(active);
         } else if (outcome.isPresent()) {
             podControl.delete(job, active);
         } else if (suspended) {
-            dismiss(active);
+            deleteExcessPods(active);
         } else {
-            keepRunning(all, active);
+            manageActivePods(all, active);
         }
-        report();
-        return Stream.concat(next.stream(), JobOutcome.deadline(job).filter(time -> outcome.isEmpty()).stream())
+        updateStatus();
+        return Stream.concat(nextSyncTime.stream(), JobOutcome.deadline(job).filter(time -> outcome.isEmpty()).stream())
                 .min(Comparator.naturalOrder())
                 .map(time -> Result.requeueAfter(Duration.between(now, time)))
                 .orElse(Result.done());
@@ -114,14 +114,14 @@ final class JobSync {
     /**
      * Records finished pods and whether they end the Job, removes their finalizers, and counts them. In this order none is lost or counted twice.
      */
-    private void count(List<Pod> all, List<Pod> active) {
-        List<Pod> held = all.stream().filter(finalizers::isHeld).toList();
-        counter.settle(uids(held));
+    private void trackFinishedPods(List<Pod> all, List<Pod> active) {
+        List<Pod> held = all.stream().filter(finalizers::hasFinalizer).toList();
+        counter.countFinalizedPods(uids(held));
         List<Pod> finished = held.stream()
                 .filter(pod -> outcome.isPresent()
                         ? PodStates.isTerminal(pod) || pods.isDeleted(pod)
                         : PodStates.isTerminal(pod) || isFailed(pod))
-                .limit(MAX_AT_ONCE)
+                .limit(MAX_PODS_PER_SYNC)
                 .collect(Collectors.toCollection(ArrayList::new));
         finished.forEach(this::recordIndex);
         if (outcome.isEmpty() && job.getSpec().getBackoffLimitPerIndex() != null) {
@@ -138,23 +138,23 @@ final class JobSync {
             outcome = JobOutcome.of(
                     job, counter, all.stream().filter(this::isFailed).toList(), uncounted, active, now);
             outcome.ifPresent(outcome ->
-                    conditions.add(condition(outcome.target(), "True", outcome.reason(), outcome.message())));
+                    conditions.add(condition(outcome.interimCondition(), "True", outcome.reason(), outcome.message())));
         }
         if (finished.isEmpty()) {
             return;
         }
-        write(new JobStatusBuilder(counter.applyTo(status()))
+        writeStatus(new JobStatusBuilder(counter.applyTo(status()))
                 .withConditions(conditions)
                 .build());
         finished.forEach(finalizers::removeFinalizer);
         Set<String> left = uids(held);
         left.removeAll(uids(finished));
-        counter.settle(left);
+        counter.countFinalizedPods(left);
     }
 
     private void recordIndex(Pod pod) {
-        OptionalInt index = JobPods.isIndexed(job) ? JobPods.index(job, pod) : OptionalInt.empty();
-        if (index.isEmpty() || isSettled(index.getAsInt())) {
+        OptionalInt index = JobPods.isIndexed(job) ? JobPods.completionIndex(job, pod) : OptionalInt.empty();
+        if (index.isEmpty() || isIndexFinished(index.getAsInt())) {
             return;
         }
         Integer limit = job.getSpec().getBackoffLimitPerIndex();
@@ -169,7 +169,7 @@ final class JobSync {
         }
     }
 
-    private boolean isSettled(int index) {
+    private boolean isIndexFinished(int index) {
         return counter.completedIndexes().contains(index)
                 || counter.failedIndexes().contains(index);
     }
@@ -180,14 +180,14 @@ final class JobSync {
                 .filter(pod ->
                         isFailed(pod) && !counter.isRecorded(pod.getMetadata().getUid()))
                 .sorted(Comparator.comparingInt(JobPods::attempt))
-                .forEach(pod -> JobPods.index(job, pod).stream()
-                        .filter(index -> !isSettled(index) && !running.contains(index))
+                .forEach(pod -> JobPods.completionIndex(job, pod).stream()
+                        .filter(index -> !isIndexFinished(index) && !running.contains(index))
                         .forEach(index -> awaitingReplacement.put(index, pod)));
     }
 
     private Set<Integer> indexes(List<Pod> subset) {
         return subset.stream()
-                .flatMap(pod -> JobPods.index(job, pod).stream().boxed())
+                .flatMap(pod -> JobPods.completionIndex(job, pod).stream().boxed())
                 .collect(Collectors.toSet());
     }
 
@@ -199,7 +199,7 @@ final class JobSync {
                 counter.recordSuccess(uid);
             }
         } else if ((isFailed(pod) || outcome.filter(JobOutcome::success).isEmpty())
-                && (!indexed || JobPods.index(job, pod).isPresent())
+                && (!indexed || JobPods.completionIndex(job, pod).isPresent())
                 && !PodFailureRules.evaluate(job, pod).isIgnored()) {
             counter.recordFailure(uid);
         }
@@ -216,7 +216,7 @@ final class JobSync {
         return "Failed".equals(job.getSpec().getPodReplacementPolicy());
     }
 
-    private List<Pod> active(List<Pod> all) {
+    private List<Pod> activePods(List<Pod> all) {
         return all.stream()
                 .filter(pod -> !PodStates.isTerminal(pod) && !pods.isDeleted(pod))
                 .toList();
@@ -229,33 +229,34 @@ final class JobSync {
     }
 
     /** Deletes excess pods. Their finalizers are removed first, so that they do not count as failed. */
-    private void dismiss(List<Pod> unwanted) {
+    private void deleteExcessPods(List<Pod> unwanted) {
         unwanted.forEach(finalizers::removeFinalizer);
         podControl.delete(job, unwanted);
     }
 
-    private void keepRunning(List<Pod> all, List<Pod> active) {
+    private void manageActivePods(List<Pod> all, List<Pod> active) {
         int desired = desiredActive(active.size());
-        List<Pod> surplus = JobPods.surplus(job, active, desired);
+        List<Pod> surplus = JobPods.excessPods(job, active, desired);
         if (!surplus.isEmpty()) {
-            dismiss(surplus.stream().limit(MAX_AT_ONCE).toList());
+            deleteExcessPods(surplus.stream().limit(MAX_PODS_PER_SYNC).toList());
             return;
         }
         List<Pod> existing = new ArrayList<>(active);
         if (waitsForTermination()) {
             existing.addAll(terminatingPods(all));
         }
-        int missing = Math.min(desired - existing.size(), MAX_AT_ONCE);
-        if (missing > 0 && (job.getSpec().getBackoffLimitPerIndex() != null || isDue(JobPods.nextStartTime(all)))) {
+        int missing = Math.min(desired - existing.size(), MAX_PODS_PER_SYNC);
+        if (missing > 0
+                && (job.getSpec().getBackoffLimitPerIndex() != null || isBackoffOver(JobPods.nextStartTime(all)))) {
             podControl.create(job, newPods(existing, missing));
         }
     }
 
     /** Whether a backoff is over. If not, the Job is requeued for its end. */
-    private boolean isDue(Instant time) {
+    private boolean isBackoffOver(Instant time) {
         if (time.isAfter(now)
-                && next.filter(previous -> previous.isBefore(time)).isEmpty()) {
-            next = Optional.of(time);
+                && nextSyncTime.filter(previous -> previous.isBefore(time)).isEmpty()) {
+            nextSyncTime = Optional.of(time);
         }
         return !time.isAfter(now);
     }
@@ -276,50 +277,50 @@ final class JobSync {
         }
         Set<Integer> used = indexes(existing);
         return IntStream.range(0, orZero(job.getSpec().getCompletions()))
-                .filter(index -> !isSettled(index) && !used.contains(index))
+                .filter(index -> !isIndexFinished(index) && !used.contains(index))
                 .limit(count)
                 .filter(index -> {
                     Pod failed = awaitingReplacement.get(index);
-                    return failed == null || isDue(JobPods.afterBackoff(failed, JobPods.attempt(failed)));
+                    return failed == null || isBackoffOver(JobPods.backoffExpiry(failed, JobPods.attempt(failed)));
                 })
                 .mapToObj(index -> JobPods.build(job, index, awaitingReplacement.get(index)))
                 .toList();
     }
 
-    private void report() {
+    private void updateStatus() {
         List<Pod> all = pods.of(job);
-        List<Pod> active = active(all);
+        List<Pod> active = activePods(all);
         int terminating = terminatingPods(all).size();
         boolean finished = outcome.isPresent()
                 && active.isEmpty()
                 && terminating == 0
-                && counter.isSettled()
-                && all.stream().noneMatch(finalizers::isHeld);
+                && counter.isFullyCounted()
+                && all.stream().noneMatch(finalizers::hasFinalizer);
         if (finished) {
             outcome.ifPresent(outcome -> conditions.add(
                     condition(outcome.terminalCondition(), "True", outcome.reason(), outcome.message())));
         } else if (outcome.isEmpty()) {
-            suspend();
+            updateSuspendedCondition();
         }
         boolean complete = finished && outcome.filter(JobOutcome::success).isPresent();
-        write(new JobStatusBuilder(counter.applyTo(status()))
-                .withActive(orNull(active.size()))
+        writeStatus(new JobStatusBuilder(counter.applyTo(status()))
+                .withActive(nullIfZero(active.size()))
                 .withReady((int) active.stream().filter(PodStates::isReady).count())
                 .withTerminating(terminating)
                 .withStartTime(startTime())
-                .withCompletionTime(complete ? time() : null)
+                .withCompletionTime(complete ? timestamp() : null)
                 .withConditions(conditions)
                 .build());
         if (complete
                 && counter.succeeded()
                         > Objects.requireNonNullElse(job.getSpec().getCompletions(), Integer.MAX_VALUE)) {
-            record(
+            recordEvent(
                     Events.Type.WARNING,
                     "TooManySucceededPods",
                     "Too many succeeded pods running after completion count reached");
         }
         if (finished) {
-            outcome.ifPresent(outcome -> record(
+            outcome.ifPresent(outcome -> recordEvent(
                     outcome.success() ? Events.Type.NORMAL : Events.Type.WARNING,
                     outcome.success() ? "Completed" : outcome.reason(),
                     outcome.success() ? "Job completed" : outcome.message()));
@@ -331,10 +332,10 @@ final class JobSync {
             return null;
         }
         boolean resumed = outcome.isEmpty() && JobOutcome.wasSuspended(job);
-        return resumed ? time() : Objects.requireNonNullElseGet(status().getStartTime(), this::time);
+        return resumed ? timestamp() : Objects.requireNonNullElseGet(status().getStartTime(), this::timestamp);
     }
 
-    private void suspend() {
+    private void updateSuspendedCondition() {
         Optional<JobCondition> condition = conditions.stream()
                 .filter(each -> each.getType().equals(SUSPENDED))
                 .findFirst();
@@ -346,10 +347,11 @@ final class JobSync {
                 suspended
                         ? condition(SUSPENDED, "True", "JobSuspended", "Job suspended")
                         : condition(SUSPENDED, "False", "JobResumed", "Job resumed"));
-        record(Events.Type.NORMAL, suspended ? "Suspended" : "Resumed", suspended ? "Job suspended" : "Job resumed");
+        recordEvent(
+                Events.Type.NORMAL, suspended ? "Suspended" : "Resumed", suspended ? "Job suspended" : "Job resumed");
     }
 
-    private void write(JobStatus status) {
+    private void writeStatus(JobStatus status) {
         if (!status.equals(job.getStatus())) {
             job = pods.replaceStatus(new JobBuilder(job).withStatus(status).build());
         }
@@ -361,16 +363,16 @@ final class JobSync {
                 .withStatus(status)
                 .withReason(reason)
                 .withMessage(message)
-                .withLastProbeTime(time())
-                .withLastTransitionTime(time())
+                .withLastProbeTime(timestamp())
+                .withLastTransitionTime(timestamp())
                 .build();
     }
 
-    private void record(Events.Type type, String reason, String message) {
+    private void recordEvent(Events.Type type, String reason, String message) {
         cluster.events().from(JobController.NAME).record(job, type, reason, message);
     }
 
-    private String time() {
+    private String timestamp() {
         return now.truncatedTo(ChronoUnit.SECONDS).toString();
     }
 

@@ -42,8 +42,9 @@ final class PodFailureRules {
         List<PodFailurePolicyRule> rules = job.getSpec().getPodFailurePolicy().getRules();
         for (int i = 0; i < rules.size(); i++) {
             PodFailurePolicyRule rule = rules.get(i);
-            Optional<String> match =
-                    rule.getOnExitCodes() != null ? exit(pod, rule.getOnExitCodes()) : condition(pod, rule);
+            Optional<String> match = rule.getOnExitCodes() != null
+                    ? matchOnExitCodes(pod, rule.getOnExitCodes())
+                    : matchOnPodConditions(pod, rule);
             if (match.isPresent()) {
                 return new Verdict(
                         rule.getAction(),
@@ -53,8 +54,8 @@ final class PodFailureRules {
         return COUNT;
     }
 
-    private static Optional<String> exit(Pod pod, PodFailurePolicyOnExitCodesRequirement desired) {
-        return JobPods.containers(pod)
+    private static Optional<String> matchOnExitCodes(Pod pod, PodFailurePolicyOnExitCodesRequirement desired) {
+        return JobPods.containerStatuses(pod)
                 .filter(status -> desired.getContainerName() == null
                         || desired.getContainerName().equals(status.getName()))
                 .filter(status -> status.getState() != null && status.getState().getTerminated() != null)
@@ -73,7 +74,7 @@ final class PodFailureRules {
                 && desired.getValues().contains(code) == desired.getOperator().equals("In");
     }
 
-    private static Optional<String> condition(Pod pod, PodFailurePolicyRule rule) {
+    private static Optional<String> matchOnPodConditions(Pod pod, PodFailurePolicyRule rule) {
         return pod.getStatus() == null
                 ? Optional.empty()
                 : pod.getStatus().getConditions().stream()

@@ -1,6 +1,6 @@
 package io.davit.controllers.workloads.jobs;
 
-import static io.davit.controllers.workloads.ReplicaCounts.orNull;
+import static io.davit.controllers.workloads.ReplicaCounts.nullIfZero;
 import static io.davit.controllers.workloads.ReplicaCounts.orZero;
 
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
@@ -23,18 +23,18 @@ import java.util.Set;
 final class TerminatedPodCounter {
 
     private final boolean indexed;
-    private final boolean perIndex;
+    private final boolean hasBackoffLimitPerIndex;
     private int succeeded;
     private int failed;
-    private final Set<String> newlySucceeded = new LinkedHashSet<>();
-    private final Set<String> newlyFailed = new LinkedHashSet<>();
+    private final Set<String> uncountedSucceeded = new LinkedHashSet<>();
+    private final Set<String> uncountedFailed = new LinkedHashSet<>();
     private final NavigableSet<Integer> completedIndexes;
     private final NavigableSet<Integer> failedIndexes;
 
     /** Indexes beyond {@code completions} are dropped: an Indexed Job may have been scaled down. */
     TerminatedPodCounter(Job job, JobStatus status) {
         this.indexed = JobPods.isIndexed(job);
-        this.perIndex = job.getSpec().getBackoffLimitPerIndex() != null;
+        this.hasBackoffLimitPerIndex = job.getSpec().getBackoffLimitPerIndex() != null;
         this.succeeded = orZero(status.getSucceeded());
         this.failed = orZero(status.getFailed());
         this.completedIndexes = CompletionIndexes.parse(status.getCompletedIndexes());
@@ -43,17 +43,17 @@ final class TerminatedPodCounter {
         completedIndexes.tailSet(completions).clear();
         failedIndexes.tailSet(completions).clear();
         if (status.getUncountedTerminatedPods() != null) {
-            newlySucceeded.addAll(status.getUncountedTerminatedPods().getSucceeded());
-            newlyFailed.addAll(status.getUncountedTerminatedPods().getFailed());
+            uncountedSucceeded.addAll(status.getUncountedTerminatedPods().getSucceeded());
+            uncountedFailed.addAll(status.getUncountedTerminatedPods().getFailed());
         }
     }
 
     int succeeded() {
-        return indexed ? completedIndexes.size() : succeeded + newlySucceeded.size();
+        return indexed ? completedIndexes.size() : succeeded + uncountedSucceeded.size();
     }
 
     int failed() {
-        return failed + newlyFailed.size();
+        return failed + uncountedFailed.size();
     }
 
     NavigableSet<Integer> completedIndexes() {
@@ -65,38 +65,39 @@ final class TerminatedPodCounter {
     }
 
     boolean isRecorded(String uid) {
-        return newlySucceeded.contains(uid) || newlyFailed.contains(uid);
+        return uncountedSucceeded.contains(uid) || uncountedFailed.contains(uid);
     }
 
     void recordSuccess(String uid) {
-        newlySucceeded.add(uid);
+        uncountedSucceeded.add(uid);
     }
 
     void recordFailure(String uid) {
-        newlyFailed.add(uid);
+        uncountedFailed.add(uid);
     }
 
-    boolean isSettled() {
-        return newlySucceeded.isEmpty() && newlyFailed.isEmpty();
+    boolean isFullyCounted() {
+        return uncountedSucceeded.isEmpty() && uncountedFailed.isEmpty();
     }
 
     /** Counts the recorded pods whose finalizers have been removed. */
-    void settle(Collection<String> held) {
-        succeeded +=
-                (int) newlySucceeded.stream().filter(uid -> !held.contains(uid)).count();
-        failed += (int) newlyFailed.stream().filter(uid -> !held.contains(uid)).count();
-        newlySucceeded.retainAll(held);
-        newlyFailed.retainAll(held);
+    void countFinalizedPods(Collection<String> held) {
+        succeeded += (int)
+                uncountedSucceeded.stream().filter(uid -> !held.contains(uid)).count();
+        failed += (int)
+                uncountedFailed.stream().filter(uid -> !held.contains(uid)).count();
+        uncountedSucceeded.retainAll(held);
+        uncountedFailed.retainAll(held);
     }
 
     JobStatus applyTo(JobStatus status) {
         return new JobStatusBuilder(status)
-                .withSucceeded(orNull(indexed ? completedIndexes.size() : succeeded))
-                .withFailed(orNull(failed))
+                .withSucceeded(nullIfZero(indexed ? completedIndexes.size() : succeeded))
+                .withFailed(nullIfZero(failed))
                 .withCompletedIndexes(completedIndexes.isEmpty() ? null : CompletionIndexes.format(completedIndexes))
-                .withFailedIndexes(perIndex ? CompletionIndexes.format(failedIndexes) : null)
+                .withFailedIndexes(hasBackoffLimitPerIndex ? CompletionIndexes.format(failedIndexes) : null)
                 .withUncountedTerminatedPods(
-                        new UncountedTerminatedPods(List.copyOf(newlyFailed), List.copyOf(newlySucceeded)))
+                        new UncountedTerminatedPods(List.copyOf(uncountedFailed), List.copyOf(uncountedSucceeded)))
                 .build();
     }
 }

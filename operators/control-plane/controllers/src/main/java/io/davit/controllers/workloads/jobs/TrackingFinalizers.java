@@ -34,7 +34,7 @@ final class TrackingFinalizers {
     }
 
     /** Returns whether the pod still has the tracking finalizer. */
-    boolean isHeld(Pod pod) {
+    boolean hasFinalizer(Pod pod) {
         return JobPods.isTracked(pod)
                 && !deletedPods.containsKey(pod.getMetadata().getUid())
                 && cached(pod).filter(JobPods::isTracked).isPresent();
@@ -47,14 +47,14 @@ final class TrackingFinalizers {
     }
 
     void removeFinalizer(Pod pod) {
-        if (!isHeld(pod)) {
+        if (!hasFinalizer(pod)) {
             return;
         }
         ObjectNode metadata = JsonNodeFactory.instance.objectNode();
         metadata.put("resourceVersion", pod.getMetadata().getResourceVersion());
         ArrayNode left = metadata.putArray("finalizers");
         pod.getMetadata().getFinalizers().stream()
-                .filter(each -> !each.equals(JobPods.TRACKING))
+                .filter(each -> !each.equals(JobPods.TRACKING_FINALIZER))
                 .forEach(left::add);
         try {
             Pod released = controllerClient.patchMetadata(pod, metadata);

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  */
 final class DeletionOrder {
 
-    private static final String COST = "controller.kubernetes.io/pod-deletion-cost";
+    private static final String DELETION_COST_ANNOTATION = "controller.kubernetes.io/pod-deletion-cost";
     private static final List<String> PHASES = List.of("Pending", "Unknown", "Running");
 
     private DeletionOrder() {}
@@ -28,7 +28,7 @@ final class DeletionOrder {
     /**
      * @param neighbors the pods of the same application, including these
      */
-    static List<Pod> first(List<Pod> pods, int count, List<Pod> neighbors, Instant now) {
+    static List<Pod> podsToDelete(List<Pod> pods, int count, List<Pod> neighbors, Instant now) {
         Map<String, Long> podsPerNode = neighbors.stream()
                 .map(DeletionOrder::node)
                 .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
@@ -39,13 +39,14 @@ final class DeletionOrder {
         return Comparator.comparing((Pod pod) -> !node(pod).isEmpty())
                 .thenComparingInt(pod -> PHASES.indexOf(PodStates.phase(pod)))
                 .thenComparing(PodStates::isReady)
-                .thenComparingLong(DeletionOrder::cost)
+                .thenComparingLong(DeletionOrder::deletionCost)
                 .thenComparing(Comparator.comparingLong((Pod pod) -> podsPerNode.getOrDefault(node(pod), 0L))
                         .reversed())
-                .thenComparingInt(pod -> magnitude(PodStates.readySince(pod).orElse(Instant.EPOCH), now))
+                .thenComparingInt(
+                        pod -> logarithmicAge(PodStates.readySince(pod).orElse(Instant.EPOCH), now))
                 .thenComparing(Comparator.comparingInt(DeletionOrder::restarts).reversed())
                 .thenComparingInt(
-                        pod -> magnitude(Instant.parse(pod.getMetadata().getCreationTimestamp()), now))
+                        pod -> logarithmicAge(Instant.parse(pod.getMetadata().getCreationTimestamp()), now))
                 .thenComparing(pod -> pod.getMetadata().getUid());
     }
 
@@ -53,7 +54,7 @@ final class DeletionOrder {
      * Returns a pod's age on a logarithmic scale. Ties are broken by UID, so that deletions are not concentrated in one
      * failure domain.
      */
-    private static int magnitude(Instant since, Instant now) {
+    private static int logarithmicAge(Instant since, Instant now) {
         long age = Duration.between(since, now).toSeconds();
         return age <= 0 ? -1 : 63 - Long.numberOfLeadingZeros(age);
     }
@@ -62,10 +63,10 @@ final class DeletionOrder {
         return Objects.requireNonNullElse(pod.getSpec().getNodeName(), "");
     }
 
-    private static long cost(Pod pod) {
+    private static long deletionCost(Pod pod) {
         String cost = pod.getMetadata().getAnnotations() == null
                 ? null
-                : pod.getMetadata().getAnnotations().get(COST);
+                : pod.getMetadata().getAnnotations().get(DELETION_COST_ANNOTATION);
         try {
             return cost == null ? 0 : Integer.parseInt(cost);
         } catch (NumberFormatException e) {

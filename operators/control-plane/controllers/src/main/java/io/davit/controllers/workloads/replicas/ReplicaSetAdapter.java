@@ -28,7 +28,7 @@ interface ReplicaSetAdapter<T extends HasMetadata> {
 
     T withStatus(T object, ReplicaSetStatus status);
 
-    final class OfReplicaSets implements ReplicaSetAdapter<ReplicaSet> {
+    final class ForReplicaSet implements ReplicaSetAdapter<ReplicaSet> {
 
         @Override
         public Class<ReplicaSet> kind() {
@@ -51,7 +51,7 @@ interface ReplicaSetAdapter<T extends HasMetadata> {
         }
     }
 
-    final class OfReplicationControllers implements ReplicaSetAdapter<ReplicationController> {
+    final class ForReplicationController implements ReplicaSetAdapter<ReplicationController> {
 
         @Override
         public Class<ReplicationController> kind() {
@@ -79,7 +79,7 @@ interface ReplicaSetAdapter<T extends HasMetadata> {
                             .withAvailableReplicas(status.getAvailableReplicas())
                             .withObservedGeneration(status.getObservedGeneration())
                             .withConditions(status.getConditions().stream()
-                                    .map(OfReplicationControllers::read)
+                                    .map(ForReplicationController::toReplicaSetCondition)
                                     .toList())
                             .build();
         }
@@ -87,7 +87,7 @@ interface ReplicaSetAdapter<T extends HasMetadata> {
         @Override
         public ReplicationController withStatus(ReplicationController object, ReplicaSetStatus status) {
             List<ReplicationControllerCondition> conditions = status.getConditions().stream()
-                    .map(OfReplicationControllers::toControllerCondition)
+                    .map(ForReplicationController::toControllerCondition)
                     .toList();
             return new ReplicationControllerBuilder(object)
                     .withStatus(new ReplicationControllerStatusBuilder()
@@ -101,7 +101,7 @@ interface ReplicaSetAdapter<T extends HasMetadata> {
                     .build();
         }
 
-        private static ReplicaSetCondition read(ReplicationControllerCondition condition) {
+        private static ReplicaSetCondition toReplicaSetCondition(ReplicationControllerCondition condition) {
             return new ReplicaSetConditionBuilder()
                     .withType(condition.getType())
                     .withStatus(condition.getStatus())

@@ -31,35 +31,35 @@ import java.util.stream.Stream;
  */
 public final class ReplicaSetController<T extends HasMetadata> implements Controller {
 
-    private static final int MAX_AT_ONCE = 500;
+    private static final int BURST_REPLICAS = 500;
 
     /*
      * Each change of a pod has all its siblings counted again. After counting a large set the controller rests, so that the next count takes in many
      * changes: otherwise it would keep a processor busy while the pods start.
      */
-    private static final int LARGE = 500;
+    private static final int LARGE_SET_THRESHOLD = 500;
     private static final Duration SYNC_DELAY_PER_POD = Duration.ofNanos(50_000);
 
     private final String name;
-    private final String source;
+    private final String eventSource;
     private final ReplicaSetAdapter<T> adapter;
 
-    private ReplicaSetController(String name, String source, ReplicaSetAdapter<T> adapter) {
+    private ReplicaSetController(String name, String eventSource, ReplicaSetAdapter<T> adapter) {
         this.name = name;
-        this.source = source;
+        this.eventSource = eventSource;
         this.adapter = adapter;
     }
 
     public static ReplicaSetController<ReplicaSet> ofReplicaSets() {
         return new ReplicaSetController<>(
-                "replicaset-controller", "replicaset-controller", new ReplicaSetAdapter.OfReplicaSets());
+                "replicaset-controller", "replicaset-controller", new ReplicaSetAdapter.ForReplicaSet());
     }
 
     public static ReplicaSetController<ReplicationController> ofReplicationControllers() {
         return new ReplicaSetController<>(
                 "replicationcontroller-controller",
                 "replication-controller",
-                new ReplicaSetAdapter.OfReplicationControllers());
+                new ReplicaSetAdapter.ForReplicationController());
     }
 
     @Override
@@ -72,33 +72,34 @@ public final class ReplicaSetController<T extends HasMetadata> implements Contro
         Cache<T> owners = cluster.watch(adapter.kind(), Key::of);
         ControlledObjects<T, Pod> pods = new ControlledObjects<>(
                 cluster, adapter.kind(), Pod.class, owner -> adapter.spec(owner).getSelector());
-        Keeper keeper = new Keeper(cluster, pods, new PodControl<>(cluster, source, pods), new Neighbours(cluster));
+        Worker keeper =
+                new Worker(cluster, pods, new PodControl<>(cluster, eventSource, pods), new RelatedPods(cluster));
         return ControllerClient.requeueOnConflict(
                 key -> owners.get(key).map(keeper::sync).orElse(Result.done()));
     }
 
-    private final class Keeper {
+    private final class Worker {
 
         private final Cluster cluster;
         private final ControlledObjects<T, Pod> pods;
         private final PodControl<T> podControl;
-        private final Neighbours neighbors;
+        private final RelatedPods relatedPods;
 
-        Keeper(Cluster cluster, ControlledObjects<T, Pod> pods, PodControl<T> podControl, Neighbours neighbors) {
+        Worker(Cluster cluster, ControlledObjects<T, Pod> pods, PodControl<T> podControl, RelatedPods relatedPods) {
             this.cluster = cluster;
             this.pods = pods;
             this.podControl = podControl;
-            this.neighbors = neighbors;
+            this.relatedPods = relatedPods;
         }
 
         Result sync(T owner) {
             Optional<ReplicaStatus.Failure> failure = Optional.empty();
             List<Pod> all = pods.of(owner);
             if (owner.getMetadata().getDeletionTimestamp() == null) {
-                List<Pod> active = active(all);
+                List<Pod> active = activePods(all);
                 int missing = adapter.spec(owner).getReplicas() - active.size();
                 try {
-                    correct(owner, active, missing);
+                    manageReplicas(owner, active, missing);
                 } catch (KubernetesClientException e) {
                     failure = Optional.of(new ReplicaStatus.Failure(missing > 0 ? "FailedCreate" : "FailedDelete", e));
                 }
@@ -108,8 +109,8 @@ public final class ReplicaSetController<T extends HasMetadata> implements Contro
             }
             Instant now = cluster.now();
             ReplicaSetStatus before = adapter.status(owner);
-            ReplicaStatus status = new ReplicaStatus(adapter.spec(owner), active(all), terminatingPods(all), now);
-            ReplicaSetStatus after = status.report(before, owner.getMetadata().getGeneration(), failure);
+            ReplicaStatus status = new ReplicaStatus(adapter.spec(owner), activePods(all), terminatingPods(all), now);
+            ReplicaSetStatus after = status.toStatus(before, owner.getMetadata().getGeneration(), failure);
             T reported = adapter.withStatus(owner, after);
             if (!reported.equals(adapter.withStatus(owner, before))) {
                 pods.replaceStatus(reported);
@@ -117,27 +118,28 @@ public final class ReplicaSetController<T extends HasMetadata> implements Contro
             if (failure.isPresent()) {
                 throw failure.get().cause();
             }
-            if (all.size() > LARGE && all.size() == adapter.spec(owner).getReplicas()) {
+            if (all.size() > LARGE_SET_THRESHOLD
+                    && all.size() == adapter.spec(owner).getReplicas()) {
                 LockSupport.parkNanos(
                         SYNC_DELAY_PER_POD.multipliedBy(all.size()).toNanos());
             }
-            return status.nextAvailable()
+            return status.nextAvailableTime()
                     .map(time -> Result.requeueAfter(Duration.between(now, time)))
                     .orElse(Result.done());
         }
 
-        private void correct(T owner, List<Pod> active, int missing) {
+        private void manageReplicas(T owner, List<Pod> active, int missing) {
             if (missing > 0) {
-                Pod pod = PodControl.pod(owner, adapter.spec(owner).getTemplate());
-                podControl.create(owner, Collections.nCopies(Math.min(missing, MAX_AT_ONCE), pod));
+                Pod pod = PodControl.podFromTemplate(owner, adapter.spec(owner).getTemplate());
+                podControl.create(owner, Collections.nCopies(Math.min(missing, BURST_REPLICAS), pod));
             } else if (missing < 0) {
-                List<Pod> surplus = DeletionOrder.first(
-                        active, Math.min(-missing, MAX_AT_ONCE), neighbors.of(owner), cluster.now());
+                List<Pod> surplus = DeletionOrder.podsToDelete(
+                        active, Math.min(-missing, BURST_REPLICAS), relatedPods.of(owner), cluster.now());
                 podControl.delete(owner, surplus);
             }
         }
 
-        private List<Pod> active(List<Pod> all) {
+        private List<Pod> activePods(List<Pod> all) {
             return all.stream()
                     .filter(pod -> !PodStates.isTerminal(pod) && !pods.isDeleted(pod))
                     .toList();
@@ -151,19 +153,19 @@ public final class ReplicaSetController<T extends HasMetadata> implements Contro
     }
 
     /** The active pods of the same Deployment, by node. Pods on nodes with more replicas are deleted first. */
-    private static final class Neighbours {
+    private static final class RelatedPods {
 
-        private final Cache<ReplicaSet> sets;
+        private final Cache<ReplicaSet> replicaSets;
         private final Cache<Pod> pods;
 
-        Neighbours(Cluster cluster) {
-            this.sets = ControlledObjects.byController(cluster, ReplicaSet.class);
+        RelatedPods(Cluster cluster) {
+            this.replicaSets = ControlledObjects.byController(cluster, ReplicaSet.class);
             this.pods = ControlledObjects.byController(cluster, Pod.class);
         }
 
         List<Pod> of(HasMetadata owner) {
             Stream<String> uids = ControllerRefs.controllerOf(owner)
-                    .map(deployment -> ControlledObjects.controlledBy(sets, deployment.getUid()).stream()
+                    .map(deployment -> ControlledObjects.controlledBy(replicaSets, deployment.getUid()).stream()
                             .map(set -> set.getMetadata().getUid()))
                     .orElseGet(() -> Stream.of(owner.getMetadata().getUid()));
             return uids.flatMap(uid -> ControlledObjects.controlledBy(pods, uid).stream())

@@ -1,6 +1,6 @@
 package io.davit.controllers.workloads.replicas;
 
-import static io.davit.controllers.workloads.ReplicaCounts.orNull;
+import static io.davit.controllers.workloads.ReplicaCounts.nullIfZero;
 import static io.davit.controllers.workloads.ReplicaCounts.orZero;
 
 import io.davit.controllers.workloads.PodStates;
@@ -23,25 +23,25 @@ import java.util.Optional;
 /** Computes the status of a ReplicaSet from its pods. */
 record ReplicaStatus(ReplicaSetSpec spec, List<Pod> active, List<Pod> terminating, Instant now) {
 
-    private static final String FAILURE = "ReplicaFailure";
+    private static final String REPLICA_FAILURE = "ReplicaFailure";
 
     /** A failure to create or delete pods. */
     record Failure(String reason, KubernetesClientException cause) {}
 
-    ReplicaSetStatus report(ReplicaSetStatus before, Long generation, Optional<Failure> failure) {
+    ReplicaSetStatus toStatus(ReplicaSetStatus before, Long generation, Optional<Failure> failure) {
         Map<String, String> labels =
                 Objects.requireNonNullElse(spec.getTemplate().getMetadata().getLabels(), Map.of());
         return new ReplicaSetStatusBuilder()
                 .withReplicas(active.size())
-                .withFullyLabeledReplicas(orNull((int) active.stream()
+                .withFullyLabeledReplicas(nullIfZero((int) active.stream()
                         .filter(pod -> Objects.requireNonNullElse(
                                         pod.getMetadata().getLabels(), Map.<String, String>of())
                                 .entrySet()
                                 .containsAll(labels.entrySet()))
                         .count()))
-                .withReadyReplicas(
-                        orNull((int) active.stream().filter(PodStates::isReady).count()))
-                .withAvailableReplicas(orNull((int) active.stream()
+                .withReadyReplicas(nullIfZero(
+                        (int) active.stream().filter(PodStates::isReady).count()))
+                .withAvailableReplicas(nullIfZero((int) active.stream()
                         .flatMap(pod -> PodStates.availableFrom(pod, minReadySeconds()).stream())
                         .filter(time -> !time.isAfter(now))
                         .count()))
@@ -52,7 +52,7 @@ record ReplicaStatus(ReplicaSetSpec spec, List<Pod> active, List<Pod> terminatin
     }
 
     /** Returns when the next ready pod becomes available. */
-    Optional<Instant> nextAvailable() {
+    Optional<Instant> nextAvailableTime() {
         return active.stream()
                 .flatMap(pod -> PodStates.availableFrom(pod, minReadySeconds()).stream())
                 .filter(time -> time.isAfter(now))
@@ -65,12 +65,12 @@ record ReplicaStatus(ReplicaSetSpec spec, List<Pod> active, List<Pod> terminatin
 
     private List<ReplicaSetCondition> conditions(List<ReplicaSetCondition> before, Optional<Failure> failure) {
         List<ReplicaSetCondition> conditions = new ArrayList<>(before);
-        boolean failed = conditions.stream().anyMatch(each -> each.getType().equals(FAILURE));
+        boolean failed = conditions.stream().anyMatch(each -> each.getType().equals(REPLICA_FAILURE));
         if (failure.isEmpty()) {
-            conditions.removeIf(each -> each.getType().equals(FAILURE));
+            conditions.removeIf(each -> each.getType().equals(REPLICA_FAILURE));
         } else if (!failed) {
             conditions.add(new ReplicaSetConditionBuilder()
-                    .withType(FAILURE)
+                    .withType(REPLICA_FAILURE)
                     .withStatus("True")
                     .withReason(failure.get().reason())
                     .withMessage(failure.get().cause().getMessage())

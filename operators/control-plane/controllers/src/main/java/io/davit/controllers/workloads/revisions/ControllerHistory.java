@@ -38,9 +38,9 @@ public final class ControllerHistory<O extends HasMetadata> {
     /** On the pods of StatefulSets and DaemonSets, and on the revisions of DaemonSets. */
     public static final String REVISION_HASH = "controller-revision-hash";
 
-    private static final String HASH = "controller.kubernetes.io/hash";
-    private static final String DIGITS = "456789bcdf";
-    private static final ObjectMapper SORTED =
+    private static final String HASH_LABEL = "controller.kubernetes.io/hash";
+    private static final String HASH_ALPHABET = "456789bcdf";
+    private static final ObjectMapper SORTING_MAPPER =
             new ObjectMapper().enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS);
 
     private final ClusterClient api;
@@ -65,7 +65,7 @@ public final class ControllerHistory<O extends HasMetadata> {
      * @param all oldest first
      * @param collisions the number of name collisions so far
      */
-    public record Revisions(ControllerRevision update, List<ControllerRevision> all, int collisions) {
+    public record Revisions(ControllerRevision updateRevision, List<ControllerRevision> all, int collisions) {
 
         public Optional<ControllerRevision> findByName(String name) {
             return all.stream()
@@ -117,7 +117,7 @@ public final class ControllerHistory<O extends HasMetadata> {
 
     private Revisions create(O owner, ObjectNode data, List<ControllerRevision> all, long number, int collisions) {
         for (int collisionCount = collisions; ; collisionCount++) {
-            ControllerRevision desired = revision(owner, data, number, collisionCount);
+            ControllerRevision desired = newRevision(owner, data, number, collisionCount);
             try {
                 ControllerRevision created = revisions.recordWrite(owner, controllerClient.create(desired));
                 all.add(created);
@@ -141,17 +141,17 @@ public final class ControllerHistory<O extends HasMetadata> {
         }
     }
 
-    private ControllerRevision revision(O owner, ObjectNode data, long number, int collisions) {
+    private ControllerRevision newRevision(O owner, ObjectNode data, long number, int collisions) {
         String hash = hash(data, collisions);
         return new ControllerRevisionBuilder()
                 .withNewMetadata()
                 .withNamespace(owner.getMetadata().getNamespace())
                 .withName(ControllerRefs.revisionName(owner, hash))
                 .withLabels(template.apply(owner).getMetadata().getLabels())
-                .addToLabels(HASH, hash)
+                .addToLabels(HASH_LABEL, hash)
                 .addToLabels(owner instanceof DaemonSet ? Map.of(REVISION_HASH, hash) : Map.of())
                 .withAnnotations(annotations(owner))
-                .withOwnerReferences(ControllerRefs.reference(owner))
+                .withOwnerReferences(ControllerRefs.newControllerRef(owner))
                 .endMetadata()
                 .withData(data)
                 .withRevision(number)
@@ -165,7 +165,7 @@ public final class ControllerHistory<O extends HasMetadata> {
     /** Deletes the revisions beyond the limit that no pod uses, oldest first. */
     public void cleanUp(Revisions existing, Set<String> used, int limit) {
         List<ControllerRevision> unused = existing.all().stream()
-                .filter(each -> !used.contains(each.getMetadata().getName()) && !each.equals(existing.update()))
+                .filter(each -> !used.contains(each.getMetadata().getName()) && !each.equals(existing.updateRevision()))
                 .toList();
         unused.stream().limit(Math.max(0, unused.size() - limit)).forEach(controllerClient::delete);
     }
@@ -174,13 +174,15 @@ public final class ControllerHistory<O extends HasMetadata> {
     public static String hash(ControllerRevision revision) {
         Map<String, String> labels = revision.getMetadata().getLabels();
         String name = revision.getMetadata().getName();
-        return labels.getOrDefault(HASH, labels.getOrDefault(REVISION_HASH, name.substring(name.lastIndexOf('-') + 1)));
+        return labels.getOrDefault(
+                HASH_LABEL, labels.getOrDefault(REVISION_HASH, name.substring(name.lastIndexOf('-') + 1)));
     }
 
     /** The hashes of all revisions with the owner's current template. There are several if different controllers have each created one. */
     public Set<String> currentHashes(O owner, Revisions existing) {
         return existing.all().stream()
-                .filter(each -> each.equals(existing.update()) || template(each).equals(template.apply(owner)))
+                .filter(each ->
+                        each.equals(existing.updateRevision()) || template(each).equals(template.apply(owner)))
                 .flatMap(each ->
                         Stream.of(hash(each), each.getMetadata().getLabels().getOrDefault(REVISION_HASH, hash(each))))
                 .collect(Collectors.toSet());
@@ -204,18 +206,19 @@ public final class ControllerHistory<O extends HasMetadata> {
 
     private static String hash(ObjectNode data, int collisions) {
         int hash = 0x811c9dc5;
-        for (byte each : (sorted(data) + collisions).getBytes(StandardCharsets.UTF_8)) {
+        for (byte each : (toSortedJson(data) + collisions).getBytes(StandardCharsets.UTF_8)) {
             hash = (hash * 0x01000193) ^ (each & 0xff);
         }
         StringBuilder name = new StringBuilder();
-        Integer.toUnsignedString(hash).chars().forEach(digit -> name.append(DIGITS.charAt(digit - '0')));
+        Integer.toUnsignedString(hash).chars().forEach(digit -> name.append(HASH_ALPHABET.charAt(digit - '0')));
         return name.toString();
     }
 
     /** Serializes the data as Go does, so that revision names match those of Kubernetes. */
-    private static String sorted(ObjectNode data) {
+    private static String toSortedJson(ObjectNode data) {
         try {
-            return SORTED.writeValueAsString(SORTED.treeToValue(data, Map.class))
+            return SORTING_MAPPER
+                    .writeValueAsString(SORTING_MAPPER.treeToValue(data, Map.class))
                     .replace("<", "\\u003c")
                     .replace(">", "\\u003e")
                     .replace("&", "\\u0026");

@@ -19,9 +19,9 @@ import java.util.stream.Collectors;
 /** The stable identity of a StatefulSet's pod: its ordinal, name and PVCs. */
 final class PodIdentity {
 
-    static final String REVISION = ControllerHistory.REVISION_HASH;
-    private static final String POD_NAME = "statefulset.kubernetes.io/pod-name";
-    private static final String INDEX = "apps.kubernetes.io/pod-index";
+    static final String REVISION_LABEL = ControllerHistory.REVISION_HASH;
+    private static final String POD_NAME_LABEL = "statefulset.kubernetes.io/pod-name";
+    private static final String POD_INDEX_LABEL = "apps.kubernetes.io/pod-index";
 
     private PodIdentity() {}
 
@@ -33,14 +33,14 @@ final class PodIdentity {
         return number.matches("0|[1-9][0-9]{0,8}") ? Integer.parseInt(number) : -1;
     }
 
-    static Pod pod(StatefulSet set, PodTemplateSpec template, int ordinal, String revision) {
+    static Pod buildPod(StatefulSet set, PodTemplateSpec template, int ordinal, String revision) {
         String name = set.getMetadata().getName() + "-" + ordinal;
-        Pod pod = PodControl.pod(set, template);
+        Pod pod = PodControl.podFromTemplate(set, template);
         return new PodBuilder(pod)
                 .editMetadata()
                 .withName(name)
                 .addToLabels(labels(set, ordinal))
-                .addToLabels(REVISION, revision)
+                .addToLabels(REVISION_LABEL, revision)
                 .endMetadata()
                 .editSpec()
                 .withHostname(name)
@@ -52,7 +52,11 @@ final class PodIdentity {
 
     /** The labels by which a Service selects one pod. */
     static Map<String, String> labels(StatefulSet set, int ordinal) {
-        return Map.of(POD_NAME, set.getMetadata().getName() + "-" + ordinal, INDEX, Integer.toString(ordinal));
+        return Map.of(
+                POD_NAME_LABEL,
+                set.getMetadata().getName() + "-" + ordinal,
+                POD_INDEX_LABEL,
+                Integer.toString(ordinal));
     }
 
     private static List<Volume> volumes(StatefulSet set, Pod pod, int ordinal) {
@@ -64,7 +68,7 @@ final class PodIdentity {
         templates.forEach(template -> volumes.add(new VolumeBuilder()
                 .withName(template.getMetadata().getName())
                 .withNewPersistentVolumeClaim()
-                .withClaimName(claim(set, template, ordinal))
+                .withClaimName(pvcName(set, template, ordinal))
                 .endPersistentVolumeClaim()
                 .build()));
         pod.getSpec().getVolumes().stream()
@@ -73,16 +77,16 @@ final class PodIdentity {
         return volumes;
     }
 
-    private static String claim(StatefulSet set, PersistentVolumeClaim template, int ordinal) {
+    private static String pvcName(StatefulSet set, PersistentVolumeClaim template, int ordinal) {
         return template.getMetadata().getName() + "-" + set.getMetadata().getName() + "-" + ordinal;
     }
 
-    static List<PersistentVolumeClaim> claims(StatefulSet set, int ordinal) {
+    static List<PersistentVolumeClaim> buildPvcs(StatefulSet set, int ordinal) {
         return set.getSpec().getVolumeClaimTemplates().stream()
                 .map(template -> new PersistentVolumeClaimBuilder()
                         .withNewMetadata()
                         .withNamespace(set.getMetadata().getNamespace())
-                        .withName(claim(set, template, ordinal))
+                        .withName(pvcName(set, template, ordinal))
                         .withAnnotations(template.getMetadata().getAnnotations())
                         .withLabels(template.getMetadata().getLabels())
                         .addToLabels(set.getSpec().getSelector().getMatchLabels())

@@ -19,20 +19,20 @@ import java.util.Optional;
 record PvcOwners(StatefulSet set, Pod pod) {
 
     /** Returns whether another controller owns the PVC although the retention policy would manage it. */
-    boolean conflictWith(List<OwnerReference> existing) {
+    boolean hasUnexpectedController(List<OwnerReference> existing) {
         var policy = set.getSpec().getPersistentVolumeClaimRetentionPolicy();
         return ("Delete".equals(policy.getWhenDeleted()) || "Delete".equals(policy.getWhenScaled()))
                 && existing.stream()
-                        .anyMatch(each -> isOf(set, each) || isOf(pod, each)
+                        .anyMatch(each -> isReferencedBy(set, each) || isReferencedBy(pod, each)
                                 ? !isManaged(each)
                                 : Boolean.TRUE.equals(each.getController()));
     }
 
     /** Returns the owner references with this owner. Other non-controller owners are kept. */
-    List<OwnerReference> with(Optional<HasMetadata> owner, List<OwnerReference> existing) {
+    List<OwnerReference> withOwner(Optional<HasMetadata> owner, List<OwnerReference> existing) {
         List<OwnerReference> owners = new ArrayList<>(
                 existing.stream().filter(each -> !isManaged(each)).toList());
-        owner.map(ControllerRefs::reference).ifPresent(owners::add);
+        owner.map(ControllerRefs::newControllerRef).ifPresent(owners::add);
         return owners;
     }
 
@@ -41,7 +41,7 @@ record PvcOwners(StatefulSet set, Pod pod) {
                 || reference.getUid().equals(pod.getMetadata().getUid());
     }
 
-    private static boolean isOf(HasMetadata object, OwnerReference reference) {
+    private static boolean isReferencedBy(HasMetadata object, OwnerReference reference) {
         return object.getKind().equals(reference.getKind())
                 && object.getMetadata().getName().equals(reference.getName());
     }

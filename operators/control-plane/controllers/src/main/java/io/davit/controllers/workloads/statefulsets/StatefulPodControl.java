@@ -54,13 +54,13 @@ final class StatefulPodControl {
         String description = "Pod " + name;
         try {
             Pod created = pods.recordWrite(set, controllerClient.create(pod));
-            record(set, Events.Type.NORMAL, "SuccessfulCreate", "Create " + description, " successful");
+            recordEvent(set, Events.Type.NORMAL, "SuccessfulCreate", "Create " + description, " successful");
             return Optional.of(created);
         } catch (KubernetesClientException e) {
             if (ControllerClient.isAlreadyExists(e)) {
                 return Optional.empty(); // The previous pod still exists, or the cache is stale.
             }
-            record(
+            recordEvent(
                     set,
                     Events.Type.WARNING,
                     "FailedCreate",
@@ -92,7 +92,7 @@ final class StatefulPodControl {
         String name = claim.getMetadata().getName();
         try {
             claims.wrote(controllerClient.create(claim));
-            record(
+            recordEvent(
                     set,
                     Events.Type.NORMAL,
                     "SuccessfulCreate",
@@ -100,7 +100,7 @@ final class StatefulPodControl {
                     " success");
         } catch (KubernetesClientException e) {
             if (!ControllerClient.isAlreadyExists(e)) {
-                record(
+                recordEvent(
                         set,
                         Events.Type.WARNING,
                         "FailedCreate",
@@ -112,7 +112,7 @@ final class StatefulPodControl {
     }
 
     /** Restores the identity labels of a pod that was adopted or edited. */
-    void label(StatefulSet set, int ordinal, Pod pod) {
+    void restoreIdentityLabels(StatefulSet set, int ordinal, Pod pod) {
         Map<String, String> labels = PodIdentity.labels(set, ordinal);
         if (isDeleted(pod) || pod.getMetadata().getLabels().entrySet().containsAll(labels.entrySet())) {
             return;
@@ -125,24 +125,24 @@ final class StatefulPodControl {
     void delete(StatefulSet set, Pod pod) {
         String description = "Delete Pod " + pod.getMetadata().getName();
         if (pods.delete(set, pod)) {
-            record(set, Events.Type.NORMAL, "SuccessfulDelete", description, " successful");
+            recordEvent(set, Events.Type.NORMAL, "SuccessfulDelete", description, " successful");
         }
     }
 
     /** Sets or removes the owner of a pod's PVCs, which determines whether they are deleted with it. */
     void updateClaimOwners(StatefulSet set, int ordinal, Pod pod, Optional<HasMetadata> owner) {
         PvcOwners owners = new PvcOwners(set, pod);
-        for (PersistentVolumeClaim desired : PodIdentity.claims(set, ordinal)) {
+        for (PersistentVolumeClaim desired : PodIdentity.buildPvcs(set, ordinal)) {
             claims.get(Key.of(desired)).ifPresent(claim -> {
                 List<OwnerReference> before = claim.getMetadata().getOwnerReferences();
-                if (owners.conflictWith(before)) {
+                if (owners.hasUnexpectedController(before)) {
                     String message =
                             "PersistentVolumeClaim %s has a conflicting OwnerReference that acts as a manging controller, the retention policy is ignored for this claim"
                                     .formatted(claim.getMetadata().getName());
                     cluster.events().from(StatefulSetController.NAME).warning(set, "ConflictingController", message);
                     return;
                 }
-                List<OwnerReference> after = owners.with(owner, before);
+                List<OwnerReference> after = owners.withOwner(owner, before);
                 if (!before.equals(after)) {
                     controllerClient.replace(new PersistentVolumeClaimBuilder(claim)
                             .editMetadata()
@@ -154,7 +154,7 @@ final class StatefulPodControl {
         }
     }
 
-    private void record(StatefulSet set, Events.Type type, String reason, String description, String result) {
+    private void recordEvent(StatefulSet set, Events.Type type, String reason, String description, String result) {
         String message = description + " in StatefulSet " + set.getMetadata().getName() + result;
         cluster.events().from(StatefulSetController.NAME).record(set, type, reason, message);
     }

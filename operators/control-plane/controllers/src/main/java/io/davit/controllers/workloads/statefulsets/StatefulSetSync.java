@@ -1,6 +1,6 @@
 package io.davit.controllers.workloads.statefulsets;
 
-import static io.davit.controllers.workloads.ReplicaCounts.orNull;
+import static io.davit.controllers.workloads.ReplicaCounts.nullIfZero;
 import static io.davit.controllers.workloads.ReplicaCounts.orZero;
 
 import io.davit.controllers.workloads.PodStates;
@@ -42,7 +42,7 @@ final class StatefulSetSync {
     private final TreeMap<Integer, Pod> pods = new TreeMap<>();
 
     private final ControllerHistory.Revisions revisions;
-    private String current;
+    private String currentRevision;
 
     StatefulSetSync(
             Cluster cluster,
@@ -62,26 +62,27 @@ final class StatefulSetSync {
                 .filter(pod -> PodIdentity.ordinal(set, pod) >= 0)
                 .forEach(pod -> this.pods.put(PodIdentity.ordinal(set, pod), pod));
         this.revisions = history.of(set, orZero(status().getCollisionCount()));
-        this.current = Optional.ofNullable(status().getCurrentRevision())
+        this.currentRevision = Optional.ofNullable(status().getCurrentRevision())
                 .filter(name -> revisions.findByName(name).isPresent())
-                .orElseGet(this::update);
+                .orElseGet(this::updateRevision);
     }
 
     private StatefulSetStatus status() {
         return set.getStatus() == null ? new StatefulSetStatus() : set.getStatus();
     }
 
-    private String update() {
-        return revisions.update().getMetadata().getName();
+    private String updateRevision() {
+        return revisions.updateRevision().getMetadata().getName();
     }
 
     Result sync() {
-        pods.subMap(startOrdinal, endOrdinal).forEach((ordinal, pod) -> control.label(set, ordinal, pod));
+        pods.subMap(startOrdinal, endOrdinal)
+                .forEach((ordinal, pod) -> control.restoreIdentityLabels(set, ordinal, pod));
         applyRetentionPolicy(pods.subMap(startOrdinal, endOrdinal), false);
-        if (fill() && shrink() && isRolling()) {
-            roll();
+        if (createMissingPods() && deleteCondemnedPods() && isRollingUpdate()) {
+            performRollingUpdate();
         }
-        report();
+        updateStatus();
         return pods.values().stream()
                 .flatMap(pod -> PodStates.availableFrom(pod, orZero(spec.getMinReadySeconds())).stream())
                 .filter(time -> time.isAfter(now))
@@ -90,11 +91,11 @@ final class StatefulSetSync {
                 .orElse(Result.done());
     }
 
-    private boolean isOrdered() {
+    private boolean isOrderedReady() {
         return !"Parallel".equals(spec.getPodManagementPolicy());
     }
 
-    private boolean isRolling() {
+    private boolean isRollingUpdate() {
         return !"OnDelete".equals(spec.getUpdateStrategy().getType());
     }
 
@@ -105,7 +106,7 @@ final class StatefulSetSync {
     }
 
     /** Creates the missing pods, lowest ordinal first. Returns false if the next step has to wait. */
-    private boolean fill() {
+    private boolean createMissingPods() {
         boolean complete = true;
         for (int ordinal = startOrdinal; ordinal < endOrdinal; ordinal++) {
             Pod pod = pods.get(ordinal);
@@ -117,9 +118,9 @@ final class StatefulSetSync {
             } else if (isAvailable(pod)) {
                 continue;
             } else if (PodStates.phase(pod).equals("Pending") && !control.isDeleted(pod)) {
-                control.createClaims(set, pod, PodIdentity.claims(set, ordinal));
+                control.createClaims(set, pod, PodIdentity.buildPvcs(set, ordinal));
             }
-            if (isOrdered()) {
+            if (isOrderedReady()) {
                 return false;
             }
         }
@@ -131,20 +132,20 @@ final class StatefulSetSync {
         int retained = spec.getUpdateStrategy().getRollingUpdate() == null
                 ? orZero(status().getCurrentReplicas())
                 : partition();
-        String name = ordinal < startOrdinal + retained && isRolling() ? current : update();
-        ControllerRevision revision = revisions.findByName(name).orElse(revisions.update());
-        Pod pod = PodIdentity.pod(
+        String name = ordinal < startOrdinal + retained && isRollingUpdate() ? currentRevision : updateRevision();
+        ControllerRevision revision = revisions.findByName(name).orElse(revisions.updateRevision());
+        Pod pod = PodIdentity.buildPod(
                 set, history.template(revision), ordinal, revision.getMetadata().getName());
-        control.create(set, pod, PodIdentity.claims(set, ordinal)).ifPresent(created -> pods.put(ordinal, created));
+        control.create(set, pod, PodIdentity.buildPvcs(set, ordinal)).ifPresent(created -> pods.put(ordinal, created));
     }
 
     /** Deletes the pods outside the range of ordinals, the highest first. In order, an unavailable one waits until all below it are available. */
-    private boolean shrink() {
+    private boolean deleteCondemnedPods() {
         TreeMap<Integer, Pod> outside = new TreeMap<>(pods);
         outside.subMap(startOrdinal, endOrdinal).clear();
         applyRetentionPolicy(outside, true);
         List<Pod> condemned = List.copyOf(outside.descendingMap().values());
-        if (!isOrdered() || condemned.isEmpty()) {
+        if (!isOrderedReady() || condemned.isEmpty()) {
             condemned.stream().filter(pod -> !control.isDeleted(pod)).forEach(pod -> control.delete(set, pod));
             return true;
         }
@@ -157,13 +158,13 @@ final class StatefulSetSync {
     }
 
     /** Deletes the pod with the highest ordinal that has an old revision, once those above it are healthy. */
-    private void roll() {
+    private void performRollingUpdate() {
         for (int ordinal = endOrdinal - 1; ordinal >= startOrdinal + partition(); ordinal--) {
             Pod pod = pods.get(ordinal);
             if (pod == null) {
                 return;
             }
-            if (!update().equals(revision(pod)) && !control.isDeleted(pod)) {
+            if (!updateRevision().equals(revision(pod)) && !control.isDeleted(pod)) {
                 control.delete(set, pod);
                 return;
             }
@@ -186,7 +187,7 @@ final class StatefulSetSync {
     }
 
     private static String revision(Pod pod) {
-        return Objects.requireNonNullElse(pod.getMetadata().getLabels().get(PodIdentity.REVISION), "");
+        return Objects.requireNonNullElse(pod.getMetadata().getLabels().get(PodIdentity.REVISION_LABEL), "");
     }
 
     /** Sets the owner of each pod's PVCs to the StatefulSet, the condemned pod or none. */
@@ -203,34 +204,34 @@ final class StatefulSetSync {
         });
     }
 
-    private void report() {
-        long ready = count(pod -> PodStates.phase(pod).equals("Running") && PodStates.isReady(pod));
-        long updated = count(pod -> !control.isDeleted(pod) && revision(pod).equals(update()));
-        if (isRolling() && updated == pods.size() && ready == pods.size() && pods.size() == spec.getReplicas()) {
-            current = update();
+    private void updateStatus() {
+        long ready = countPods(pod -> PodStates.phase(pod).equals("Running") && PodStates.isReady(pod));
+        long updated = countPods(pod -> !control.isDeleted(pod) && revision(pod).equals(updateRevision()));
+        if (isRollingUpdate() && updated == pods.size() && ready == pods.size() && pods.size() == spec.getReplicas()) {
+            currentRevision = updateRevision();
         }
         StatefulSetStatus status = new StatefulSetStatusBuilder(status())
                 .withObservedGeneration(set.getMetadata().getGeneration())
                 .withReplicas(pods.size())
-                .withReadyReplicas(orNull((int) ready))
-                .withAvailableReplicas((int) count(this::hasBeenReady))
-                .withCurrentReplicas(orNull((int)
-                        count(pod -> !control.isDeleted(pod) && revision(pod).equals(current))))
-                .withUpdatedReplicas(orNull((int) updated))
-                .withCurrentRevision(current)
-                .withUpdateRevision(update())
+                .withReadyReplicas(nullIfZero((int) ready))
+                .withAvailableReplicas((int) countPods(this::hasBeenReady))
+                .withCurrentReplicas(nullIfZero((int) countPods(
+                        pod -> !control.isDeleted(pod) && revision(pod).equals(currentRevision))))
+                .withUpdatedReplicas(nullIfZero((int) updated))
+                .withCurrentRevision(currentRevision)
+                .withUpdateRevision(updateRevision())
                 .withCollisionCount(revisions.collisions())
                 .build();
         if (!status.equals(set.getStatus())) {
             control.replaceStatus(new StatefulSetBuilder(set).withStatus(status).build());
         }
         TreeSet<String> used = new TreeSet<>();
-        used.add(current);
+        used.add(currentRevision);
         pods.values().forEach(pod -> used.add(revision(pod)));
         history.cleanUp(revisions, used, Objects.requireNonNullElse(spec.getRevisionHistoryLimit(), 10));
     }
 
-    private long count(Predicate<Pod> condition) {
+    private long countPods(Predicate<Pod> condition) {
         return pods.values().stream().filter(condition).count();
     }
 }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(DavitExtension.class)
 class CronJobControllerTest {
 
-    private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
+    private static final PatchContext MERGE_PATCH = PatchContext.of(PatchType.JSON_MERGE);
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /** 2026-01-01 is a Thursday. */
@@ -51,10 +51,10 @@ class CronJobControllerTest {
     @AfterEach
     void stop() {
         controller.close();
-        cron().delete();
+        cronJob().delete();
     }
 
-    private Resource<CronJob> cron() {
+    private Resource<CronJob> cronJob() {
         return client.batch().v1().cronjobs().inNamespace("default").withName(name);
     }
 
@@ -65,7 +65,9 @@ class CronJobControllerTest {
                 metadata: {name: %s, namespace: default}
                 spec: {%s, jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: c, image: i}]}}}}}
                 """.formatted(name, spec)).create();
-        cron().subresource("status").patch(MERGE, "{\"status\":{\"lastScheduleTime\":\"" + lastScheduleTime + "\"}}");
+        cronJob()
+                .subresource("status")
+                .patch(MERGE_PATCH, "{\"status\":{\"lastScheduleTime\":\"" + lastScheduleTime + "\"}}");
         controller = ControlPlane.start(davit.config("admin"), List.of(new CronJobController()), clock);
         await().atMost(TIMEOUT).until(controller::isIdle);
     }
@@ -100,16 +102,16 @@ class CronJobControllerTest {
         start("schedule: '0 4 * * */2', timeZone: EST", "2025-12-01T00:00:00Z");
 
         awaitJobs("2026-01-01T04:00:00-05:00");
-        assertThat(cron().get().getStatus().getLastScheduleTime()).isEqualTo("2026-01-01T09:00:00Z");
+        assertThat(cronJob().get().getStatus().getLastScheduleTime()).isEqualTo("2026-01-01T09:00:00Z");
     }
 
     @Test
     void aChangedScheduleAppliesOnlyToFutureTimes() {
         start("schedule: '0 7 * * *', timeZone: UTC", "2026-01-01T07:00:00Z");
         // The Event shows that the controller has observed the first edit.
-        cron().patch(MERGE, "{\"spec\":{\"schedule\":\"0 0 30 2 *\"}}");
+        cronJob().patch(MERGE_PATCH, "{\"spec\":{\"schedule\":\"0 0 30 2 *\"}}");
         awaitEvent("InvalidSchedule");
-        cron().patch(MERGE, "{\"spec\":{\"schedule\":\"0 9 * * *\"}}");
+        cronJob().patch(MERGE_PATCH, "{\"spec\":{\"schedule\":\"0 9 * * *\"}}");
         client.resource("""
                 apiVersion: batch/v1
                 kind: CronJob
@@ -120,7 +122,7 @@ class CronJobControllerTest {
                 client.batch().v1().cronjobs().inNamespace("default").withName("later");
         later.subresource("status")
                 .patch(
-                        MERGE,
+                        MERGE_PATCH,
                         "{\"status\":{\"active\":[{\"namespace\":\"default\",\"name\":\"gone\",\"uid\":\"1\"}]}}");
         // Watch events arrive in order: once the later CronJob is reconciled, so is the edit.
         await().atMost(TIMEOUT)
@@ -144,7 +146,7 @@ class CronJobControllerTest {
         clock.advance(Duration.ofSeconds(10));
 
         awaitJobs("2026-01-01T12:00:30Z", "2026-01-01T12:01:00Z");
-        assertThat(cron().get().getStatus().getActive()).hasSize(2);
+        assertThat(cronJob().get().getStatus().getActive()).hasSize(2);
     }
 
     @Test

@@ -71,14 +71,14 @@ class DaemonSetControllerTest {
         HasMetadata set = create(rollingUpdate, true);
         cluster.start(new DaemonSetController());
         Pod old = cluster.awaitActivePods(1).getFirst();
-        cluster.ready(old);
+        cluster.markReady(old);
         cluster.eventually(() -> assertThat(status().getNumberAvailable()).isOne());
         cluster.patch(set, "{spec: {template: {spec: {containers: [{name: app, image: two}]}}}}");
         return old;
     }
 
     private DaemonSetStatus status() {
-        return cluster.only(DaemonSet.class).getStatus();
+        return cluster.getSingle(DaemonSet.class).getStatus();
     }
 
     @Test
@@ -88,11 +88,11 @@ class DaemonSetControllerTest {
         cluster.eventually(() -> assertThat(status().getObservedGeneration()).isEqualTo(2));
         assertThat(status().getUpdatedNumberScheduled()).isNull();
 
-        both.forEach(cluster::ready);
+        both.forEach(cluster::markReady);
         cluster.eventually(() -> assertThat(cluster.activePods()).hasSize(1));
         assertThat(status().getUpdatedNumberScheduled()).isNull();
 
-        cluster.remove(old);
+        cluster.forceDelete(old);
         cluster.eventually(
                 () -> assertThat(status().getUpdatedNumberScheduled()).isOne());
     }
@@ -104,7 +104,7 @@ class DaemonSetControllerTest {
                 () -> assertThat(cluster.list(Pod.class)).singleElement().matches(Pod::isMarkedForDeletion));
         assertThat(status().getCurrentNumberScheduled()).isOne();
 
-        cluster.remove(old);
+        cluster.forceDelete(old);
         assertThat(cluster.awaitActivePods(1)
                         .getFirst()
                         .getSpec()
@@ -121,12 +121,12 @@ class DaemonSetControllerTest {
         createNode();
         create(rollingUpdate, true);
         cluster.start(clock, new DaemonSetController());
-        cluster.exit(cluster.awaitActivePods(1).getFirst(), 1);
+        cluster.markExited(cluster.awaitActivePods(1).getFirst(), 1);
         Pod second = cluster.awaitActivePods(1).getFirst();
-        cluster.ready(second);
+        cluster.markReady(second);
         cluster.eventually(() -> assertThat(status().getNumberReady()).isOne());
 
-        cluster.exit(second, 1);
+        cluster.markExited(second, 1);
         cluster.eventually(() -> assertThat(status().getNumberReady()).isZero());
         assertThat(cluster.list(Pod.class)).singleElement().matches(PodStates::isTerminal);
 
@@ -154,7 +154,7 @@ class DaemonSetControllerTest {
 
         String hash = DaemonPod.revision(cluster.awaitActivePods(1).getFirst());
         assertThat(hash).isNotEmpty();
-        assertThat(cluster.only(ControllerRevision.class).getMetadata().getLabels())
+        assertThat(cluster.getSingle(ControllerRevision.class).getMetadata().getLabels())
                 .containsEntry("controller-revision-hash", hash);
     }
 
@@ -176,7 +176,7 @@ class DaemonSetControllerTest {
                                 .getKubernetesSerialization()
                                 .asJson(set.getSpec().getTemplate())));
         Pod pod = cluster.client().resource(DaemonPod.build(set, node, podHash)).create();
-        cluster.ready(pod);
+        cluster.markReady(pod);
 
         cluster.start(new DaemonSetController());
 

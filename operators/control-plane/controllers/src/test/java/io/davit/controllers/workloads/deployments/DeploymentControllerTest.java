@@ -31,7 +31,7 @@ class DeploymentControllerTest {
     }
 
     @Test
-    void aReplicaSetThatKeepsItsSizeKeepsItsAnnotations() {
+    void doesNotUpdateAnnotationsOfAnUnscaledReplicaSet() {
         HasMetadata deployment = cluster.create("""
                 {apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {selector: {matchLabels: {app: web}},
                   template: {metadata: {labels: {app: web}}, spec: {containers: [{name: app, image: one}]}}}}
@@ -42,9 +42,9 @@ class DeploymentControllerTest {
         cluster.patch(deployment, "{spec: {paused: true, strategy: {rollingUpdate: {maxSurge: 5}}}}");
 
         cluster.eventually(
-                () -> assertThat(cluster.only(Deployment.class).getStatus().getObservedGeneration())
+                () -> assertThat(cluster.getSingle(Deployment.class).getStatus().getObservedGeneration())
                         .isEqualTo(2));
-        assertThat(cluster.only(ReplicaSet.class).getMetadata().getAnnotations())
+        assertThat(cluster.getSingle(ReplicaSet.class).getMetadata().getAnnotations())
                 .containsEntry("deployment.kubernetes.io/max-replicas", "2");
     }
 
@@ -55,9 +55,9 @@ class DeploymentControllerTest {
                   template: {metadata: {labels: {app: web}}, spec: {nodeName: node, containers: [{name: app, image: one}]}}}}
                 """);
         cluster.start(new DeploymentController(), ReplicaSetController.ofReplicaSets());
-        cluster.ready(cluster.awaitActivePods(1).getFirst());
+        cluster.markReady(cluster.awaitActivePods(1).getFirst());
         cluster.eventually(
-                () -> assertThat(cluster.only(Deployment.class).getStatus().getAvailableReplicas())
+                () -> assertThat(cluster.getSingle(Deployment.class).getStatus().getAvailableReplicas())
                         .isOne());
         cluster.patch(deployment, "{spec: {template: {spec: {containers: [{name: app, image: two}]}}}}");
         cluster.awaitActivePods(2);
@@ -67,7 +67,7 @@ class DeploymentControllerTest {
         cluster.patch(deployment, "{spec: {replicas: 0}}");
 
         cluster.eventually(
-                () -> assertThat(cluster.only(Deployment.class).getStatus().getTerminatingReplicas())
+                () -> assertThat(cluster.getSingle(Deployment.class).getStatus().getTerminatingReplicas())
                         .isEqualTo(2));
         assertThat(cluster.list(ReplicaSet.class)).hasSize(2);
     }
@@ -81,17 +81,17 @@ class DeploymentControllerTest {
                 """);
         cluster.start(new DeploymentController(), ReplicaSetController.ofReplicaSets());
         Pod pod = cluster.awaitActivePods(1).getFirst();
-        String old = cluster.only(ReplicaSet.class).getMetadata().getName();
+        String old = cluster.getSingle(ReplicaSet.class).getMetadata().getName();
 
         cluster.patch(deployment, "{spec: {replicas: 0, template: {spec: {containers: [{name: app, image: two}]}}}}");
         cluster.eventually(
-                () -> assertThat(cluster.only(Deployment.class).getStatus().getTerminatingReplicas())
+                () -> assertThat(cluster.getSingle(Deployment.class).getStatus().getTerminatingReplicas())
                         .isOne());
         assertThat(cluster.list(ReplicaSet.class))
                 .extracting(set -> set.getMetadata().getName())
                 .containsExactly(old);
 
-        cluster.remove(pod);
+        cluster.forceDelete(pod);
         cluster.eventually(() -> assertThat(cluster.list(ReplicaSet.class))
                 .singleElement()
                 .matches(set -> !set.getMetadata().getName().equals(old)));

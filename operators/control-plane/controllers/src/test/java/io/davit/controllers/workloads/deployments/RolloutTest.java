@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RolloutTest {
 
-    private static ReplicaSetSize part(String name, int size, int available) {
+    private static ReplicaSetSize replicaSet(String name, int size, int available) {
         return new ReplicaSetSize(name, size, available, 0);
     }
 
@@ -43,11 +43,11 @@ class RolloutTest {
             int thenNew,
             int thenOld) {
         Rollout rollout = new Rollout(replicas, surge, unavailable);
-        ReplicaSetSize current = part("new", size, available);
-        List<ReplicaSetSize> old = List.of(part("old", oldSize, oldAvailable));
+        ReplicaSetSize current = replicaSet("new", size, available);
+        List<ReplicaSetSize> old = List.of(replicaSet("old", oldSize, oldAvailable));
 
-        int grown = rollout.grown(current, old);
-        int left = grown == size ? rollout.shrunk(current, old).getOrDefault("old", oldSize) : oldSize;
+        int grown = rollout.scaledUpSize(current, old);
+        int left = grown == size ? rollout.scaledDownSizes(current, old).getOrDefault("old", oldSize) : oldSize;
 
         assertThat(List.of(grown, left)).containsExactly(thenNew, thenOld);
     }
@@ -56,7 +56,8 @@ class RolloutTest {
     void scalesDownUnavailablePodsOfTheOldestSetFirst() {
         Rollout rollout = new Rollout(10, 3, 2);
 
-        assertThat(rollout.shrunk(part("new", 3, 3), List.of(part("first", 4, 1), part("second", 6, 6))))
+        assertThat(rollout.scaledDownSizes(
+                        replicaSet("new", 3, 3), List.of(replicaSet("first", 4, 1), replicaSet("second", 6, 6))))
                 .containsExactlyInAnyOrderEntriesOf(Map.of("first", 0, "second", 5));
     }
 
@@ -65,30 +66,30 @@ class RolloutTest {
         Random random = new Random(7);
         for (int surge = 0; surge <= 10; surge++) {
             for (int unavailable = surge == 0 ? 1 : 0; unavailable <= 10; unavailable++) {
-                replace(new Rollout(10, surge, unavailable), random);
+                simulateRollout(new Rollout(10, surge, unavailable), random);
             }
         }
     }
 
     /** From an old set whose pods are all available to a new one. */
-    private static void replace(Rollout rollout, Random random) {
-        ReplicaSetSize old = part("old", 10, 10);
-        ReplicaSetSize current = part("new", 0, 0);
+    private static void simulateRollout(Rollout rollout, Random random) {
+        ReplicaSetSize old = replicaSet("old", 10, 10);
+        ReplicaSetSize current = replicaSet("new", 0, 0);
         for (int step = 0; current.available() < 10 || old.size() > 0; step++) {
             assertThat(step).as("steps of " + rollout).isLessThan(500);
-            int grown = rollout.grown(current, List.of(old));
+            int grown = rollout.scaledUpSize(current, List.of(old));
             if (grown != current.size()) {
-                current = part("new", grown, current.available());
+                current = replicaSet("new", grown, current.available());
             } else {
-                int left = rollout.shrunk(current, List.of(old)).getOrDefault("old", old.size());
-                old = part("old", left, Math.min(left, old.available()));
+                int left = rollout.scaledDownSizes(current, List.of(old)).getOrDefault("old", old.size());
+                old = replicaSet("old", left, Math.min(left, old.available()));
             }
             assertThat(current.size() + old.size()).as("pods of " + rollout).isLessThanOrEqualTo(10 + rollout.surge());
             assertThat(current.available() + old.available())
                     .as("available pods of " + rollout)
                     .isGreaterThanOrEqualTo(10 - rollout.unavailable());
             if (current.available() < current.size() && random.nextInt(3) == 0) {
-                current = part("new", current.size(), current.available() + 1);
+                current = replicaSet("new", current.size(), current.available() + 1);
             }
         }
     }
@@ -101,7 +102,8 @@ class RolloutTest {
         List<ReplicaSetSize> active = new ArrayList<>(
                 List.of(new ReplicaSetSize("old", old, old, max), new ReplicaSetSize("new", current, 0, max)));
 
-        Map<String, Integer> sizes = new Rollout(replicas, (replicas + 3) / 4, replicas / 4).spread(active, 13);
+        Map<String, Integer> sizes =
+                new Rollout(replicas, (replicas + 3) / 4, replicas / 4).proportionalSizes(active, 13);
 
         assertThat(sizes).isEqualTo(Map.of("old", thenOld, "new", thenCurrent));
     }

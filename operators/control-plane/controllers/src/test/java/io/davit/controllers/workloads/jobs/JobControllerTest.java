@@ -31,7 +31,7 @@ class JobControllerTest {
         cluster.close();
     }
 
-    private static final String FAILURES = "batch.kubernetes.io/job-index-failure-count";
+    private static final String INDEX_FAILURE_COUNT = "batch.kubernetes.io/job-index-failure-count";
 
     private HasMetadata start(String spec) {
         HasMetadata job = cluster.create("""
@@ -43,7 +43,7 @@ class JobControllerTest {
     }
 
     private JobStatus status() {
-        return cluster.only(Job.class).getStatus();
+        return cluster.getSingle(Job.class).getStatus();
     }
 
     private void awaitCondition(String type) {
@@ -56,29 +56,29 @@ class JobControllerTest {
     void anIndexedJobThatIsScaledDownCompletes() {
         HasMetadata job = start("completionMode: Indexed, completions: 4, parallelism: 4");
         List<Pod> pods = cluster.awaitActivePods(4);
-        cluster.exit(pods.get(3), 0);
+        cluster.markExited(pods.get(3), 0);
         cluster.eventually(() -> assertThat(status().getCompletedIndexes()).isEqualTo("3"));
 
         cluster.patch(job, "{spec: {completions: 2, parallelism: 2}}");
         cluster.eventually(() -> assertThat(cluster.activePods()).isEqualTo(pods.subList(0, 2)));
         assertThat(status().getSucceeded()).isNull();
 
-        cluster.remove(pods.get(2));
-        pods.subList(0, 2).forEach(pod -> cluster.exit(pod, 0));
+        cluster.forceDelete(pods.get(2));
+        pods.subList(0, 2).forEach(pod -> cluster.markExited(pod, 0));
         awaitCondition("Complete");
         assertThat(status().getCompletedIndexes()).isEqualTo("0,1");
         assertThat(status().getFailed()).isNull();
     }
 
     @Test
-    void podsThatTheSuccessPolicyTerminatesHaveNotFailed() {
+    void podsTerminatedBySuccessPolicyDoNotCountAsFailed() {
         start(
                 "completionMode: Indexed, completions: 2, parallelism: 2, successPolicy: {rules: [{succeededIndexes: '0'}]}");
         List<Pod> pods = cluster.awaitActivePods(2);
 
-        cluster.exit(pods.get(0), 0);
+        cluster.markExited(pods.get(0), 0);
         cluster.awaitActivePods(0);
-        cluster.remove(pods.get(1));
+        cluster.forceDelete(pods.get(1));
 
         awaitCondition("Complete");
         assertThat(status().getFailed()).isNull();
@@ -88,15 +88,15 @@ class JobControllerTest {
     void theFailureCountOfAnIndexOutlivesADeletedPod() {
         start("completionMode: Indexed, completions: 1, backoffLimitPerIndex: 1");
         Pod first = cluster.awaitActivePods(1).getFirst();
-        cluster.status(first, "Running", "False", "");
+        cluster.patchStatus(first, "Running", "False", "");
 
-        cluster.remove(first);
+        cluster.forceDelete(first);
 
         Pod second = cluster.awaitActivePods(1).getFirst();
-        assertThat(second.getMetadata().getAnnotations()).containsEntry(FAILURES, "1");
+        assertThat(second.getMetadata().getAnnotations()).containsEntry(INDEX_FAILURE_COUNT, "1");
         cluster.eventually(() -> assertThat(status().getFailed()).isOne());
         assertThat(status().getFailedIndexes()).isEmpty();
-        cluster.exit(second, 1);
+        cluster.markExited(second, 1);
         awaitCondition("Failed");
         assertThat(status().getFailedIndexes()).isEqualTo("0");
     }
@@ -107,10 +107,10 @@ class JobControllerTest {
                 completionMode: Indexed, completions: 1, backoffLimitPerIndex: 1,
                 podFailurePolicy: {rules: [{action: Ignore, onExitCodes: {operator: In, values: [42]}}]}""");
 
-        cluster.exit(cluster.awaitActivePods(1).getFirst(), 42);
+        cluster.markExited(cluster.awaitActivePods(1).getFirst(), 42);
 
         assertThat(cluster.awaitActivePods(1).getFirst().getMetadata().getAnnotations())
-                .containsEntry(FAILURES, "0")
+                .containsEntry(INDEX_FAILURE_COUNT, "0")
                 .containsEntry("batch.kubernetes.io/job-index-ignored-failure-count", "1");
     }
 
@@ -120,7 +120,7 @@ class JobControllerTest {
         List<Pod> pods = cluster.awaitActivePods(2);
 
         cluster.client().resource(pods.get(0)).delete();
-        cluster.exit(pods.get(1), 0);
+        cluster.markExited(pods.get(1), 0);
 
         assertThat(cluster.awaitActivePods(1).getFirst().getMetadata().getName())
                 .startsWith("work-2-");
@@ -138,13 +138,13 @@ class JobControllerTest {
     }
 
     @Test
-    void aWorkQueueKeepsItsPodsAfterTheFirstSuccess() {
+    void aWorkQueueJobKeepsActivePodsAfterTheFirstSuccess() {
         HasMetadata job = start("parallelism: 3");
-        cluster.exit(cluster.awaitActivePods(3).getFirst(), 0);
+        cluster.markExited(cluster.awaitActivePods(3).getFirst(), 0);
         cluster.eventually(() -> assertThat(status().getSucceeded()).isOne());
 
         cluster.patch(job, "{spec: {parallelism: 1}}");
-        cluster.ready(cluster.activePods().getFirst());
+        cluster.markReady(cluster.activePods().getFirst());
 
         cluster.eventually(() -> assertThat(status().getReady()).isOne());
         assertThat(cluster.activePods()).hasSize(2);

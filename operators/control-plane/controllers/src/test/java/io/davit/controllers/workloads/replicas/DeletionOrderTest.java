@@ -60,11 +60,11 @@ class DeletionOrderTest {
         Collections.shuffle(shuffled, new Random(3));
         List<Pod> neighbors = new ArrayList<>(inOrder);
 
-        assertThat(DeletionOrder.first(shuffled, 9, neighbors, NOW))
+        assertThat(DeletionOrder.podsToDelete(shuffled, 9, neighbors, NOW))
                 .extracting(pod -> pod.getMetadata().getName())
                 .containsExactlyElementsOf(
                         inOrder.stream().map(pod -> pod.getMetadata().getName()).toList());
-        assertThat(DeletionOrder.first(shuffled, 1, neighbors, NOW))
+        assertThat(DeletionOrder.podsToDelete(shuffled, 1, neighbors, NOW))
                 .extracting(pod -> pod.getMetadata().getName())
                 .containsExactly("unscheduled");
     }

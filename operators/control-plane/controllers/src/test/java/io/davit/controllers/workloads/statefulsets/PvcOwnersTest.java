@@ -23,7 +23,7 @@ class PvcOwnersTest {
             .endMetadata()
             .build();
 
-    private static StatefulSet set(String whenDeleted) {
+    private static StatefulSet statefulSet(String whenDeleted) {
         return new StatefulSetBuilder()
                 .withNewMetadata()
                 .withName("web")
@@ -53,11 +53,11 @@ class PvcOwnersTest {
         "Delete, Database, db, d, false, false",
         "Retain, Database, db, d, true, false",
     })
-    void anotherControllerIsAConflict(
+    void detectsAPvcOwnedByAnotherController(
             String whenDeleted, String kind, String name, String uid, boolean controls, boolean conflict) {
-        PvcOwners owners = new PvcOwners(set(whenDeleted), POD);
+        PvcOwners owners = new PvcOwners(statefulSet(whenDeleted), POD);
 
-        assertThat(owners.conflictWith(List.of(owner(kind, name, uid, controls))))
+        assertThat(owners.hasUnexpectedController(List.of(owner(kind, name, uid, controls))))
                 .isEqualTo(conflict);
     }
 
@@ -66,7 +66,7 @@ class PvcOwnersTest {
         OwnerReference other = owner("Database", "db", "d", false);
         List<OwnerReference> before = List.of(other, owner("StatefulSet", "web", "set", true));
 
-        assertThat(new PvcOwners(set("Delete"), POD).with(Optional.of(POD), before))
+        assertThat(new PvcOwners(statefulSet("Delete"), POD).withOwner(Optional.of(POD), before))
                 .extracting(OwnerReference::getUid)
                 .containsExactly("d", "pod");
     }

@@ -33,7 +33,7 @@ class StatefulSetControllerTest {
         cluster.close();
     }
 
-    private static final String CLAIMS = """
+    private static final String SPEC_WITH_PVCS = """
             persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}, volumeClaimTemplates: [{metadata: {name: data},
               spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}]""";
 
@@ -47,11 +47,11 @@ class StatefulSetControllerTest {
     private void startReadyPods(int count) {
         cluster.start(new StatefulSetController());
         for (int i = 1; i <= count; i++) {
-            cluster.ready(cluster.awaitActivePods(i).getLast());
+            cluster.markReady(cluster.awaitActivePods(i).getLast());
         }
-        cluster.eventually(
-                () -> assertThat(cluster.only(StatefulSet.class).getStatus().getAvailableReplicas())
-                        .isEqualTo(count));
+        cluster.eventually(() -> assertThat(
+                        cluster.getSingle(StatefulSet.class).getStatus().getAvailableReplicas())
+                .isEqualTo(count));
     }
 
     @Test
@@ -68,23 +68,23 @@ class StatefulSetControllerTest {
     }
 
     @Test
-    void anUnreadyPodIsNotScaledDownWhileALowerOneIsUnready() {
+    void scaleDownOfAnUnreadyPodWaitsForLowerOrdinals() {
         HasMetadata set = create("replicas: 3");
         startReadyPods(3);
         List<Pod> pods = cluster.activePods();
-        cluster.status(pods.get(1), "Running", "False", "");
-        cluster.status(pods.get(2), "Running", "False", "");
-        cluster.eventually(
-                () -> assertThat(cluster.only(StatefulSet.class).getStatus().getReadyReplicas())
-                        .isOne());
+        cluster.patchStatus(pods.get(1), "Running", "False", "");
+        cluster.patchStatus(pods.get(2), "Running", "False", "");
+        cluster.eventually(() -> assertThat(
+                        cluster.getSingle(StatefulSet.class).getStatus().getReadyReplicas())
+                .isOne());
 
         cluster.patch(set, "{spec: {replicas: 1}}");
-        cluster.eventually(
-                () -> assertThat(cluster.only(StatefulSet.class).getStatus().getObservedGeneration())
-                        .isEqualTo(2));
+        cluster.eventually(() -> assertThat(
+                        cluster.getSingle(StatefulSet.class).getStatus().getObservedGeneration())
+                .isEqualTo(2));
         assertThat(cluster.activePods()).hasSize(3);
 
-        cluster.ready(pods.get(1));
+        cluster.markReady(pods.get(1));
         cluster.awaitActivePods(2);
     }
 
@@ -95,10 +95,10 @@ class StatefulSetControllerTest {
 
         cluster.patch(set, "{spec: {replicas: 0}}");
 
-        cluster.eventually(
-                () -> assertThat(cluster.only(StatefulSet.class).getStatus().getCurrentReplicas())
-                        .isNull());
-        assertThat(cluster.only(StatefulSet.class).getStatus().getAvailableReplicas())
+        cluster.eventually(() -> assertThat(
+                        cluster.getSingle(StatefulSet.class).getStatus().getCurrentReplicas())
+                .isNull());
+        assertThat(cluster.getSingle(StatefulSet.class).getStatus().getAvailableReplicas())
                 .isOne();
     }
 
@@ -106,14 +106,14 @@ class StatefulSetControllerTest {
     void restoresTheIdentityLabelsOfAPod() {
         create("replicas: 1");
         startReadyPods(1);
-        Pod pod = cluster.only(Pod.class);
+        Pod pod = cluster.getSingle(Pod.class);
 
         cluster.patch(
                 pod,
                 "{metadata: {labels: {statefulset.kubernetes.io/pod-name: a, apps.kubernetes.io/pod-index: '7'}}}");
 
         cluster.eventually(
-                () -> assertThat(cluster.only(Pod.class).getMetadata().getLabels())
+                () -> assertThat(cluster.getSingle(Pod.class).getMetadata().getLabels())
                         .isEqualTo(pod.getMetadata().getLabels()));
     }
 
@@ -123,20 +123,20 @@ class StatefulSetControllerTest {
                 "{apiVersion: v1, kind: Pod, metadata: {name: db-0}, spec: {containers: [{name: app, image: other}]}}");
         create("replicas: 1");
         cluster.start(new StatefulSetController());
-        cluster.eventually(
-                () -> assertThat(cluster.only(StatefulSet.class).getStatus().getObservedGeneration())
-                        .isOne());
+        cluster.eventually(() -> assertThat(
+                        cluster.getSingle(StatefulSet.class).getStatus().getObservedGeneration())
+                .isOne());
 
-        cluster.remove(other);
+        cluster.forceDelete(other);
 
-        cluster.eventually(
-                () -> assertThat(cluster.only(StatefulSet.class).getStatus().getReplicas())
-                        .isOne());
+        cluster.eventually(() -> assertThat(
+                        cluster.getSingle(StatefulSet.class).getStatus().getReplicas())
+                .isOne());
     }
 
     @Test
-    void aPodOwnsItsPvcOnlyWhenItsTurnToBeScaledDownHasCome() {
-        HasMetadata set = create("replicas: 1, " + CLAIMS);
+    void aCondemnedPodOwnsItsPvcOnlyWhenNextToBeDeleted() {
+        HasMetadata set = create("replicas: 1, " + SPEC_WITH_PVCS);
         startReadyPods(1);
 
         cluster.patch(set, "{spec: {ordinals: {start: 1}}}");
@@ -147,7 +147,7 @@ class StatefulSetControllerTest {
                         .getOwnerReferences())
                 .isEmpty();
 
-        cluster.ready(next);
+        cluster.markReady(next);
         cluster.awaitActivePods(1);
         assertThat(cluster.list(PersistentVolumeClaim.class)
                         .getFirst()
@@ -159,23 +159,23 @@ class StatefulSetControllerTest {
 
     @Test
     void aNewPodWaitsUntilThePvcOfAScaledDownOneIsDeleted() {
-        HasMetadata set = create("replicas: 1, " + CLAIMS);
+        HasMetadata set = create("replicas: 1, " + SPEC_WITH_PVCS);
         startReadyPods(1);
         cluster.patch(set, "{spec: {replicas: 0}}");
         cluster.eventually(() -> assertThat(cluster.activePods()).isEmpty());
-        cluster.remove(cluster.only(Pod.class));
+        cluster.forceDelete(cluster.getSingle(Pod.class));
 
         cluster.patch(set, "{spec: {replicas: 1}}");
-        cluster.eventually(
-                () -> assertThat(cluster.only(StatefulSet.class).getStatus().getObservedGeneration())
-                        .isEqualTo(3));
+        cluster.eventually(() -> assertThat(
+                        cluster.getSingle(StatefulSet.class).getStatus().getObservedGeneration())
+                .isEqualTo(3));
         assertThat(cluster.list(Pod.class)).isEmpty();
 
-        PersistentVolumeClaim claim = cluster.only(PersistentVolumeClaim.class);
+        PersistentVolumeClaim claim = cluster.getSingle(PersistentVolumeClaim.class);
         cluster.patch(claim, "{metadata: {finalizers: []}}");
         cluster.client().resource(claim).delete();
         cluster.awaitActivePods(1);
-        assertThat(cluster.only(PersistentVolumeClaim.class).getMetadata().getOwnerReferences())
+        assertThat(cluster.getSingle(PersistentVolumeClaim.class).getMetadata().getOwnerReferences())
                 .isEmpty();
     }
 }

@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
  * @param node the pod's selected node
  */
 record AllocationResults(
-        ResourceClaim claim, List<DeviceAllocator.Choice> choices, DeviceAllocationState stock, String node) {
+        ResourceClaim claim,
+        List<DeviceAllocator.DeviceChoice> choices,
+        DeviceAllocationState allocationState,
+        String node) {
 
     AllocationResult result() {
         return new AllocationResultBuilder()
@@ -32,18 +35,18 @@ record AllocationResults(
                 .withResults(choices.stream().map(AllocationResults::result).toList())
                 .withConfig(configuration())
                 .endDevices()
-                .withNodeSelector(nodes())
+                .withNodeSelector(nodeSelector())
                 .build();
     }
 
-    private static DeviceRequestAllocationResult result(DeviceAllocator.Choice choice) {
+    private static DeviceRequestAllocationResult result(DeviceAllocator.DeviceChoice choice) {
         CandidateDevice.Id id = choice.device().id();
         return new DeviceRequestAllocationResultBuilder()
                 .withRequest(choice.subRequest().name())
                 .withDriver(id.driver())
                 .withPool(id.pool())
                 .withDevice(id.device())
-                .withAdminAccess(choice.subRequest().admin() ? true : null)
+                .withAdminAccess(choice.subRequest().adminAccess() ? true : null)
                 .withTolerations(choice.subRequest().tolerations())
                 .withBindingConditions(choice.device().device().getBindingConditions())
                 .withBindingFailureConditions(choice.device().device().getBindingFailureConditions())
@@ -54,33 +57,36 @@ record AllocationResults(
     private List<DeviceAllocationConfiguration> configuration() {
         Map<String, List<String>> classes = new LinkedHashMap<>();
         for (RequestAlternative alternative : choices.stream()
-                .map(DeviceAllocator.Choice::subRequest)
+                .map(DeviceAllocator.DeviceChoice::subRequest)
                 .distinct()
                 .toList()) {
             classes.computeIfAbsent(alternative.className(), any -> new ArrayList<>())
                     .add(alternative.name());
         }
         List<DeviceAllocationConfiguration> all = new ArrayList<>();
-        classes.forEach((name, requests) -> stock.deviceClass(name)
+        classes.forEach((name, requests) -> allocationState
+                .deviceClass(name)
                 .ifPresent(type -> type.getSpec().getConfig().stream()
-                        .map(each -> new DeviceAllocationConfiguration(each.getOpaque(), orAll(requests), "FromClass"))
+                        .map(each -> new DeviceAllocationConfiguration(
+                                each.getOpaque(), emptyIfAllRequests(requests), "FromClass"))
                         .forEach(all::add)));
         for (DeviceClaimConfiguration each : claim.getSpec().getDevices().getConfig()) {
             if (choices.stream().anyMatch(choice -> choice.subRequest().isListedIn(each.getRequests()))) {
-                all.add(new DeviceAllocationConfiguration(each.getOpaque(), orAll(each.getRequests()), "FromClaim"));
+                all.add(new DeviceAllocationConfiguration(
+                        each.getOpaque(), emptyIfAllRequests(each.getRequests()), "FromClaim"));
             }
         }
         return all;
     }
 
-    private List<String> orAll(List<String> requests) {
+    private List<String> emptyIfAllRequests(List<String> requests) {
         return requests.size() == claim.getSpec().getDevices().getRequests().size() ? List.of() : requests;
     }
 
     /** Returns the selector of the nodes that can access all allocated devices, or null for all nodes. */
-    private @Nullable NodeSelector nodes() {
+    private @Nullable NodeSelector nodeSelector() {
         NodeSelectorTerm all = new NodeSelectorTerm();
-        for (DeviceAllocator.Choice choice : choices) {
+        for (DeviceAllocator.DeviceChoice choice : choices) {
             boolean bindsToNode = Boolean.TRUE.equals(choice.device().device().getBindsToNode());
             String name = bindsToNode ? node : choice.device().nodeName();
             if (name != null) {
@@ -88,9 +94,9 @@ record AllocationResults(
                         .addToMatchFields(new NodeSelectorRequirement("metadata.name", "In", List.of(name)))
                         .build());
             }
-            NodeSelector nodes = choice.device().nodes();
+            NodeSelector nodes = choice.device().nodeSelector();
             if (nodes != null) {
-                all = with(all, nodes.getNodeSelectorTerms().getFirst());
+                all = mergeTerms(all, nodes.getNodeSelectorTerms().getFirst());
             }
         }
         return all.getMatchExpressions().isEmpty() && all.getMatchFields().isEmpty() ? null : selector(all);
@@ -100,7 +106,7 @@ record AllocationResults(
         return new NodeSelectorBuilder().withNodeSelectorTerms(term).build();
     }
 
-    private static NodeSelectorTerm with(NodeSelectorTerm term, NodeSelectorTerm more) {
+    private static NodeSelectorTerm mergeTerms(NodeSelectorTerm term, NodeSelectorTerm more) {
         NodeSelectorTermBuilder both = new NodeSelectorTermBuilder(term);
         more.getMatchExpressions().stream()
                 .filter(each -> !term.getMatchExpressions().contains(each))

@@ -29,10 +29,10 @@ public final class BindingConditions {
      * @return empty if all conditions are met
      * @throws SchedulingException if a driver reports a failure, or on timeout
      */
-    public static Optional<Duration> left(Collection<ResourceClaim> claims, Instant now) {
+    public static Optional<Duration> remainingWait(Collection<ResourceClaim> claims, Instant now) {
         Optional<Duration> min = Optional.empty();
         for (ResourceClaim claim : claims) {
-            if (!isDone(claim)) {
+            if (!isSatisfied(claim)) {
                 Duration left = Duration.between(now, allocationTime(claim, now).plus(BINDING_TIMEOUT));
                 if (!left.isPositive()) {
                     throw new SchedulingException("device binding timeout");
@@ -44,13 +44,13 @@ public final class BindingConditions {
     }
 
     /** Returns whether the claim's devices are prepared for a single pod. */
-    static boolean isForOnePod(ResourceClaim claim) {
+    static boolean isPreparedForSinglePod(ResourceClaim claim) {
         return results(claim).stream()
                         .anyMatch(result -> !result.getBindingConditions().isEmpty())
                 && claim.getStatus().getReservedFor().size() == 1;
     }
 
-    private static boolean isDone(ResourceClaim claim) {
+    private static boolean isSatisfied(ResourceClaim claim) {
         boolean done = true;
         for (DeviceRequestAllocationResult result : results(claim)) {
             List<Condition> conditions = reportedConditions(claim, result);

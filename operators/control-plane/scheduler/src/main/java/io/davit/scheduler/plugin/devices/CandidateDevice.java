@@ -42,7 +42,7 @@ record CandidateDevice(Id id, Device device, ResourceSliceSpec slice) {
 
     /** Returns the selector of the nodes that can access the device, or null if it has none. */
     @Nullable
-    NodeSelector nodes() {
+    NodeSelector nodeSelector() {
         return hasOwnNodeSelection() ? device.getNodeSelector() : slice.getNodeSelector();
     }
 

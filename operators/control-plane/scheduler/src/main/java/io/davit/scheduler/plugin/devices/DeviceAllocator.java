@@ -43,13 +43,13 @@ final class DeviceAllocator {
     private final SharedCounters counters;
     private final Map<RequestAlternative, List<CandidateDevice>> matchCache = new HashMap<>();
     private final Map<CandidateDevice, Value> celValues = new IdentityHashMap<>();
-    private final List<Choice> selected = new ArrayList<>();
+    private final List<DeviceChoice> selected = new ArrayList<>();
     private int steps;
 
     /**
-     * @param claim the index of the claim that gets the device
+     * @param claimIndex the index of the claim that gets the device
      */
-    record Choice(int claim, RequestAlternative subRequest, CandidateDevice device) {}
+    record DeviceChoice(int claimIndex, RequestAlternative subRequest, CandidateDevice device) {}
 
     DeviceAllocator(List<ResourceClaim> claims, NodeInfo node, DeviceAllocationState state) {
         this.claims = claims;
@@ -60,26 +60,26 @@ final class DeviceAllocator {
     }
 
     /** Returns the allocated devices, or empty if the node cannot satisfy the claims. */
-    Optional<List<Choice>> find() {
-        return fulfil(0, 0) ? Optional.of(List.copyOf(selected)) : Optional.empty();
+    Optional<List<DeviceChoice>> allocate() {
+        return allocateRequest(0, 0) ? Optional.of(List.copyOf(selected)) : Optional.empty();
     }
 
-    private boolean fulfil(int claim, int request) {
+    private boolean allocateRequest(int claim, int request) {
         if (claim == claims.size()) {
             return true;
         }
         List<DeviceRequest> requests = claims.get(claim).getSpec().getDevices().getRequests();
         if (request == requests.size()) {
-            return fulfil(claim + 1, 0);
+            return allocateRequest(claim + 1, 0);
         }
         for (RequestAlternative alternative : RequestAlternative.of(requests.get(request))) {
             List<CandidateDevice> candidates =
                     matchCache.computeIfAbsent(alternative, each -> matchingDevices(each, claims.get(claim)));
-            long count = alternative.all() ? candidates.size() : alternative.count();
+            long count = alternative.allDevices() ? candidates.size() : alternative.count();
             if (count > 0
                     && count <= candidates.size()
                     && count + allocatedCount(claim) <= MAX_DEVICES
-                    && choose(claim, request, alternative, count, candidates, 0)) {
+                    && chooseDevices(claim, request, alternative, count, candidates, 0)) {
                 return true;
             }
         }
@@ -87,10 +87,10 @@ final class DeviceAllocator {
     }
 
     private long allocatedCount(int claim) {
-        return selected.stream().filter(each -> each.claim() == claim).count();
+        return selected.stream().filter(each -> each.claimIndex() == claim).count();
     }
 
-    private boolean choose(
+    private boolean chooseDevices(
             int claim,
             int request,
             RequestAlternative alternative,
@@ -98,17 +98,19 @@ final class DeviceAllocator {
             List<CandidateDevice> candidates,
             int from) {
         if (count == 0) {
-            return fulfil(claim, request + 1);
+            return allocateRequest(claim, request + 1);
         }
         for (int i = from; i + count <= candidates.size() && steps++ < MAX_STEPS; i++) {
-            Choice choice = new Choice(claim, alternative, candidates.get(i));
-            if (isFree(choice) && isAllowed(choice) && (alternative.admin() || counters.tryConsume(choice.device()))) {
+            DeviceChoice choice = new DeviceChoice(claim, alternative, candidates.get(i));
+            if (isFree(choice)
+                    && isAllowed(choice)
+                    && (alternative.adminAccess() || counters.tryConsume(choice.device()))) {
                 selected.add(choice);
-                if (choose(claim, request, alternative, count - 1, candidates, i + 1)) {
+                if (chooseDevices(claim, request, alternative, count - 1, candidates, i + 1)) {
                     return true;
                 }
                 selected.removeLast();
-                if (!alternative.admin()) {
+                if (!alternative.adminAccess()) {
                     counters.release(choice.device());
                 }
             }
@@ -116,22 +118,22 @@ final class DeviceAllocator {
         return false;
     }
 
-    private boolean isFree(Choice choice) {
+    private boolean isFree(DeviceChoice choice) {
         boolean allocatedHere = selected.stream()
                 .filter(other -> other.device().id().equals(choice.device().id()))
-                .anyMatch(other -> !choice.subRequest().admin() || other.claim() == choice.claim());
+                .anyMatch(other -> !choice.subRequest().adminAccess() || other.claimIndex() == choice.claimIndex());
         return !allocatedHere
-                && (choice.subRequest().admin()
+                && (choice.subRequest().adminAccess()
                         || !state.allocated().contains(choice.device().id()));
     }
 
     /** Returns whether the device satisfies the claim's constraints, given the devices already chosen. */
-    private boolean isAllowed(Choice choice) {
-        return claims.get(choice.claim()).getSpec().getDevices().getConstraints().stream()
+    private boolean isAllowed(DeviceChoice choice) {
+        return claims.get(choice.claimIndex()).getSpec().getDevices().getConstraints().stream()
                 .allMatch(constraint -> isAllowed(choice, constraint));
     }
 
-    private boolean isAllowed(Choice choice, DeviceConstraint constraint) {
+    private boolean isAllowed(DeviceChoice choice, DeviceConstraint constraint) {
         if (!choice.subRequest().isListedIn(constraint.getRequests())) {
             return true;
         }
@@ -140,14 +142,14 @@ final class DeviceAllocator {
         Object value = choice.device().attribute(name);
         return value != null
                 && selected.stream()
-                        .filter(other -> other.claim() == choice.claim()
+                        .filter(other -> other.claimIndex() == choice.claimIndex()
                                 && other.subRequest().isListedIn(constraint.getRequests()))
                         .allMatch(other -> value.equals(other.device().attribute(name)) == same);
     }
 
     /** Returns the node's devices that match a request, whether allocated or not. */
     private List<CandidateDevice> matchingDevices(RequestAlternative alternative, ResourceClaim claim) {
-        if (alternative.all() && state.inventory().isChanging(node)) {
+        if (alternative.allDevices() && state.inventory().hasIncompletePool(node)) {
             return List.of(); // the complete set of devices is unknown
         }
         DeviceClass type = state.deviceClass(alternative.className()).orElse(null);
@@ -159,12 +161,12 @@ final class DeviceAllocator {
                 .filter(device -> {
                     Value value = celValues.computeIfAbsent(
                             device, each -> each.facts().value());
-                    return DeviceSelectorEvaluator.match(
+                    return DeviceSelectorEvaluator.matchesAll(
                                     type.getSpec().getSelectors(),
                                     device,
                                     value,
                                     "class " + type.getMetadata().getName())
-                            && DeviceSelectorEvaluator.match(
+                            && DeviceSelectorEvaluator.matchesAll(
                                     alternative.selectors(), device, value, "claim " + Key.of(claim));
                 })
                 .toList();

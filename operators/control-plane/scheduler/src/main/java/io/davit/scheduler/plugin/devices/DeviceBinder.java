@@ -19,7 +19,7 @@ import java.util.Optional;
 /** Writes the allocations and reservations of ResourceClaims. */
 public final class DeviceBinder {
 
-    private static final String MANAGER = "kube-scheduler";
+    private static final String FIELD_MANAGER = "kube-scheduler";
     private static final Kind<ResourceClaim> KIND = Kind.of(ResourceClaim.class);
 
     /** The finalizer that protects an allocated claim. */
@@ -54,7 +54,7 @@ public final class DeviceBinder {
             meta.getFinalizers().forEach(changes.withArray("finalizers")::add);
             changes.withArray("finalizers").add(FINALIZER);
             meta = cluster.api()
-                    .merge(ResourceClaim.class, meta, patch, MANAGER)
+                    .merge(ResourceClaim.class, meta, patch, FIELD_MANAGER)
                     .getMetadata();
         }
         replaceStatus(new ResourceClaimBuilder(claim)
@@ -78,17 +78,17 @@ public final class DeviceBinder {
      *
      * @throws SchedulingException if preparation failed; the devices are then deallocated
      */
-    public Optional<Duration> preparation(List<ResourceClaim> used) {
+    public Optional<Duration> remainingBindingWait(List<ResourceClaim> used) {
         try {
-            return BindingConditions.left(used, cluster.now());
+            return BindingConditions.remainingWait(used, cluster.now());
         } catch (SchedulingException e) {
-            used.stream().filter(BindingConditions::isForOnePod).forEach(this::release);
+            used.stream().filter(BindingConditions::isPreparedForSinglePod).forEach(this::deallocate);
             throw e;
         }
     }
 
     /** Deallocates a claim whose only pod does not fit on the nodes that can access its devices. */
-    public void release(ResourceClaim claim) {
+    public void deallocate(ResourceClaim claim) {
         try {
             replaceStatus(
                     new ResourceClaimBuilder(claim).withNewStatus().endStatus().build());
@@ -101,7 +101,7 @@ public final class DeviceBinder {
 
     private void replaceStatus(ResourceClaim claim) {
         ObjectMeta meta = claim.getMetadata();
-        String path = KIND.path(meta.getNamespace(), meta.getName()) + "/status?fieldManager=" + MANAGER;
+        String path = KIND.path(meta.getNamespace(), meta.getName()) + "/status?fieldManager=" + FIELD_MANAGER;
         claims.write(
                 Key.of(claim), () -> cluster.api().send("PUT", path, "application/json", claim, ResourceClaim.class));
     }

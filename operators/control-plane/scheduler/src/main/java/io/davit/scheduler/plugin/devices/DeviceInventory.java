@@ -22,9 +22,9 @@ final class DeviceInventory {
     /** Node-local devices, by node name. */
     private final Map<String, List<CandidateDevice>> nodeLocal = new HashMap<>();
 
-    private final List<CandidateDevice> common = new ArrayList<>();
+    private final List<CandidateDevice> multiNodeDevices = new ArrayList<>();
 
-    private final Map<CandidateDevice.Id, CandidateDevice> all = new HashMap<>();
+    private final Map<CandidateDevice.Id, CandidateDevice> devicesById = new HashMap<>();
 
     /** The nodes whose pools are being updated or are invalid; an empty name stands for all nodes. */
     private final Set<String> incompleteNodes = new HashSet<>();
@@ -78,8 +78,9 @@ final class DeviceInventory {
                 if (!usable) {
                     incompleteNodes.add(node == null ? "" : node);
                 } else {
-                    all.put(candidate.id(), candidate);
-                    (node == null ? common : nodeLocal.computeIfAbsent(node, any -> new ArrayList<>())).add(candidate);
+                    devicesById.put(candidate.id(), candidate);
+                    (node == null ? multiNodeDevices : nodeLocal.computeIfAbsent(node, any -> new ArrayList<>()))
+                            .add(candidate);
                 }
             }
         }
@@ -88,8 +89,8 @@ final class DeviceInventory {
     /** Returns the devices that a node can access: local devices first, then shared ones. */
     List<CandidateDevice> of(NodeInfo node) {
         List<CandidateDevice> devices = new ArrayList<>(nodeLocal.getOrDefault(node.name(), List.of()));
-        for (CandidateDevice each : common) {
-            if (each.isOnAllNodes() || isSelected(node, each.nodes())) {
+        for (CandidateDevice each : multiNodeDevices) {
+            if (each.isOnAllNodes() || isSelected(node, each.nodeSelector())) {
                 devices.add(each);
             }
         }
@@ -102,7 +103,7 @@ final class DeviceInventory {
     }
 
     /** Returns whether the node's list of devices is currently incomplete. */
-    boolean isChanging(NodeInfo node) {
+    boolean hasIncompletePool(NodeInfo node) {
         return incompleteNodes.contains(node.name()) || incompleteNodes.contains("");
     }
 
@@ -114,6 +115,6 @@ final class DeviceInventory {
     /** Finds an allocated device. Returns null if no driver publishes it any more. */
     @Nullable
     CandidateDevice find(CandidateDevice.Id id) {
-        return all.get(id);
+        return devicesById.get(id);
     }
 }

@@ -21,26 +21,27 @@ public final class DevicePlan {
         if (claims.all().isEmpty()) {
             return List.of();
         }
-        List<ResourceClaim> open = DynamicResourcesFilter.open(claims);
+        List<ResourceClaim> open = DynamicResourcesFilter.unallocatedClaims(claims);
         DeviceAllocationState state = DeviceAllocationState.of(cluster.listers());
-        List<DeviceAllocator.Choice> choices =
-                new DeviceAllocator(open, node, state).find().orElse(List.of());
+        List<DeviceAllocator.DeviceChoice> choices =
+                new DeviceAllocator(open, node, state).allocate().orElse(List.of());
         List<ResourceClaim> changed = new ArrayList<>();
         for (ResourceClaim claim : claims.all()) {
             int number = open.indexOf(claim);
             if (number >= 0) {
-                List<DeviceAllocator.Choice> claimChoices =
-                        choices.stream().filter(each -> each.claim() == number).toList();
-                changed.add(
-                        reserved(pod, claim, new AllocationResults(claim, claimChoices, state, node.name()).result()));
+                List<DeviceAllocator.DeviceChoice> claimChoices = choices.stream()
+                        .filter(each -> each.claimIndex() == number)
+                        .toList();
+                changed.add(withReservation(
+                        pod, claim, new AllocationResults(claim, claimChoices, state, node.name()).result()));
             } else if (!PodResourceClaims.isReservedFor(pod.pod(), claim)) {
-                changed.add(reserved(pod, claim, claim.getStatus().getAllocation()));
+                changed.add(withReservation(pod, claim, claim.getStatus().getAllocation()));
             }
         }
         return changed;
     }
 
-    private static ResourceClaim reserved(PodInfo pod, ResourceClaim claim, AllocationResult allocation) {
+    private static ResourceClaim withReservation(PodInfo pod, ResourceClaim claim, AllocationResult allocation) {
         return new ResourceClaimBuilder(claim)
                 .editOrNewStatus()
                 .withAllocation(allocation)

@@ -19,7 +19,7 @@ final class DeviceSelectorEvaluator {
     private static final int CACHE_SIZE = 200;
 
     /** An LRU cache of compiled expressions. */
-    private static final Map<String, Compilation> COMPILED =
+    private static final Map<String, Compilation> COMPILATION_CACHE =
             Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true) {
                 private static final long serialVersionUID = 1;
 
@@ -37,7 +37,7 @@ final class DeviceSelectorEvaluator {
      * @param owner the selectors' source, for messages, such as {@code class gpu}
      * @throws SchedulingException if a selector cannot be evaluated
      */
-    static boolean match(List<DeviceSelector> selectors, CandidateDevice device, Value deviceValue, String owner) {
+    static boolean matchesAll(List<DeviceSelector> selectors, CandidateDevice device, Value deviceValue, String owner) {
         for (int i = 0; i < selectors.size(); i++) {
             String location = "%s: selector #%d".formatted(owner, i);
             if (selectors.get(i).getCel() == null) {
@@ -51,7 +51,7 @@ final class DeviceSelectorEvaluator {
     }
 
     private static boolean matches(String expression, CandidateDevice device, Value deviceValue, String location) {
-        return switch (COMPILED.computeIfAbsent(expression, DeviceSelectorEvaluator::compile)) {
+        return switch (COMPILATION_CACHE.computeIfAbsent(expression, DeviceSelectorEvaluator::compile)) {
             case Compilation.Compiled compiled -> {
                 Outcome outcome =
                         compiled.program().evaluate(Map.of(DeviceFacts.DEVICE, deviceValue), Budget.perObject());

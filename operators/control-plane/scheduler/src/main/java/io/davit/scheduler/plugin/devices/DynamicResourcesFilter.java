@@ -22,24 +22,24 @@ import java.util.Optional;
  */
 public final class DynamicResourcesFilter {
 
-    private static final int MAX_PODS = 256;
+    private static final int MAX_RESERVED_FOR = 256;
 
     private DynamicResourcesFilter() {}
 
     public static Check of(PodInfo pod, ClusterSnapshot cluster) {
         PodResourceClaims claims =
                 PodResourceClaims.of(pod.pod(), cluster.listers().resourceClaims());
-        if (!claims.problem().isEmpty()) {
-            return new Rejection(claims.problem());
+        if (!claims.pendingReason().isEmpty()) {
+            return new Rejection(claims.pendingReason());
         }
         if (claims.all().isEmpty()) {
             return FilterPlugin.ANY_NODE;
         }
-        if (claims.all().stream().anyMatch(claim -> isFull(pod, claim))) {
+        if (claims.all().stream().anyMatch(claim -> isFullyReserved(pod, claim))) {
             return new Rejection("resourceclaim in use");
         }
         DeviceAllocationState state = DeviceAllocationState.of(cluster.listers());
-        List<ResourceClaim> open = open(claims);
+        List<ResourceClaim> open = unallocatedClaims(claims);
         Optional<String> problem = open.stream()
                 .flatMap(claim -> claim.getSpec().getDevices().getRequests().stream())
                 .flatMap(request -> missingClass(request, state).stream())
@@ -49,7 +49,7 @@ public final class DynamicResourcesFilter {
 
     private static List<Reason> reasons(
             NodeInfo node, PodResourceClaims claims, List<ResourceClaim> open, DeviceAllocationState state) {
-        if (!open.isEmpty() && new DeviceAllocator(open, node, state).find().isEmpty()) {
+        if (!open.isEmpty() && new DeviceAllocator(open, node, state).allocate().isEmpty()) {
             return Reason.unresolvable("cannot allocate all claims");
         }
         return claims.all().stream().allMatch(claim -> isAvailable(claim, node))
@@ -57,15 +57,15 @@ public final class DynamicResourcesFilter {
                 : Reason.unresolvable("resourceclaim not available on the node");
     }
 
-    static List<ResourceClaim> open(PodResourceClaims claims) {
+    static List<ResourceClaim> unallocatedClaims(PodResourceClaims claims) {
         return claims.all().stream()
                 .filter(claim -> !PodResourceClaims.isAllocated(claim))
                 .toList();
     }
 
-    private static boolean isFull(PodInfo pod, ResourceClaim claim) {
+    private static boolean isFullyReserved(PodInfo pod, ResourceClaim claim) {
         return claim.getStatus() != null
-                && claim.getStatus().getReservedFor().size() >= MAX_PODS
+                && claim.getStatus().getReservedFor().size() >= MAX_RESERVED_FOR
                 && !PodResourceClaims.isReservedFor(pod.pod(), claim);
     }
 
@@ -87,7 +87,7 @@ public final class DynamicResourcesFilter {
     }
 
     /** Returns an allocated claim that no other pod uses and that restricts the pod to nodes where it does not fit. */
-    public static Optional<ResourceClaim> idle(PodInfo pod, ClusterSnapshot cluster) {
+    public static Optional<ResourceClaim> claimToDeallocate(PodInfo pod, ClusterSnapshot cluster) {
         return PodResourceClaims.of(pod.pod(), cluster.listers().resourceClaims()).all().stream()
                 .filter(claim -> PodResourceClaims.isAllocated(claim)
                         && claim.getStatus().getReservedFor().stream()
@@ -97,10 +97,12 @@ public final class DynamicResourcesFilter {
     }
 
     /** Returns the part of an unschedulable pod's message that is about its claims. */
-    public static String outlook(PodInfo pod, ClusterSnapshot cluster) {
-        if (!PodResourceClaims.areUsed(pod.pod())) {
+    public static String postFilterMessage(PodInfo pod, ClusterSnapshot cluster) {
+        if (!PodResourceClaims.hasClaims(pod.pod())) {
             return "no new claims to deallocate";
         }
-        return idle(pod, cluster).isPresent() ? "deallocation of ResourceClaim completed" : "still not schedulable";
+        return claimToDeallocate(pod, cluster).isPresent()
+                ? "deallocation of ResourceClaim completed"
+                : "still not schedulable";
     }
 }

@@ -14,9 +14,9 @@ import java.util.Optional;
 /**
  * The ResourceClaims that a pod uses.
  *
- * @param problem why the pod cannot be scheduled yet; empty if it can
+ * @param pendingReason why the pod cannot be scheduled yet; empty if it can
  */
-public record PodResourceClaims(List<ResourceClaim> all, String problem) {
+public record PodResourceClaims(List<ResourceClaim> all, String pendingReason) {
 
     private static final PodResourceClaims NONE = new PodResourceClaims(List.of(), "");
 
@@ -24,12 +24,12 @@ public record PodResourceClaims(List<ResourceClaim> all, String problem) {
         return new PodResourceClaims(List.of(), problem);
     }
 
-    public static boolean areUsed(Pod pod) {
+    public static boolean hasClaims(Pod pod) {
         return !pod.getSpec().getResourceClaims().isEmpty();
     }
 
     public static PodResourceClaims of(Pod pod, ObjectLister<ResourceClaim> lister) {
-        if (!areUsed(pod)) {
+        if (!hasClaims(pod)) {
             return NONE;
         }
         String namespace = pod.getMetadata().getNamespace();

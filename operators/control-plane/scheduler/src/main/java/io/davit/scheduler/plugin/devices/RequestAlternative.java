@@ -18,16 +18,16 @@ import org.jspecify.annotations.Nullable;
  * @param request the request's name
  * @param name the request's name, or {@code request/subrequest}
  * @param count the number of devices; ignored if all are requested
- * @param admin whether it requests admin access, which leaves the device available to others
+ * @param adminAccess whether it requests admin access, which leaves the device available to others
  */
 record RequestAlternative(
         String request,
         String name,
         String className,
         List<DeviceSelector> selectors,
-        boolean all,
+        boolean allDevices,
         long count,
-        boolean admin,
+        boolean adminAccess,
         List<DeviceToleration> tolerations,
         Map<String, Quantity> capacity) {
 

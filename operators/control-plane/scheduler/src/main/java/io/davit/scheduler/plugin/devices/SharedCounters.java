@@ -10,27 +10,27 @@ import java.util.Map;
 /** The remaining shared counters of partitionable devices, such as the memory of a GPU. */
 final class SharedCounters {
 
-    private final Map<Name, BigDecimal> left;
+    private final Map<CounterId, BigDecimal> remaining;
 
-    private record Name(String driver, String pool, String set, String counter) {}
+    private record CounterId(String driver, String pool, String counterSet, String counter) {}
 
     SharedCounters() {
         this(new HashMap<>());
     }
 
-    private SharedCounters(Map<Name, BigDecimal> left) {
-        this.left = left;
+    private SharedCounters(Map<CounterId, BigDecimal> remaining) {
+        this.remaining = remaining;
     }
 
     SharedCounters copy() {
-        return new SharedCounters(new HashMap<>(left));
+        return new SharedCounters(new HashMap<>(remaining));
     }
 
     void add(ResourceSliceSpec slice) {
         for (CounterSet set : slice.getSharedCounters()) {
             set.getCounters()
-                    .forEach((name, counter) -> left.put(
-                            new Name(slice.getDriver(), slice.getPool().getName(), set.getName(), name),
+                    .forEach((name, counter) -> remaining.put(
+                            new CounterId(slice.getDriver(), slice.getPool().getName(), set.getName(), name),
                             counter.getValue().getNumericalAmount()));
         }
     }
@@ -40,10 +40,10 @@ final class SharedCounters {
         if (device.device().getConsumesCounters().isEmpty()) {
             return true;
         }
-        change(device, BigDecimal.ONE.negate());
+        adjust(device, BigDecimal.ONE.negate());
         boolean available = device.device().getConsumesCounters().stream()
                 .flatMap(each -> each.getCounters().keySet().stream().map(counter -> name(device, each, counter)))
-                .allMatch(name -> left.getOrDefault(name, BigDecimal.ZERO).signum() >= 0);
+                .allMatch(name -> remaining.getOrDefault(name, BigDecimal.ZERO).signum() >= 0);
         if (!available) {
             release(device);
         }
@@ -51,20 +51,20 @@ final class SharedCounters {
     }
 
     void release(CandidateDevice device) {
-        change(device, BigDecimal.ONE);
+        adjust(device, BigDecimal.ONE);
     }
 
-    private void change(CandidateDevice device, BigDecimal sign) {
+    private void adjust(CandidateDevice device, BigDecimal sign) {
         for (DeviceCounterConsumption each : device.device().getConsumesCounters()) {
             each.getCounters()
-                    .forEach((counter, amount) -> left.merge(
+                    .forEach((counter, amount) -> remaining.merge(
                             name(device, each, counter),
                             amount.getValue().getNumericalAmount().multiply(sign),
                             BigDecimal::add));
         }
     }
 
-    private static Name name(CandidateDevice device, DeviceCounterConsumption consumption, String counter) {
-        return new Name(device.id().driver(), device.id().pool(), consumption.getCounterSet(), counter);
+    private static CounterId name(CandidateDevice device, DeviceCounterConsumption consumption, String counter) {
+        return new CounterId(device.id().driver(), device.id().pool(), consumption.getCounterSet(), counter);
     }
 }

@@ -18,18 +18,18 @@ import java.util.Set;
 /** Filters that depend only on the pod and the node. */
 public final class NodeFilters {
 
-    private static final List<String> HARD = List.of(Taints.NO_SCHEDULE, Taints.NO_EXECUTE);
+    private static final List<String> BLOCKING_EFFECTS = List.of(Taints.NO_SCHEDULE, Taints.NO_EXECUTE);
 
     private NodeFilters() {}
 
-    public static Check schedulable(PodInfo pod) {
+    public static Check nodeUnschedulable(PodInfo pod) {
         boolean tolerated = Taints.findUntolerated(
                         List.of(new TaintBuilder()
                                 .withKey("node.kubernetes.io/unschedulable")
                                 .withEffect(Taints.NO_SCHEDULE)
                                 .build()),
                         pod.pod().getSpec().getTolerations(),
-                        HARD)
+                        BLOCKING_EFFECTS)
                 .isEmpty();
         return node ->
                 tolerated || !node.isUnschedulable() ? List.of() : Reason.unresolvable("node(s) were unschedulable");
@@ -48,7 +48,7 @@ public final class NodeFilters {
     public static Check taintToleration(PodInfo pod) {
         return node -> node.taints().isEmpty()
                 ? List.of()
-                : Taints.findUntolerated(node.taints(), pod.pod().getSpec().getTolerations(), HARD)
+                : Taints.findUntolerated(node.taints(), pod.pod().getSpec().getTolerations(), BLOCKING_EFFECTS)
                         .map(taint -> Reason.unresolvable("node(s) had untolerated taint(s)"))
                         .orElse(List.of());
     }
@@ -60,23 +60,23 @@ public final class NodeFilters {
     }
 
     /** Checks the node selector and affinity. If the affinity lists node names, other nodes get a separate reason. */
-    public static Check selected(PodInfo pod) {
+    public static Check nodeAffinity(PodInfo pod) {
         PodSpec spec = pod.pod().getSpec();
         if (isUnconstrained(spec)) {
             return FilterPlugin.ANY_NODE;
         }
-        boolean selectsByName = NodeMatcher.required(spec)
+        boolean selectsByName = NodeMatcher.requiredTerms(spec)
                 .map(terms -> !terms.isEmpty()
                         && terms.stream()
                                 .allMatch(term -> term.getMatchFields().stream()
                                         .anyMatch(field -> field.getOperator().equals("In"))))
                 .orElse(false);
         return node -> {
-            if (NodeMatcher.allow(spec, node.node())) {
+            if (NodeMatcher.matchesSelectorAndAffinity(spec, node.node())) {
                 return List.of();
             }
             boolean nameMatches = selectsByName
-                    && NodeMatcher.required(spec).orElse(List.of()).stream()
+                    && NodeMatcher.requiredTerms(spec).orElse(List.of()).stream()
                             .flatMap(term -> term.getMatchFields().stream())
                             .anyMatch(field -> field.getValues().contains(node.name()));
             return Reason.unresolvable(
@@ -86,19 +86,19 @@ public final class NodeFilters {
         };
     }
 
-    public static Check ports(PodInfo pod) {
+    public static Check nodePorts(PodInfo pod) {
         if (pod.ports().isEmpty()) {
             return FilterPlugin.ANY_NODE;
         }
         return node -> pod.ports().stream()
                         .noneMatch(port -> node.pods().stream()
                                 .flatMap(other -> other.ports().stream())
-                                .anyMatch(port::collides))
+                                .anyMatch(port::conflictsWith))
                 ? List.of()
-                : Reason.solvable("node(s) didn't have free ports for the requested pod ports");
+                : Reason.resolvableByPreemption("node(s) didn't have free ports for the requested pod ports");
     }
 
-    public static Check resources(PodInfo pod, Set<String> ignored) {
+    public static Check nodeResourcesFit(PodInfo pod, Set<String> ignored) {
         Map<String, Long> requests = new LinkedHashMap<>(pod.requests());
         requests.values().removeIf(amount -> amount <= 0);
         requests.keySet().removeAll(ignored);
@@ -115,7 +115,7 @@ public final class NodeFilters {
     }
 
     /** Returns the text of the reason for a node that has too little of a resource. */
-    public static String insufficient(String resource) {
+    public static String insufficientMessage(String resource) {
         return "Insufficient " + resource;
     }
 
@@ -126,7 +126,7 @@ public final class NodeFilters {
         }
         requests.forEach((resource, amount) -> {
             if (amount > node.free(resource)) {
-                reasons.add(new Reason(insufficient(resource), amount <= node.allocatable(resource)));
+                reasons.add(new Reason(insufficientMessage(resource), amount <= node.allocatable(resource)));
             }
         });
         return reasons;

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Score plugins that evaluate each node on its own. */
 public final class NodeScores {
 
-    private static final List<String> COMPARED = List.of(PodRequests.CPU, PodRequests.MEMORY);
+    private static final List<String> BALANCED_RESOURCES = List.of(PodRequests.CPU, PodRequests.MEMORY);
 
     /** The range of image sizes that affects the score; sizes outside it are clamped. */
     private static final long MIN_IMAGE_BYTES = 23L << 20;
@@ -32,8 +32,8 @@ public final class NodeScores {
     private NodeScores() {}
 
     /** Prefers nodes with fewer untolerated {@code PreferNoSchedule} taints. */
-    public static long[] taints(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster) {
-        long[] counts = ScorePlugin.each(
+    public static long[] taintToleration(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster) {
+        long[] counts = ScorePlugin.scoreEach(
                 nodes,
                 node -> node.taints().isEmpty()
                         ? 0
@@ -52,7 +52,7 @@ public final class NodeScores {
     }
 
     /** Scores nodes by the weights of the matching preferred node affinity terms. */
-    public static long[] affinity(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster) {
+    public static long[] nodeAffinity(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster) {
         List<PreferredSchedulingTerm> terms = Optional.ofNullable(
                         pod.pod().getSpec().getAffinity())
                 .map(Affinity::getNodeAffinity)
@@ -61,7 +61,7 @@ public final class NodeScores {
         if (terms.isEmpty()) {
             return new long[nodes.size()];
         }
-        long[] sums = ScorePlugin.each(
+        long[] sums = ScorePlugin.scoreEach(
                 nodes,
                 node -> terms.stream()
                         .filter(term -> NodeMatcher.matches(term.getPreference(), node.node()))
@@ -83,8 +83,8 @@ public final class NodeScores {
                 NodeInfo node = nodes.get(i);
                 long all = node.allocatable(resource);
                 if (all > 0) {
-                    long used = node.weight(resource) + requested;
-                    long counted = strategy.full() ? Math.min(used, all) : Math.max(all - used, 0);
+                    long used = node.nonZeroRequested(resource) + requested;
+                    long counted = strategy.mostAllocated() ? Math.min(used, all) : Math.max(all - used, 0);
                     sums[i] += (long) ((double) counted * ScorePlugin.MAX_SCORE / all) * weight;
                     weights[i] += weight;
                 }
@@ -95,7 +95,7 @@ public final class NodeScores {
     }
 
     /** Prefers nodes that already have the pod's images, weighted by image size and by how many nodes have them. */
-    public static long[] images(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster) {
+    public static long[] imageLocality(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster) {
         if (nodes.stream().allMatch(node -> node.images().isEmpty())) {
             return new long[nodes.size()];
         }
@@ -111,7 +111,7 @@ public final class NodeScores {
             shares.put(image, (double) having / cluster.nodes().size());
         }
         long max = MAX_IMAGE_BYTES * images.size();
-        return ScorePlugin.each(nodes, node -> {
+        return ScorePlugin.scoreEach(nodes, node -> {
             long sum = 0;
             for (String image : images) {
                 sum += (long) (node.images().getOrDefault(image, 0L) * shares.getOrDefault(image, 0.0));
@@ -130,23 +130,23 @@ public final class NodeScores {
     /** Prefers nodes where the pod improves the balance between CPU and memory requests. */
     public static long[] balancedAllocation(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster) {
         boolean hasRequests =
-                COMPARED.stream().anyMatch(resource -> pod.requests().getOrDefault(resource, 0L) > 0);
+                BALANCED_RESOURCES.stream().anyMatch(resource -> pod.requests().getOrDefault(resource, 0L) > 0);
         if (!hasRequests) {
             return new long[nodes.size()];
         }
-        return ScorePlugin.each(
+        return ScorePlugin.scoreEach(
                 nodes,
                 node -> ScorePlugin.MAX_SCORE / 2
-                        + (ScorePlugin.MAX_SCORE / 2 + balance(node, pod) - balance(node, null)) / 2);
+                        + (ScorePlugin.MAX_SCORE / 2 + balanceScore(node, pod) - balanceScore(node, null)) / 2);
     }
 
-    private static long balance(NodeInfo node, @Nullable PodInfo more) {
-        double cpu = used(node, more, PodRequests.CPU);
-        double memory = used(node, more, PodRequests.MEMORY);
+    private static long balanceScore(NodeInfo node, @Nullable PodInfo more) {
+        double cpu = requestedFraction(node, more, PodRequests.CPU);
+        double memory = requestedFraction(node, more, PodRequests.MEMORY);
         return (long) ((1 - Math.abs(cpu - memory) / 2) * ScorePlugin.MAX_SCORE);
     }
 
-    private static double used(NodeInfo node, @Nullable PodInfo more, String resource) {
+    private static double requestedFraction(NodeInfo node, @Nullable PodInfo more, String resource) {
         long requested =
                 node.requested(resource) + (more == null ? 0 : more.requests().getOrDefault(resource, 0L));
         long all = node.allocatable(resource);

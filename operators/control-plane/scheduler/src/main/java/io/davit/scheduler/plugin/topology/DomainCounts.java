@@ -1,7 +1,7 @@
 package io.davit.scheduler.plugin.topology;
 
 import io.davit.scheduler.cluster.NodeInfo;
-import io.davit.scheduler.cluster.PodIndex.Located;
+import io.davit.scheduler.cluster.PodIndex.AssignedPod;
 import io.davit.scheduler.cluster.PodInfo;
 import java.util.Collection;
 import java.util.HashMap;
@@ -12,19 +12,19 @@ import java.util.function.Function;
 /** Counts the matching pods in each topology domain, such as a zone. */
 final class DomainCounts {
 
-    private final Function<PodInfo, List<String>> keys;
+    private final Function<PodInfo, List<String>> topologyKeys;
     private final Map<Domain, Integer> counts = new HashMap<>();
 
     private record Domain(String key, String value) {}
 
     /**
      * @param pods the candidate pods
-     * @param keys returns the topology keys under which a pod is counted, once per occurrence
+     * @param topologyKeys returns the topology keys under which a pod is counted, once per occurrence
      */
-    DomainCounts(Collection<Located> pods, Function<PodInfo, List<String>> keys) {
-        this.keys = keys;
-        for (Located each : pods) {
-            for (String key : keys.apply(each.pod())) {
+    DomainCounts(Collection<AssignedPod> pods, Function<PodInfo, List<String>> topologyKeys) {
+        this.topologyKeys = topologyKeys;
+        for (AssignedPod each : pods) {
+            for (String key : topologyKeys.apply(each.pod())) {
                 String value = each.node().label(key);
                 if (value != null) {
                     counts.merge(new Domain(key, value), 1, Integer::sum);
@@ -38,12 +38,12 @@ final class DomainCounts {
     }
 
     /** Returns whether any domain of the node has a matching pod. The node may be a copy with different pods. */
-    boolean isAnyNear(NodeInfo node) {
-        if (counts.isEmpty() && node == node.origin()) {
+    boolean hasMatchInAnyDomain(NodeInfo node) {
+        if (counts.isEmpty() && node == node.original()) {
             return false;
         }
         for (String key : node.labels().keySet()) {
-            if (at(node, key) > 0) {
+            if (countInDomain(node, key) > 0) {
                 return true;
             }
         }
@@ -51,19 +51,19 @@ final class DomainCounts {
     }
 
     /** Returns the count in the node's domain for this topology key. */
-    int at(NodeInfo node, String key) {
+    int countInDomain(NodeInfo node, String key) {
         String value = node.label(key);
         if (value == null) {
             return 0;
         }
         int count = counts.getOrDefault(new Domain(key, value), 0);
-        return node == node.origin() ? count : count + countFor(node, key) - countFor(node.origin(), key);
+        return node == node.original() ? count : count + countOnNode(node, key) - countOnNode(node.original(), key);
     }
 
-    private int countFor(NodeInfo node, String key) {
+    private int countOnNode(NodeInfo node, String key) {
         int count = 0;
         for (PodInfo pod : node.pods()) {
-            for (String each : keys.apply(pod)) {
+            for (String each : topologyKeys.apply(pod)) {
                 count += each.equals(key) ? 1 : 0;
             }
         }

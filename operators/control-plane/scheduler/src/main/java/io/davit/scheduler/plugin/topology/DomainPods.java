@@ -3,7 +3,7 @@ package io.davit.scheduler.plugin.topology;
 import io.davit.operator.client.LabelSelectors;
 import io.davit.scheduler.cluster.ClusterSnapshot;
 import io.davit.scheduler.cluster.NodeInfo;
-import io.davit.scheduler.cluster.PodIndex.Located;
+import io.davit.scheduler.cluster.PodIndex.AssignedPod;
 import io.davit.scheduler.cluster.PodIndex.Siblings;
 import io.davit.scheduler.cluster.PodInfo;
 import io.davit.scheduler.plugin.nodes.NodeFilters;
@@ -21,9 +21,9 @@ import java.util.function.Predicate;
 /**
  * The domains of a topology spread constraint, and the number of matching pods in each.
  *
- * @param pods omits domains without pods
+ * @param podCounts omits domains without pods
  */
-record DomainPods(Set<String> domains, Map<String, Integer> pods) {
+record DomainPods(Set<String> domains, Map<String, Integer> podCounts) {
 
     /**
      * @param all all constraints of the pod; a node counts only if it has all their topology keys
@@ -36,8 +36,8 @@ record DomainPods(Set<String> domains, Map<String, Integer> pods) {
         String key = constraint.getTopologyKey();
         List<String> keys =
                 all.stream().map(TopologySpreadConstraint::getTopologyKey).toList();
-        boolean anyNode = isAnyNode(pod, constraint);
-        Predicate<NodeInfo> counts = node -> hasAll(node, keys) && (anyNode || isEligible(node, pod, constraint));
+        boolean anyNode = includesAllNodes(pod, constraint);
+        Predicate<NodeInfo> counts = node -> hasAllLabels(node, keys) && (anyNode || isEligible(node, pod, constraint));
         Map<String, Integer> pods = new HashMap<>();
         if (TopologyScores.isDefault(constraint)) {
             for (Siblings each : cluster.pods().siblings(pod.controller())) {
@@ -46,7 +46,7 @@ record DomainPods(Set<String> domains, Map<String, Integer> pods) {
                 }
             }
         } else {
-            for (Located each : cluster.pods().candidates(constraint.getLabelSelector())) {
+            for (AssignedPod each : cluster.pods().candidates(constraint.getLabelSelector())) {
                 if (matches(constraint, pod, each.pod()) && counts.test(each.node())) {
                     pods.merge(String.valueOf(each.node().label(key)), 1, Integer::sum);
                 }
@@ -60,28 +60,28 @@ record DomainPods(Set<String> domains, Map<String, Integer> pods) {
             PodInfo pod, TopologySpreadConstraint constraint, List<String> keys, ClusterSnapshot cluster) {
         Set<String> domains = new HashSet<>();
         for (NodeInfo node : cluster.nodes()) {
-            if (counts(node, pod, constraint, keys)) {
+            if (includesNode(node, pod, constraint, keys)) {
                 domains.add(String.valueOf(node.label(constraint.getTopologyKey())));
             }
         }
         return domains;
     }
 
-    int in(String domain) {
-        return pods.getOrDefault(domain, 0);
+    int countIn(String domain) {
+        return podCounts.getOrDefault(domain, 0);
     }
 
     /** Returns the smallest pod count of any domain. */
     int minCount() {
-        return pods.size() < domains.size()
+        return podCounts.size() < domains.size()
                 ? 0
-                : pods.values().stream().mapToInt(Integer::intValue).min().orElse(0);
+                : podCounts.values().stream().mapToInt(Integer::intValue).min().orElse(0);
     }
 
     /** Returns a copy with one domain's count adjusted. */
-    DomainPods with(String domain, int difference) {
-        Map<String, Integer> changed = new HashMap<>(pods);
-        int now = in(domain) + difference;
+    DomainPods withAdjustedCount(String domain, int difference) {
+        Map<String, Integer> changed = new HashMap<>(podCounts);
+        int now = countIn(domain) + difference;
         if (now == 0) {
             changed.remove(domain);
         } else {
@@ -91,17 +91,17 @@ record DomainPods(Set<String> domains, Map<String, Integer> pods) {
     }
 
     /** Returns whether the constraint's node inclusion policies admit every node that has the topology keys. */
-    private static boolean isAnyNode(PodInfo pod, TopologySpreadConstraint constraint) {
+    private static boolean includesAllNodes(PodInfo pod, TopologySpreadConstraint constraint) {
         return !"Honor".equals(constraint.getNodeTaintsPolicy())
                 && ("Ignore".equals(constraint.getNodeAffinityPolicy())
                         || NodeFilters.isUnconstrained(pod.pod().getSpec()));
     }
 
-    static boolean counts(NodeInfo node, PodInfo pod, TopologySpreadConstraint constraint, List<String> keys) {
-        return hasAll(node, keys) && (isAnyNode(pod, constraint) || isEligible(node, pod, constraint));
+    static boolean includesNode(NodeInfo node, PodInfo pod, TopologySpreadConstraint constraint, List<String> keys) {
+        return hasAllLabels(node, keys) && (includesAllNodes(pod, constraint) || isEligible(node, pod, constraint));
     }
 
-    private static boolean hasAll(NodeInfo node, List<String> keys) {
+    private static boolean hasAllLabels(NodeInfo node, List<String> keys) {
         for (String key : keys) {
             if (node.label(key) == null) {
                 return false;
@@ -112,7 +112,8 @@ record DomainPods(Set<String> domains, Map<String, Integer> pods) {
 
     private static boolean isEligible(NodeInfo node, PodInfo pod, TopologySpreadConstraint constraint) {
         PodSpec spec = pod.pod().getSpec();
-        return ("Ignore".equals(constraint.getNodeAffinityPolicy()) || NodeMatcher.allow(spec, node.node()))
+        return ("Ignore".equals(constraint.getNodeAffinityPolicy())
+                        || NodeMatcher.matchesSelectorAndAffinity(spec, node.node()))
                 && (!"Honor".equals(constraint.getNodeTaintsPolicy())
                         || Taints.findUntolerated(
                                         node.taints(),

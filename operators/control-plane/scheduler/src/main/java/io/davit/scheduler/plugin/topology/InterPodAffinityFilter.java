@@ -22,12 +22,12 @@ public final class InterPodAffinityFilter {
     public static Check of(PodInfo pod, ClusterSnapshot cluster) {
         List<PodAffinityTerm> affinity = pod.terms().affinity();
         List<PodAffinityTerm> antiAffinity = pod.terms().antiAffinity();
-        List<String> affinityKeys = keys(affinity);
+        List<String> affinityKeys = topologyKeys(affinity);
         DomainCounts desired = new DomainCounts(
                 affinity.isEmpty()
                         ? List.of()
                         : cluster.pods().candidates(affinity.getFirst().getLabelSelector()),
-                other -> meanAll(affinity, pod, other, cluster) ? affinityKeys : List.of());
+                other -> matchesAll(affinity, pod, other, cluster) ? affinityKeys : List.of());
         DomainCounts shunned = new DomainCounts(
                 antiAffinity.isEmpty() ? List.of() : cluster.pods().candidatesOfAny(antiAffinity),
                 other -> matchingTopologyKeys(antiAffinity, pod, other, cluster));
@@ -35,28 +35,29 @@ public final class InterPodAffinityFilter {
                 cluster.pods().withAffinityFor(pod),
                 other -> matchingTopologyKeys(other.terms().antiAffinity(), other, pod, cluster));
         // The first pod of a group with affinity to itself may be scheduled anywhere.
-        boolean first = desired.isEmpty() && meanAll(affinity, pod, pod, cluster);
+        boolean first = desired.isEmpty() && matchesAll(affinity, pod, pod, cluster);
         return node -> {
             for (String key : affinityKeys) {
-                if (node.label(key) == null || !(first || desired.at(node, key) > 0)) {
+                if (node.label(key) == null || !(first || desired.countInDomain(node, key) > 0)) {
                     return Reason.unresolvable("node(s) didn't match pod affinity rules");
                 }
             }
-            if (!antiAffinity.isEmpty() && shunned.isAnyNear(node)) {
-                return Reason.solvable("node(s) didn't match pod anti-affinity rules");
+            if (!antiAffinity.isEmpty() && shunned.hasMatchInAnyDomain(node)) {
+                return Reason.resolvableByPreemption("node(s) didn't match pod anti-affinity rules");
             }
-            return shunning.isAnyNear(node)
-                    ? Reason.solvable("node(s) didn't satisfy existing pods anti-affinity rules")
+            return shunning.hasMatchInAnyDomain(node)
+                    ? Reason.resolvableByPreemption("node(s) didn't satisfy existing pods anti-affinity rules")
                     : List.of();
         };
     }
 
-    private static List<String> keys(List<PodAffinityTerm> terms) {
+    private static List<String> topologyKeys(List<PodAffinityTerm> terms) {
         return terms.stream().map(PodAffinityTerm::getTopologyKey).toList();
     }
 
-    private static boolean meanAll(List<PodAffinityTerm> terms, PodInfo pod, PodInfo other, ClusterSnapshot cluster) {
-        return terms.stream().allMatch(term -> AffinityTerms.mean(term, pod, other, cluster));
+    private static boolean matchesAll(
+            List<PodAffinityTerm> terms, PodInfo pod, PodInfo other, ClusterSnapshot cluster) {
+        return terms.stream().allMatch(term -> AffinityTerms.matches(term, pod, other, cluster));
     }
 
     /** Returns the topology keys of the pod's terms that match the other pod. */
@@ -64,8 +65,8 @@ public final class InterPodAffinityFilter {
             List<PodAffinityTerm> terms, PodInfo pod, PodInfo other, ClusterSnapshot cluster) {
         return terms.isEmpty()
                 ? List.of()
-                : keys(terms.stream()
-                        .filter(term -> AffinityTerms.mean(term, pod, other, cluster))
+                : topologyKeys(terms.stream()
+                        .filter(term -> AffinityTerms.matches(term, pod, other, cluster))
                         .toList());
     }
 }

@@ -3,7 +3,7 @@ package io.davit.scheduler.plugin.topology;
 import io.davit.scheduler.cluster.AffinityTerms;
 import io.davit.scheduler.cluster.ClusterSnapshot;
 import io.davit.scheduler.cluster.NodeInfo;
-import io.davit.scheduler.cluster.PodIndex.Located;
+import io.davit.scheduler.cluster.PodIndex.AssignedPod;
 import io.davit.scheduler.cluster.PodInfo;
 import io.davit.scheduler.plugin.ScorePlugin;
 import io.fabric8.kubernetes.api.model.PodAffinityTerm;
@@ -56,7 +56,7 @@ public final class TopologyScores {
     }
 
     /** Prefers nodes whose domains have fewer matching pods. */
-    public static long[] spread(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster) {
+    public static long[] podTopologySpread(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster) {
         List<TopologySpreadConstraint> constraints = constraints(pod, nodes);
         if (constraints.isEmpty()) {
             return new long[nodes.size()];
@@ -67,7 +67,7 @@ public final class TopologyScores {
         double[] weights = counts.stream()
                 .mapToDouble(each -> Math.log(each.domains().size() + 2.0))
                 .toArray();
-        long[] sums = ScorePlugin.each(nodes, node -> {
+        long[] sums = ScorePlugin.scoreEach(nodes, node -> {
             double sum = 0;
             for (int i = 0; i < counts.size(); i++) {
                 TopologySpreadConstraint constraint = constraints.get(i);
@@ -75,7 +75,7 @@ public final class TopologyScores {
                 if (domain == null) {
                     return INVALID_SCORE;
                 }
-                sum += counts.get(i).in(domain) * weights[i] + constraint.getMaxSkew() - 1;
+                sum += counts.get(i).countIn(domain) * weights[i] + constraint.getMaxSkew() - 1;
             }
             return Math.round(sum);
         });
@@ -91,24 +91,24 @@ public final class TopologyScores {
     }
 
     /** Scores nodes by the preferred inter-pod affinity of this pod and of existing pods. */
-    public static long[] nearness(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster) {
-        Wishes wishes = new Wishes(cluster);
-        if (pod.terms().prefer()) {
-            for (Located each : cluster.pods().candidatesOfAny(pod.terms().rather())) {
-                wishes.add(pod.terms().ratherNear(), 1, pod, each.pod(), each.node());
-                wishes.add(pod.terms().ratherApart(), -1, pod, each.pod(), each.node());
+    public static long[] interPodAffinity(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster) {
+        AffinityWeights wishes = new AffinityWeights(cluster);
+        if (pod.terms().hasPreferredTerms()) {
+            for (AssignedPod each : cluster.pods().candidatesOfAny(pod.terms().preferredTerms())) {
+                wishes.add(pod.terms().preferredAffinity(), 1, pod, each.pod(), each.node());
+                wishes.add(pod.terms().preferredAntiAffinity(), -1, pod, each.pod(), each.node());
             }
         }
-        for (Located each : cluster.pods().withAffinityFor(pod)) {
+        for (AssignedPod each : cluster.pods().withAffinityFor(pod)) {
             AffinityTerms terms = each.pod().terms();
-            wishes.add(terms.ratherNear(), 1, each.pod(), pod, each.node());
-            wishes.add(terms.ratherApart(), -1, each.pod(), pod, each.node());
+            wishes.add(terms.preferredAffinity(), 1, each.pod(), pod, each.node());
+            wishes.add(terms.preferredAntiAffinity(), -1, each.pod(), pod, each.node());
             terms.affinity().forEach(term -> wishes.add(term, 1, each.pod(), pod, each.node()));
         }
         if (wishes.weights.isEmpty()) {
             return new long[nodes.size()];
         }
-        long[] sums = ScorePlugin.each(nodes, wishes::of);
+        long[] sums = ScorePlugin.scoreEach(nodes, wishes::of);
         LongSummaryStatistics all = Arrays.stream(sums).summaryStatistics();
         long range = all.getMax() - all.getMin();
         return Arrays.stream(sums)
@@ -117,12 +117,12 @@ public final class TopologyScores {
     }
 
     /** Accumulates affinity weights by topology key and domain. */
-    private static final class Wishes {
+    private static final class AffinityWeights {
 
         private final ClusterSnapshot cluster;
         private final Map<String, Map<String, Long>> weights = new HashMap<>();
 
-        Wishes(ClusterSnapshot cluster) {
+        AffinityWeights(ClusterSnapshot cluster) {
             this.cluster = cluster;
         }
 
@@ -134,7 +134,7 @@ public final class TopologyScores {
 
         void add(PodAffinityTerm term, long weight, PodInfo owner, PodInfo info, NodeInfo node) {
             String value = node.label(term.getTopologyKey());
-            if (value != null && AffinityTerms.mean(term, owner, info, cluster)) {
+            if (value != null && AffinityTerms.matches(term, owner, info, cluster)) {
                 weights.computeIfAbsent(term.getTopologyKey(), unused -> new HashMap<>())
                         .merge(value, weight, Long::sum);
             }

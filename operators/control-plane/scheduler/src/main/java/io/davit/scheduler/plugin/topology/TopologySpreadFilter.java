@@ -25,21 +25,21 @@ public final class TopologySpreadFilter {
     /**
      * @param selfMatch whether the constraint's selector matches the pod itself
      */
-    private record Spread(
+    private record ConstraintState(
             PodInfo pod,
             TopologySpreadConstraint constraint,
-            List<String> keys,
+            List<String> topologyKeys,
             DomainPods pods,
             int minCount,
             boolean selfMatch) {
 
-        static Spread of(
+        static ConstraintState of(
                 PodInfo pod,
                 TopologySpreadConstraint constraint,
                 List<TopologySpreadConstraint> all,
                 ClusterSnapshot cluster) {
             DomainPods pods = DomainPods.of(pod, constraint, all, cluster);
-            return new Spread(
+            return new ConstraintState(
                     pod,
                     constraint,
                     all.stream().map(TopologySpreadConstraint::getTopologyKey).toList(),
@@ -49,12 +49,14 @@ public final class TopologySpreadFilter {
         }
 
         boolean allows(NodeInfo node, String domain) {
-            int difference = node == node.origin() || !DomainPods.counts(node, pod, constraint, keys)
+            int difference = node == node.original() || !DomainPods.includesNode(node, pod, constraint, topologyKeys)
                     ? 0
-                    : matchCount(node) - matchCount(node.origin());
-            int min = difference == 0 ? minCount : pods.with(domain, difference).minCount();
+                    : matchCount(node) - matchCount(node.original());
+            int min = difference == 0
+                    ? minCount
+                    : pods.withAdjustedCount(domain, difference).minCount();
             boolean belowMinDomains = pods.domains().size() < Objects.requireNonNullElse(constraint.getMinDomains(), 1);
-            return pods.in(domain) + difference + (selfMatch ? 1 : 0) - (belowMinDomains ? 0 : min)
+            return pods.countIn(domain) + difference + (selfMatch ? 1 : 0) - (belowMinDomains ? 0 : min)
                     <= constraint.getMaxSkew();
         }
 
@@ -72,17 +74,17 @@ public final class TopologySpreadFilter {
         if (constraints.isEmpty()) {
             return FilterPlugin.ANY_NODE;
         }
-        List<Spread> spreads = constraints.stream()
-                .map(constraint -> Spread.of(pod, constraint, constraints, cluster))
+        List<ConstraintState> spreads = constraints.stream()
+                .map(constraint -> ConstraintState.of(pod, constraint, constraints, cluster))
                 .toList();
         return node -> {
-            for (Spread each : spreads) {
+            for (ConstraintState each : spreads) {
                 String domain = node.label(each.constraint().getTopologyKey());
                 if (domain == null) {
                     return Reason.unresolvable(MESSAGE + " (missing required label)");
                 }
                 if (!each.allows(node, domain)) {
-                    return Reason.solvable(MESSAGE);
+                    return Reason.resolvableByPreemption(MESSAGE);
                 }
             }
             return List.of();

@@ -15,12 +15,12 @@ final class PvcMatcher {
 
     static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
 
-    private static final String COMPLETED = "pv.kubernetes.io/bind-completed";
+    private static final String BIND_COMPLETED = "pv.kubernetes.io/bind-completed";
 
     private PvcMatcher() {}
 
     static boolean isBound(PersistentVolumeClaim claim) {
-        return !text(claim.getSpec().getVolumeName()).isEmpty() && annotation(claim, COMPLETED) != null;
+        return !nullToEmpty(claim.getSpec().getVolumeName()).isEmpty() && annotation(claim, BIND_COMPLETED) != null;
     }
 
     static @Nullable String annotation(PersistentVolumeClaim claim, String name) {
@@ -29,7 +29,7 @@ final class PvcMatcher {
     }
 
     /** Returns whether the volume is reserved for this PVC. */
-    static boolean isFor(PersistentVolume volume, PersistentVolumeClaim claim) {
+    static boolean isReservedFor(PersistentVolume volume, PersistentVolumeClaim claim) {
         ObjectReference reference = volume.getSpec().getClaimRef();
         return reference != null
                 && claim.getMetadata().getName().equals(reference.getName())
@@ -37,12 +37,12 @@ final class PvcMatcher {
     }
 
     /** Returns whether the volume is unclaimed and satisfies the PVC. */
-    static boolean suits(PersistentVolume volume, PersistentVolumeClaim claim) {
+    static boolean isAvailableFor(PersistentVolume volume, PersistentVolumeClaim claim) {
         return volume.getSpec().getClaimRef() == null
                 && volume.getMetadata().getDeletionTimestamp() == null
                 && size(volume.getSpec().getCapacity()).compareTo(size(claim)) >= 0
-                && text(claim.getSpec().getStorageClassName())
-                        .equals(text(volume.getSpec().getStorageClassName()))
+                && nullToEmpty(claim.getSpec().getStorageClassName())
+                        .equals(nullToEmpty(volume.getSpec().getStorageClassName()))
                 && isBlock(claim.getSpec().getVolumeMode())
                         == isBlock(volume.getSpec().getVolumeMode())
                 && volume.getSpec().getAccessModes().containsAll(claim.getSpec().getAccessModes())
@@ -68,7 +68,7 @@ final class PvcMatcher {
         return "Block".equals(mode);
     }
 
-    static String text(@Nullable String text) {
+    static String nullToEmpty(@Nullable String text) {
         return Objects.requireNonNullElse(text, "");
     }
 }

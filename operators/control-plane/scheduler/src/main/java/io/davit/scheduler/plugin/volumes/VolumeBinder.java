@@ -13,7 +13,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
  */
 public final class VolumeBinder {
 
-    private static final String MANAGER = "kube-scheduler";
+    private static final String FIELD_MANAGER = "kube-scheduler";
 
     private final Cluster cluster;
 
@@ -25,7 +25,7 @@ public final class VolumeBinder {
         plan.matches().forEach(match -> reserve(match.claim(), match.volume()));
         plan.toProvision().stream()
                 .filter(claim -> PvcMatcher.annotation(claim, PvcMatcher.SELECTED_NODE) == null)
-                .forEach(claim -> select(claim, node));
+                .forEach(claim -> setSelectedNode(claim, node));
     }
 
     private void reserve(PersistentVolumeClaim claim, PersistentVolume volume) {
@@ -33,7 +33,7 @@ public final class VolumeBinder {
             return; // already reserved for this PVC
         }
         ObjectMeta meta = claim.getMetadata();
-        ObjectNode patch = patch(volume.getMetadata());
+        ObjectNode patch = conditionalPatch(volume.getMetadata());
         patch.putObject("spec")
                 .putObject("claimRef")
                 .put("apiVersion", "v1")
@@ -41,17 +41,17 @@ public final class VolumeBinder {
                 .put("namespace", meta.getNamespace())
                 .put("name", meta.getName())
                 .put("uid", meta.getUid());
-        cluster.api().merge(PersistentVolume.class, volume.getMetadata(), patch, MANAGER);
+        cluster.api().merge(PersistentVolume.class, volume.getMetadata(), patch, FIELD_MANAGER);
     }
 
-    private void select(PersistentVolumeClaim claim, String node) {
-        ObjectNode patch = patch(claim.getMetadata());
+    private void setSelectedNode(PersistentVolumeClaim claim, String node) {
+        ObjectNode patch = conditionalPatch(claim.getMetadata());
         ((ObjectNode) patch.get("metadata")).putObject("annotations").put(PvcMatcher.SELECTED_NODE, node);
-        cluster.api().merge(PersistentVolumeClaim.class, claim.getMetadata(), patch, MANAGER);
+        cluster.api().merge(PersistentVolumeClaim.class, claim.getMetadata(), patch, FIELD_MANAGER);
     }
 
     /** Returns a patch that fails if the object has changed since the decision. */
-    private static ObjectNode patch(ObjectMeta of) {
+    private static ObjectNode conditionalPatch(ObjectMeta of) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.putObject("metadata").put("resourceVersion", of.getResourceVersion());
         return patch;

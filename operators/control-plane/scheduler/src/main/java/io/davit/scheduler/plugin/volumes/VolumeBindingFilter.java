@@ -30,8 +30,8 @@ public final class VolumeBindingFilter {
         boolean lost = false;
         boolean waiting = false;
         for (PvcReference use : pod.claims()) {
-            Optional<PersistentVolumeClaim> found = cluster.claim(pod, use.name());
-            String problem = problem(use, found.orElse(null));
+            Optional<PersistentVolumeClaim> found = cluster.pvc(pod, use.name());
+            String problem = unschedulableReason(use, found.orElse(null));
             if (!problem.isEmpty()) {
                 return new Rejection(problem);
             }
@@ -42,7 +42,7 @@ public final class VolumeBindingFilter {
                 volume.ifPresent(volumes::add);
                 lost |= volume.isEmpty();
             } else {
-                waiting |= !waits(claim, cluster);
+                waiting |= !waitsForFirstConsumer(claim, cluster);
             }
         }
         if (waiting) {
@@ -70,20 +70,20 @@ public final class VolumeBindingFilter {
     /** Returns the pod's unbound PVCs with {@code WaitForFirstConsumer}. */
     public static List<PersistentVolumeClaim> delayedBindingClaims(PodInfo pod, ClusterSnapshot cluster) {
         return pod.claims().stream()
-                .flatMap(use -> cluster.claim(pod, use.name()).stream())
+                .flatMap(use -> cluster.pvc(pod, use.name()).stream())
                 .filter(claim -> !PvcMatcher.isBound(claim))
                 .toList();
     }
 
-    private static boolean waits(PersistentVolumeClaim claim, ClusterSnapshot cluster) {
-        return PvcMatcher.text(claim.getSpec().getVolumeName()).isEmpty()
+    private static boolean waitsForFirstConsumer(PersistentVolumeClaim claim, ClusterSnapshot cluster) {
+        return PvcMatcher.nullToEmpty(claim.getSpec().getVolumeName()).isEmpty()
                 && cluster.storageClass(claim)
                         .filter(storage -> "WaitForFirstConsumer".equals(storage.getVolumeBindingMode()))
                         .isPresent();
     }
 
     /** Returns why the PVC currently makes the pod unschedulable on any node. */
-    private static String problem(PvcReference use, @Nullable PersistentVolumeClaim claim) {
+    private static String unschedulableReason(PvcReference use, @Nullable PersistentVolumeClaim claim) {
         if (claim == null) {
             return use.ephemeral()
                     ? "waiting for ephemeral volume controller to create the persistentvolumeclaim \"%s\""

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** Filters that keep pods off nodes where their volumes cannot be used. */
 public final class VolumeFilters {
 
-    private static final String EXCLUSIVE = "ReadWriteOncePod";
+    private static final String READ_WRITE_ONCE_POD = "ReadWriteOncePod";
 
     /** The topology labels that a node must share with a volume, mapped to their deprecated names. */
     private static final Map<String, String> TOPOLOGY_LABELS = Map.of(
@@ -38,12 +38,12 @@ public final class VolumeFilters {
     private VolumeFilters() {}
 
     /** Checks for disks that a node can mount only once, and for {@code ReadWriteOncePod} PVCs. */
-    public static Check restrictions(PodInfo pod, ClusterSnapshot cluster) {
+    public static Check volumeRestrictions(PodInfo pod, ClusterSnapshot cluster) {
         List<Volume> disks = disks(pod);
         Set<String> exclusive = pod.claims().stream()
                 .map(PvcReference::name)
-                .filter(name -> cluster.claim(pod, name)
-                        .filter(claim -> claim.getSpec().getAccessModes().contains(EXCLUSIVE))
+                .filter(name -> cluster.pvc(pod, name)
+                        .filter(claim -> claim.getSpec().getAccessModes().contains(READ_WRITE_ONCE_POD))
                         .isPresent())
                 .collect(toSet());
         if (disks.isEmpty() && exclusive.isEmpty()) {
@@ -52,25 +52,25 @@ public final class VolumeFilters {
         long inUse = exclusive.isEmpty()
                 ? 0
                 : cluster.nodes().stream()
-                        .mapToLong(node -> users(node, pod, exclusive))
+                        .mapToLong(node -> countPodsUsing(node, pod, exclusive))
                         .sum();
         return node -> {
             if (!disks.isEmpty()
                     && node.pods().stream()
                             .flatMap(other -> disks(other).stream())
-                            .anyMatch(other -> disks.stream().anyMatch(disk -> collide(disk, other)))) {
-                return Reason.solvable("node(s) had no available disk");
+                            .anyMatch(other -> disks.stream().anyMatch(disk -> isVolumeConflict(disk, other)))) {
+                return Reason.resolvableByPreemption("node(s) had no available disk");
             }
-            long usersOnOtherNodes = inUse - (inUse == 0 ? 0 : users(node.origin(), pod, exclusive));
-            return inUse > 0 && usersOnOtherNodes + users(node, pod, exclusive) > 0
-                    ? Reason.solvable(
+            long usersOnOtherNodes = inUse - (inUse == 0 ? 0 : countPodsUsing(node.original(), pod, exclusive));
+            return inUse > 0 && usersOnOtherNodes + countPodsUsing(node, pod, exclusive) > 0
+                    ? Reason.resolvableByPreemption(
                             "node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode"
                                     + " already in-use by another pod")
                     : List.of();
         };
     }
 
-    private static long users(NodeInfo node, PodInfo pod, Set<String> claims) {
+    private static long countPodsUsing(NodeInfo node, PodInfo pod, Set<String> claims) {
         return node.pods().stream()
                 .filter(other -> other.namespace().equals(pod.namespace()))
                 .filter(other -> other.claims().stream().anyMatch(use -> claims.contains(use.name())))
@@ -87,12 +87,12 @@ public final class VolumeFilters {
     }
 
     /** Returns whether both volumes use the same disk and are not both read-only. */
-    private static boolean collide(Volume one, Volume other) {
+    private static boolean isVolumeConflict(Volume one, Volume other) {
         if (one.getGcePersistentDisk() != null && other.getGcePersistentDisk() != null) {
             return one.getGcePersistentDisk()
                             .getPdName()
                             .equals(other.getGcePersistentDisk().getPdName())
-                    && areWritten(
+                    && isAnyWritable(
                             one.getGcePersistentDisk().getReadOnly(),
                             other.getGcePersistentDisk().getReadOnly());
         }
@@ -103,50 +103,51 @@ public final class VolumeFilters {
         }
         if (one.getIscsi() != null && other.getIscsi() != null) {
             return one.getIscsi().getIqn().equals(other.getIscsi().getIqn())
-                    && areWritten(one.getIscsi().getReadOnly(), other.getIscsi().getReadOnly());
+                    && isAnyWritable(
+                            one.getIscsi().getReadOnly(), other.getIscsi().getReadOnly());
         }
         return one.getRbd() != null
                 && other.getRbd() != null
                 && one.getRbd().getMonitors().stream().anyMatch(other.getRbd().getMonitors()::contains)
                 && Objects.equals(one.getRbd().getPool(), other.getRbd().getPool())
                 && one.getRbd().getImage().equals(other.getRbd().getImage())
-                && areWritten(one.getRbd().getReadOnly(), other.getRbd().getReadOnly());
+                && isAnyWritable(one.getRbd().getReadOnly(), other.getRbd().getReadOnly());
     }
 
-    private static boolean areWritten(@Nullable Boolean... readOnly) {
+    private static boolean isAnyWritable(@Nullable Boolean... readOnly) {
         return !Arrays.stream(readOnly).allMatch(Boolean.TRUE::equals);
     }
 
     /** A volume, identified by its CSI driver and handle. */
-    private record Attached(String driver, String handle) {}
+    private record AttachedVolume(String driver, String handle) {}
 
     /** Checks the CSI drivers' limits on attached volumes per node. */
-    public static Check limits(PodInfo pod, ClusterSnapshot cluster) {
-        Set<Attached> desired = attachedVolumes(pod, cluster).collect(toSet());
+    public static Check nodeVolumeLimits(PodInfo pod, ClusterSnapshot cluster) {
+        Set<AttachedVolume> desired = attachedVolumes(pod, cluster).collect(toSet());
         if (desired.isEmpty()) {
             return FilterPlugin.ANY_NODE;
         }
         return node -> {
-            Map<String, Integer> limits = limits(node, cluster);
+            Map<String, Integer> limits = nodeVolumeLimits(node, cluster);
             if (limits.isEmpty()) {
                 return List.of();
             }
-            Set<Attached> all = new HashSet<>(desired);
+            Set<AttachedVolume> all = new HashSet<>(desired);
             node.pods().stream()
                     .flatMap(other -> attachedVolumes(other, cluster))
                     .forEach(all::add);
             Map<String, Integer> counts = new HashMap<>();
             all.forEach(each -> counts.merge(each.driver(), 1, Integer::sum));
             return desired.stream()
-                            .map(Attached::driver)
+                            .map(AttachedVolume::driver)
                             .anyMatch(driver ->
                                     counts.getOrDefault(driver, 0) > limits.getOrDefault(driver, Integer.MAX_VALUE))
-                    ? Reason.solvable("node(s) exceed max volume count")
+                    ? Reason.resolvableByPreemption("node(s) exceed max volume count")
                     : List.of();
         };
     }
 
-    private static Map<String, Integer> limits(NodeInfo node, ClusterSnapshot cluster) {
+    private static Map<String, Integer> nodeVolumeLimits(NodeInfo node, ClusterSnapshot cluster) {
         Map<String, Integer> limits = new HashMap<>();
         Optional<CSINode> attached = cluster.listers().csiNodes().get(new Key(null, node.name()));
         attached.map(CSINode::getSpec).stream()
@@ -158,27 +159,27 @@ public final class VolumeFilters {
         return limits;
     }
 
-    private static Stream<Attached> attachedVolumes(PodInfo pod, ClusterSnapshot cluster) {
+    private static Stream<AttachedVolume> attachedVolumes(PodInfo pod, ClusterSnapshot cluster) {
         return pod.claims().stream()
-                .flatMap(use -> cluster.claim(pod, use.name()).stream())
+                .flatMap(use -> cluster.pvc(pod, use.name()).stream())
                 .flatMap(claim -> attachedVolumes(claim, cluster).stream());
     }
 
-    private static Optional<Attached> attachedVolumes(PersistentVolumeClaim claim, ClusterSnapshot cluster) {
+    private static Optional<AttachedVolume> attachedVolumes(PersistentVolumeClaim claim, ClusterSnapshot cluster) {
         if (PvcMatcher.isBound(claim)) {
             return cluster.volume(claim.getSpec().getVolumeName())
                     .map(volume -> volume.getSpec().getCsi())
-                    .map(csi -> new Attached(csi.getDriver(), csi.getVolumeHandle()));
+                    .map(csi -> new AttachedVolume(csi.getDriver(), csi.getVolumeHandle()));
         }
         return cluster.storageClass(claim)
-                .map(storage ->
-                        new Attached(storage.getProvisioner(), Key.of(claim).toString()));
+                .map(storage -> new AttachedVolume(
+                        storage.getProvisioner(), Key.of(claim).toString()));
     }
 
     /** Checks that the node is in the zone and region of the pod's volumes. */
-    public static Check zones(PodInfo pod, ClusterSnapshot cluster) {
+    public static Check volumeZone(PodInfo pod, ClusterSnapshot cluster) {
         List<PersistentVolume> volumes = pod.claims().stream()
-                .flatMap(use -> cluster.claim(pod, use.name()).stream())
+                .flatMap(use -> cluster.pvc(pod, use.name()).stream())
                 .filter(PvcMatcher::isBound)
                 .flatMap(claim -> cluster.volume(claim.getSpec().getVolumeName()).stream())
                 .toList();

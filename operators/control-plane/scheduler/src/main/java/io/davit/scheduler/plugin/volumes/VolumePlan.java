@@ -29,14 +29,14 @@ public record VolumePlan(List<Match> matches, List<PersistentVolumeClaim> toProv
 
     public static final VolumePlan EMPTY = new VolumePlan(List.of(), List.of(), List.of());
 
-    private static final String MISSING = "node(s) didn't find available persistent volumes to bind";
-    private static final String FULL = "node(s) did not have enough free storage";
+    private static final String NO_MATCHING_VOLUME = "node(s) didn't find available persistent volumes to bind";
+    private static final String NOT_ENOUGH_STORAGE = "node(s) did not have enough free storage";
 
     /** The provisioner name of a class with statically provisioned volumes. */
     private static final String NO_PROVISIONER = "kubernetes.io/no-provisioner";
 
     /** Returns whether all PVCs are bound. */
-    public boolean isDone() {
+    public boolean isFullyBound() {
         return matches.isEmpty() && toProvision.isEmpty();
     }
 
@@ -54,7 +54,7 @@ public record VolumePlan(List<Match> matches, List<PersistentVolumeClaim> toProv
     }
 
     private static boolean canBind(PersistentVolumeClaim claim, PersistentVolume volume) {
-        return PvcMatcher.isFor(volume, claim) || PvcMatcher.suits(volume, claim);
+        return PvcMatcher.isReservedFor(volume, claim) || PvcMatcher.isAvailableFor(volume, claim);
     }
 
     public static VolumePlan forNode(
@@ -69,14 +69,15 @@ public record VolumePlan(List<Match> matches, List<PersistentVolumeClaim> toProv
         for (PersistentVolumeClaim claim :
                 claims.stream().sorted(Comparator.comparing(PvcMatcher::size)).toList()) {
             String selected = PvcMatcher.annotation(claim, PvcMatcher.SELECTED_NODE);
-            Optional<PersistentVolume> volume = selected == null ? free(claim, left) : Optional.empty();
+            Optional<PersistentVolume> volume = selected == null ? findMatchingVolume(claim, left) : Optional.empty();
             if (volume.isPresent()) {
                 matches.add(new Match(claim, volume.get()));
                 left.remove(volume.get());
                 continue;
             }
-            String problem =
-                    selected != null && !selected.equals(node.name()) ? MISSING : problem(claim, node, cluster);
+            String problem = selected != null && !selected.equals(node.name())
+                    ? NO_MATCHING_VOLUME
+                    : provisioningError(claim, node, cluster);
             if (!problem.isEmpty()) {
                 return new VolumePlan(List.of(), List.of(), Reason.unresolvable(problem));
             }
@@ -86,12 +87,13 @@ public record VolumePlan(List<Match> matches, List<PersistentVolumeClaim> toProv
     }
 
     /** Returns the volume reserved for the PVC, or otherwise the first suitable one. */
-    private static Optional<PersistentVolume> free(PersistentVolumeClaim claim, List<PersistentVolume> volumes) {
+    private static Optional<PersistentVolume> findMatchingVolume(
+            PersistentVolumeClaim claim, List<PersistentVolume> volumes) {
         return volumes.stream()
-                .filter(volume -> PvcMatcher.isFor(volume, claim))
+                .filter(volume -> PvcMatcher.isReservedFor(volume, claim))
                 .findFirst()
                 .or(() -> volumes.stream()
-                        .filter(volume -> PvcMatcher.suits(volume, claim))
+                        .filter(volume -> PvcMatcher.isAvailableFor(volume, claim))
                         .findFirst());
     }
 
@@ -104,14 +106,14 @@ public record VolumePlan(List<Match> matches, List<PersistentVolumeClaim> toProv
     }
 
     /** Returns why no volume can be provisioned for the PVC, or an empty string if one can. */
-    private static String problem(PersistentVolumeClaim claim, NodeInfo node, ClusterSnapshot cluster) {
+    private static String provisioningError(PersistentVolumeClaim claim, NodeInfo node, ClusterSnapshot cluster) {
         StorageClass storage = cluster.storageClass(claim).orElse(null);
         if (storage == null
                 || storage.getProvisioner().isEmpty()
                 || storage.getProvisioner().equals(NO_PROVISIONER)
                 || !(storage.getAllowedTopologies().isEmpty()
                         || storage.getAllowedTopologies().stream().anyMatch(term -> matches(term, node)))) {
-            return MISSING;
+            return NO_MATCHING_VOLUME;
         }
         boolean counted = cluster.listers()
                 .csiDrivers()
@@ -119,12 +121,12 @@ public record VolumePlan(List<Match> matches, List<PersistentVolumeClaim> toProv
                 .map(CSIDriver::getSpec)
                 .filter(driver -> Boolean.TRUE.equals(driver.getStorageCapacity()))
                 .isPresent();
-        return !counted || hasCapacity(claim, storage, node, cluster) ? "" : FULL;
+        return !counted || hasCapacity(claim, storage, node, cluster) ? "" : NOT_ENOUGH_STORAGE;
     }
 
     private static boolean hasCapacity(
             PersistentVolumeClaim claim, StorageClass storage, NodeInfo node, ClusterSnapshot cluster) {
-        return cluster.listers().capacities().all().stream()
+        return cluster.listers().storageCapacities().all().stream()
                 .filter(each -> storage.getMetadata().getName().equals(each.getStorageClassName()))
                 .filter(each -> LabelSelectors.matches(each.getNodeTopology(), node.labels()))
                 .flatMap(

@@ -33,11 +33,11 @@ public final class AutoscalingBench {
         try (StubApiServer api = new StubApiServer(autoscalers)) {
             Config config =
                     new ConfigBuilder(Config.empty()).withMasterUrl(api.url()).build();
-            long before = used();
+            long before = usedHeap();
             try (ControlPlane operator =
                     ControlPlane.start(config, List.of(new HpaController(HpaSettings.DEFAULT)), clock)) {
                 await(operator, api, autoscalers);
-                long lists = api.requests("list metrics");
+                long lists = api.requestCount("list metrics");
                 double seconds = 0;
                 for (int period = 1; period <= PERIODS; period++) {
                     long startTime = System.nanoTime();
@@ -46,33 +46,34 @@ public final class AutoscalingBench {
                     seconds = (System.nanoTime() - startTime) / 1e9;
                     progress.printf(Locale.ROOT, "  %,d autoscalers in %.1f s%n", autoscalers, seconds);
                 }
-                return line("time to decide all (period: 15 s), s", seconds)
-                        + line(
+                return formatRow("time to decide all (period: 15 s), s", seconds)
+                        + formatRow(
                                 "metrics list requests per period",
-                                (api.requests("list metrics") - lists) / (double) PERIODS)
-                        + line("pod list requests in total", api.requests("list pods"))
-                        + line("memory per autoscaler with 3 pods, KB", (used() - before) / 1024.0 / autoscalers);
+                                (api.requestCount("list metrics") - lists) / (double) PERIODS)
+                        + formatRow("pod list requests in total", api.requestCount("list pods"))
+                        + formatRow(
+                                "memory per autoscaler with 3 pods, KB", (usedHeap() - before) / 1024.0 / autoscalers);
             }
         }
     }
 
     private static void await(ControlPlane operator, StubApiServer api, long decided) throws InterruptedException {
         long startTime = System.nanoTime();
-        while (api.requests("get scale") < decided || !operator.isIdle()) {
+        while (api.requestCount("get scale") < decided || !operator.isIdle()) {
             if (System.nanoTime() - startTime > TIMEOUT) {
                 throw new IllegalStateException("only %d of %d decisions were made in two minutes"
-                        .formatted(api.requests("get scale"), decided));
+                        .formatted(api.requestCount("get scale"), decided));
             }
             Thread.sleep(20);
         }
     }
 
-    private static long used() {
+    private static long usedHeap() {
         System.gc();
         return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
     }
 
-    private static String line(String title, double value) {
+    private static String formatRow(String title, double value) {
         return String.format(Locale.ROOT, "%-45s %,8.1f%n", title, value);
     }
 }

@@ -28,7 +28,7 @@ final class StubApiServer implements AutoCloseable {
 
     private final HttpServer server;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private final Map<String, AtomicLong> requests = new ConcurrentHashMap<>();
+    private final Map<String, AtomicLong> requestCounts = new ConcurrentHashMap<>();
     private final Map<String, byte[]> lists;
     private final int count;
 
@@ -48,8 +48,8 @@ final class StubApiServer implements AutoCloseable {
     }
 
     /** Returns the number of requests of a type: {@code list pods}, {@code get scale} or {@code put status}. */
-    long requests(String description) {
-        return requests.getOrDefault(description, new AtomicLong()).get();
+    long requestCount(String description) {
+        return requestCounts.getOrDefault(description, new AtomicLong()).get();
     }
 
     private byte[] list(String version, String kind, int each, IntFunction<String> item) {
@@ -85,7 +85,7 @@ final class StubApiServer implements AutoCloseable {
 
     /** Returns pod metrics that differ on each call, so that every status is rewritten. */
     private byte[] metrics() {
-        long load = 60 + 5 * (requests("list metrics") % 5);
+        long load = 60 + 5 * (requestCount("list metrics") % 5);
         Instant now = Instant.now();
         return list(
                 "metrics.k8s.io/v1beta1",
@@ -108,7 +108,7 @@ final class StubApiServer implements AutoCloseable {
         String last = path.substring(path.lastIndexOf('/') + 1);
         byte[] body = exchange.getRequestBody().readAllBytes();
         if (query.contains("watch=true")) {
-            count("watch " + last);
+            countRequest("watch " + last);
             exchange.sendResponseHeaders(200, 0); // the watch stays open without events
             exchange.getResponseBody().flush();
             return;
@@ -116,7 +116,7 @@ final class StubApiServer implements AutoCloseable {
         boolean isMetrics = path.startsWith("/apis/metrics.k8s.io/");
         String method = exchange.getRequestMethod().toLowerCase(Locale.ROOT);
         boolean isList = method.equals("get") && (isMetrics || lists.containsKey(last));
-        count((isList ? "list " : method + " ") + (isMetrics ? "metrics" : last));
+        countRequest((isList ? "list " : method + " ") + (isMetrics ? "metrics" : last));
         try (exchange) {
             byte[] response = isMetrics
                     ? metrics()
@@ -129,8 +129,8 @@ final class StubApiServer implements AutoCloseable {
         }
     }
 
-    private void count(String description) {
-        requests.computeIfAbsent(description, any -> new AtomicLong()).incrementAndGet();
+    private void countRequest(String description) {
+        requestCounts.computeIfAbsent(description, any -> new AtomicLong()).incrementAndGet();
     }
 
     private static String object(String path) {

@@ -45,29 +45,29 @@ public final class ControllersBench {
                 double emptied = scenario.deleteNamespace();
                 Latency whileEmptying = latencyProbe.latency();
                 return String.format(Locale.ROOT, "%-45s %8s %8s %7s%n", "", "davit", "limits*", "ratio")
-                        + line(
+                        + formatRow(
                                 dependents + " dependents garbage collected, s",
                                 collected,
                                 UpstreamLowerBounds.secondsFor(dependents))
-                        + line(
+                        + formatRow(
                                 "namespace with " + objects + " objects deleted, s",
                                 emptied,
-                                UpstreamLowerBounds.secondsForNamespace(objects / NamespaceDeletionScenario.KINDS))
+                                UpstreamLowerBounds.secondsForNamespace(objects / NamespaceDeletionScenario.KIND_COUNT))
                         + String.format(
                                 Locale.ROOT, "%n%-45s %8s %8s%n", "GET and PUT by another client, ms", "median", "99 %")
-                        + line("alone", baseline)
-                        + line("during garbage collection", whileCollecting)
-                        + line("during namespace deletion", whileEmptying)
+                        + formatRow("alone", baseline)
+                        + formatRow("during garbage collection", whileCollecting)
+                        + formatRow("during namespace deletion", whileEmptying)
                         + "* lower bound for kube-controller-manager, from its rate limits and delays\n";
             }
         }
     }
 
-    private static String line(String title, double ours, double limit) {
+    private static String formatRow(String title, double ours, double limit) {
         return String.format(Locale.ROOT, "%-45s %,8.1f %,8.1f %6.1f×%n", title, ours, limit, limit / ours);
     }
 
-    private static String line(String title, Latency latency) {
+    private static String formatRow(String title, Latency latency) {
         return String.format(Locale.ROOT, "%-45s %,8.1f %,8.1f%n", title, latency.median(), latency.max());
     }
 }

@@ -24,9 +24,9 @@ final class GarbageCollectionScenario {
         this.namespace = namespace;
         this.count = count;
         NamespacePopulator.namespace(client, namespace);
-        owner = client.resource(map("owner")).create();
-        NamespacePopulator.with(client, count, number -> {
-            ConfigMap dependent = map("dependent-" + number);
+        owner = client.resource(configMap("owner")).create();
+        NamespacePopulator.populate(client, count, number -> {
+            ConfigMap dependent = configMap("dependent-" + number);
             dependent.addOwnerReference(owner);
             return dependent;
         });
@@ -35,7 +35,7 @@ final class GarbageCollectionScenario {
     /** Deletes the owner and returns the seconds until the last dependent is gone. */
     double deleteOwner() throws InterruptedException {
         CountDownLatch deleted = new CountDownLatch(count + 1);
-        try (var _ = client.configMaps().inNamespace(namespace).watch(new Counter(deleted))) {
+        try (var _ = client.configMaps().inNamespace(namespace).watch(new DeletionCounter(deleted))) {
             long startTime = System.nanoTime();
             client.resource(owner)
                     .withPropagationPolicy(DeletionPropagation.BACKGROUND)
@@ -48,7 +48,7 @@ final class GarbageCollectionScenario {
         }
     }
 
-    private ConfigMap map(String name) {
+    private ConfigMap configMap(String name) {
         return new ConfigMapBuilder()
                 .withNewMetadata()
                 .withNamespace(namespace)
@@ -57,7 +57,7 @@ final class GarbageCollectionScenario {
                 .build();
     }
 
-    private record Counter(CountDownLatch deleted) implements Watcher<ConfigMap> {
+    private record DeletionCounter(CountDownLatch deleted) implements Watcher<ConfigMap> {
 
         @Override
         public void eventReceived(Action action, ConfigMap map) {

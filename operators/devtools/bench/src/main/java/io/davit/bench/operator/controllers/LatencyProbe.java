@@ -17,7 +17,7 @@ final class LatencyProbe implements AutoCloseable {
     private final ConfigMap probeObject;
     private final Thread thread;
     private volatile boolean finished;
-    private final List<Double> millis = Collections.synchronizedList(new ArrayList<>());
+    private final List<Double> latenciesMillis = Collections.synchronizedList(new ArrayList<>());
 
     LatencyProbe(KubernetesClient client) {
         this.client = client;
@@ -35,8 +35,8 @@ final class LatencyProbe implements AutoCloseable {
         try {
             for (int i = 0; !finished; i++) {
                 String value = Integer.toString(i);
-                time(() -> client.resource(probeObject).get());
-                time(() -> client.resource(new ConfigMapBuilder(probeObject)
+                measure(() -> client.resource(probeObject).get());
+                measure(() -> client.resource(new ConfigMapBuilder(probeObject)
                                 .addToData("value", value)
                                 .build())
                         .update());
@@ -47,17 +47,17 @@ final class LatencyProbe implements AutoCloseable {
         }
     }
 
-    private void time(Runnable request) {
+    private void measure(Runnable request) {
         long startTime = System.nanoTime();
         request.run();
-        millis.add((System.nanoTime() - startTime) / 1e6);
+        latenciesMillis.add((System.nanoTime() - startTime) / 1e6);
     }
 
     /** Returns the latency since the last call. */
     Latency latency() {
-        synchronized (millis) {
-            Latency latency = Latency.of(millis);
-            millis.clear();
+        synchronized (latenciesMillis) {
+            Latency latency = Latency.of(latenciesMillis);
+            latenciesMillis.clear();
             return latency;
         }
     }

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 /** A namespace with objects of twenty kinds, running pods among them. Its ConfigMaps have a finalizer, which a client removes as soon as they are being deleted. */
 final class NamespaceDeletionScenario {
 
-    static final int KINDS = 20;
+    static final int KIND_COUNT = 20;
 
     private static final int TIMEOUT = 5;
 
@@ -34,7 +34,7 @@ final class NamespaceDeletionScenario {
                 .waitUntilCondition(Objects::nonNull, TIMEOUT, TimeUnit.MINUTES); // pods need it
         List<HasMetadata> kinds = client.load(NamespaceDeletionScenario.class.getResourceAsStream("kinds.yaml"))
                 .items();
-        NamespacePopulator.with(client, count, number -> {
+        NamespacePopulator.populate(client, count, number -> {
             HasMetadata kind = kinds.get(number % kinds.size());
             GenericKubernetesResource object =
                     client.getKubernetesSerialization().convertValue(kind, GenericKubernetesResource.class);
@@ -54,7 +54,7 @@ final class NamespaceDeletionScenario {
     double deleteNamespace() {
         String name = namespace.getMetadata().getName();
         try (ExecutorService releasing = Executors.newFixedThreadPool(2);
-                var _ = client.configMaps().inNamespace(name).watch(new Releaser(client, releasing))) {
+                var _ = client.configMaps().inNamespace(name).watch(new FinalizerRemover(client, releasing))) {
             long startTime = System.nanoTime();
             client.resource(namespace).delete();
             client.resource(namespace).waitUntilCondition(Objects::isNull, TIMEOUT, TimeUnit.MINUTES);
@@ -62,7 +62,7 @@ final class NamespaceDeletionScenario {
         }
     }
 
-    private record Releaser(KubernetesClient client, ExecutorService threads) implements Watcher<ConfigMap> {
+    private record FinalizerRemover(KubernetesClient client, ExecutorService threads) implements Watcher<ConfigMap> {
 
         private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
 

@@ -23,7 +23,7 @@ final class NamespacePopulator {
                 .create();
     }
 
-    static void with(KubernetesClient client, int count, IntFunction<HasMetadata> object) {
+    static void populate(KubernetesClient client, int count, IntFunction<HasMetadata> object) {
         IntStream.range(0, count)
                 .mapToObj(object)
                 .gather(Gatherers.mapConcurrent(

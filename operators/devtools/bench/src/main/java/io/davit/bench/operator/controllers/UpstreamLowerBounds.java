@@ -11,19 +11,19 @@ package io.davit.bench.operator.controllers;
  */
 final class UpstreamLowerBounds {
 
-    private static final double RATE = 20;
+    private static final double QPS = 20;
     private static final double BURST = 30;
     private static final double NAMESPACE_DELAY_SECONDS = 5;
     private static final double POD_DELAY_SECONDS = 30 / 2.0 + 1;
-    private static final double WHILE_FINALIZERS = 7 + 1;
+    private static final double FINALIZER_DELAY_SECONDS = 7 + 1;
 
     private UpstreamLowerBounds() {}
 
     static double secondsFor(int dependents) {
-        return Math.max(0, 2 * dependents - BURST) / (2 * RATE);
+        return Math.max(0, 2 * dependents - BURST) / (2 * QPS);
     }
 
     static double secondsForNamespace(int claims) {
-        return NAMESPACE_DELAY_SECONDS + POD_DELAY_SECONDS + Math.max(WHILE_FINALIZERS, (claims - BURST) / RATE);
+        return NAMESPACE_DELAY_SECONDS + POD_DELAY_SECONDS + Math.max(FINALIZER_DELAY_SECONDS, (claims - BURST) / QPS);
     }
 }

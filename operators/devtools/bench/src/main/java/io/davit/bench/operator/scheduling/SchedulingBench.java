@@ -29,15 +29,15 @@ public final class SchedulingBench {
         List<String> header = new ArrayList<>();
         SIZES.forEach(nodes -> header.add(String.format(Locale.ROOT, "%,d nodes", nodes)));
         header.add("last to first");
-        StringBuilder table = new StringBuilder(line("pods scheduled, per s", header));
+        StringBuilder table = new StringBuilder(formatRow("pods scheduled, per s", header));
         double[][] results = new double[PodProfile.values().length][SIZES.size()];
         for (int size = 0; size < SIZES.size(); size++) {
             int nodes = SIZES.get(size);
             progress.println("  " + nodes + " nodes");
             for (PodProfile pods : PodProfile.values()) {
                 SchedulingDryRun cluster = Clusters.halfFull(SchedulerConfiguration.defaults("bench"), nodes, SEED);
-                perSecond(cluster, pods, roundDuration);
-                results[pods.ordinal()][size] = perSecond(cluster, pods, roundDuration);
+                measureThroughput(cluster, pods, roundDuration);
+                results[pods.ordinal()][size] = measureThroughput(cluster, pods, roundDuration);
             }
         }
         for (PodProfile pods : PodProfile.values()) {
@@ -45,19 +45,19 @@ public final class SchedulingBench {
             List<String> cells = new ArrayList<>();
             Arrays.stream(row).forEach(value -> cells.add(String.format(Locale.ROOT, "%,.0f", value)));
             cells.add(String.format(Locale.ROOT, "%.2f×", row[row.length - 1] / row[0]));
-            table.append(line(pods.title(), cells));
+            table.append(formatRow(pods.title(), cells));
         }
         return table.toString();
     }
 
-    private static String line(String title, List<String> results) {
+    private static String formatRow(String title, List<String> results) {
         StringBuilder line = new StringBuilder(String.format(Locale.ROOT, "%-38s", title));
         results.forEach(value -> line.append(String.format(Locale.ROOT, " %14s", value)));
         return line.append(System.lineSeparator()).toString();
     }
 
     /** Returns the pods scheduled per second. Each pod is removed again, so utilization stays constant. */
-    private static double perSecond(SchedulingDryRun cluster, PodProfile pods, Duration roundDuration) {
+    private static double measureThroughput(SchedulingDryRun cluster, PodProfile pods, Duration roundDuration) {
         long startTime = System.nanoTime();
         int placed = 0;
         do {

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 final class ManyPolicies {
 
     /** The number of built-in policies that match pods. */
-    static final int READY_FOR_PODS = 11;
+    static final int BUILT_IN_POD_POLICIES = 11;
 
     private ManyPolicies() {}
 
@@ -39,12 +39,13 @@ final class ManyPolicies {
                 BuiltInPolicies.names().stream().collect(Collectors.toMap(name -> name, name -> Action.Warn)),
                 Map.of("registries", "registry.example.com,ghcr.io/acme", "labels", "owner")));
         for (int team = 0; team < count - BuiltInPolicies.names().size(); team++) {
-            String resource = team < forPods - READY_FOR_PODS ? "pods" : "things" + team;
-            manifests.addAll(Manifests.read("teams", ofTeam(team, resource).getBytes(StandardCharsets.UTF_8)));
+            String resource = team < forPods - BUILT_IN_POD_POLICIES ? "pods" : "things" + team;
+            manifests.addAll(Manifests.read("teams", teamPolicy(team, resource).getBytes(StandardCharsets.UTF_8)));
         }
         PolicySet policies = new PolicySet(
-                PolicyFiles.validate(PolicyObjects.allBound(manifests, Action.Warn), BuiltInPolicies.JAVA),
-                BuiltInPolicies.JAVA,
+                PolicyFiles.validate(
+                        PolicyObjects.withMissingBindings(manifests, Action.Warn), BuiltInPolicies.JAVA_POLICIES),
+                BuiltInPolicies.JAVA_POLICIES,
                 Clock.systemUTC());
         KnownObjects knownObjects = new KnownObjects();
         return PolicyWebhook.validating(
@@ -59,7 +60,7 @@ final class ManyPolicies {
                 new SimpleMeterRegistry());
     }
 
-    private static String ofTeam(int team, String resource) {
+    private static String teamPolicy(int team, String resource) {
         return """
             apiVersion: admissionregistration.k8s.io/v1
             kind: ValidatingAdmissionPolicy

@@ -35,11 +35,11 @@ public final class WebhookBench {
 
     private static final String LOOPBACK = "127.0.0.1";
     private static final List<Size> SIZES = List.of(
-            new Size(100, ManyPolicies.READY_FOR_PODS),
-            new Size(1_000, ManyPolicies.READY_FOR_PODS),
+            new Size(100, ManyPolicies.BUILT_IN_POD_POLICIES),
+            new Size(1_000, ManyPolicies.BUILT_IN_POD_POLICIES),
             new Size(100, 90));
 
-    private record Size(int all, int matching) {}
+    private record Size(int total, int matching) {}
 
     private WebhookBench() {}
 
@@ -54,17 +54,18 @@ public final class WebhookBench {
                 AdmissionWebhook.of(Map.of(), Map.of(WebhookPlan.of(TaggedImages.class), new TaggedImages()));
         Map<String, Function<WebhookRequest, WebhookResponse>> handlers = new LinkedHashMap<>();
         handlers.put(
-                "a @Check method", at(WebhookPaths.CHECK + webhooks.getFirst().name(), webhooks, List.of()));
+                "a @Check method",
+                handlerFor(WebhookPaths.CHECK + webhooks.getFirst().name(), webhooks, List.of()));
         for (Size size : SIZES) {
-            ReviewEndpoint policies = ManyPolicies.webhook(size.all(), size.matching());
+            ReviewEndpoint policies = ManyPolicies.webhook(size.total(), size.matching());
             handlers.put(
-                    "%,d policies, %d match".formatted(size.all(), size.matching()),
-                    at(WebhookPaths.of(policies), List.of(), List.of(policies)));
+                    "%,d policies, %d match".formatted(size.total(), size.matching()),
+                    handlerFor(WebhookPaths.of(policies), List.of(), List.of(policies)));
         }
         return run(List.copyOf(handlers.keySet()), List.copyOf(handlers.values()), roundDuration, progress);
     }
 
-    private static Function<WebhookRequest, WebhookResponse> at(
+    private static Function<WebhookRequest, WebhookResponse> handlerFor(
             String path, List<AdmissionWebhook> webhooks, List<ReviewEndpoint> endpoints) {
         KubernetesJson json = new KubernetesJson();
         WebhookDispatcher dispatcher = new WebhookDispatcher(

@@ -44,7 +44,7 @@ record PodCreator(String url, SSLSocketFactory tls) {
     /**
      * @param config a configuration with a client certificate
      */
-    static PodCreator in(String namespace, Config config) {
+    static PodCreator forNamespace(String namespace, Config config) {
         try {
             return new PodCreator(
                     config.getMasterUrl() + "api/v1/namespaces/" + namespace + "/pods",
@@ -65,7 +65,7 @@ record PodCreator(String url, SSLSocketFactory tls) {
     }
 
     /** Creates the pods and returns how many became ready per second. */
-    double ready(String name, int count) throws InterruptedException {
+    double measureReadyRate(String name, int count) throws InterruptedException {
         try (InputStream events = open("?watch=true&labelSelector=of%3D" + name).getInputStream()) {
             FutureTask<Integer> ready = new FutureTask<>(() -> countReady(events, count));
             Thread.startVirtualThread(ready);
@@ -82,7 +82,7 @@ record PodCreator(String url, SSLSocketFactory tls) {
     }
 
     /** Creates pods that are never scheduled, and returns how many were created per second. */
-    double onlyCreated(String name, int count) throws InterruptedException {
+    double measureCreateRate(String name, int count) throws InterruptedException {
         long startTime = System.nanoTime();
         create(name, count, UNKNOWN_SCHEDULER);
         return perSecond(count, startTime);

@@ -62,47 +62,47 @@ public final class WorkloadsBench {
     private String run(PrintStream progress) throws InterruptedException {
         progress.println("  registering %d nodes".formatted(scale.nodes()));
         awaitNodes();
-        PodCreator pods = PodCreator.in(NAMESPACE, client.getConfiguration());
+        PodCreator pods = PodCreator.forNamespace(NAMESPACE, client.getConfiguration());
         int few = Math.min(WARM_UP, scale.pods());
-        pods.ready("warm", few);
-        long empty = weighs() ? server.liveHeap() : 0;
+        pods.measureReadyRate("warm", few);
+        long empty = measuresHeap() ? server.liveHeap() : 0;
         progress.println("  %d pods".formatted(scale.pods()));
-        double ready = pods.ready("pod", scale.pods());
-        line("pods created and ready, per s, cold", ready, "during JIT warm-up");
+        double ready = pods.measureReadyRate("pod", scale.pods());
+        addRow("pods created and ready, per s, cold", ready, "during JIT warm-up");
         double one = median();
-        line("a Deployment of 1 replica is available, s", one, "");
+        addRow("a Deployment of 1 replica is available, s", one, "");
         progress.println("  a Deployment of %d".formatted(scale.replicas()));
-        double many = available("many", scale.replicas());
-        line(
+        double many = measureTimeToAvailable("many", scale.replicas());
+        addRow(
                 "a Deployment of %,d is available, s".formatted(scale.replicas()),
                 many,
                 "%.2f× as fast as pods one by one".formatted(scale.replicas() / many / ready));
         progress.println("  idle");
         int all = scale.pods() + scale.replicas();
         Thread.sleep(scale.idle().dividedBy(2)); // lets pending work finish
-        line("CPU time while idle with %,d pods, %%".formatted(all), 100 * idle(), "");
-        if (weighs()) {
-            line(
+        addRow("CPU time while idle with %,d pods, %%".formatted(all), 100 * measureIdleCpu(), "");
+        if (measuresHeap()) {
+            addRow(
                     "live heap per pod, KB",
                     (server.liveHeap() - empty) / 1024.0 / all,
                     "including Events and recent history");
         }
         progress.println("  %d more pods".formatted((2 * ROUNDS + 1) * scale.pods()));
-        pods.ready("more", ROUNDS * scale.pods());
+        pods.measureReadyRate("more", ROUNDS * scale.pods());
         Duration before = server.cpu();
-        double later = pods.ready("later", ROUNDS * scale.pods());
+        double later = pods.measureReadyRate("later", ROUNDS * scale.pods());
         double cost = server.cpu().minus(before).toNanos() / 1e6 / (ROUNDS * scale.pods());
-        double bare = pods.onlyCreated("bare", scale.pods());
-        line("pods created and ready, per s, warm", later, "%.2f× the create-only rate".formatted(later / bare));
-        line("server CPU time per pod, ms", cost, "");
+        double bare = pods.measureCreateRate("bare", scale.pods());
+        addRow("pods created and ready, per s, warm", later, "%.2f× the create-only rate".formatted(later / bare));
+        addRow("server CPU time per pod, ms", cost, "");
         return table.toString();
     }
 
-    private boolean weighs() {
+    private boolean measuresHeap() {
         return scale.pods() >= MIN_FOR_HEAP_MEASUREMENT;
     }
 
-    private void line(String title, double value, String remark) {
+    private void addRow(String title, double value, String remark) {
         table.append(String.format(Locale.ROOT, "%-48s %,10.2f  %s", title, value, remark)
                         .stripTrailing())
                 .append(System.lineSeparator());
@@ -124,13 +124,13 @@ public final class WorkloadsBench {
 
     private double median() {
         return IntStream.range(0, SAMPLES)
-                .mapToDouble(i -> available("one-" + i, 1))
+                .mapToDouble(i -> measureTimeToAvailable("one-" + i, 1))
                 .sorted()
                 .toArray()[SAMPLES / 2];
     }
 
     /** Creates a Deployment and returns the seconds until all replicas are available. */
-    private double available(String name, int replicas) {
+    private double measureTimeToAvailable(String name, int replicas) {
         Map<String, String> labels = Map.of("app", name);
         Deployment deployment = new DeploymentBuilder()
                 .withNewMetadata()
@@ -163,7 +163,7 @@ public final class WorkloadsBench {
     }
 
     /** Returns the fraction of one CPU core that the idle server uses. */
-    private double idle() throws InterruptedException {
+    private double measureIdleCpu() throws InterruptedException {
         Duration before = server.cpu();
         long startTime = System.nanoTime();
         Thread.sleep(scale.idle());

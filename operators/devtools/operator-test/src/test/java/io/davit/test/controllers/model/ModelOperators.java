@@ -228,7 +228,7 @@ final class ModelOperators {
     static class Once {
         @Desired(once = true)
         Optional<Job> migration(Thing thing) {
-            PodTemplateSpec pods = thing.pods(thing.value());
+            PodTemplateSpec pods = thing.podTemplate(thing.value());
             pods.getSpec().setRestartPolicy("Never");
             if (thing.value().equals("db:slow")) {
                 pods.getMetadata().setAnnotations(Map.of("simulated.davit.io/run-for", "1000h"));
@@ -275,7 +275,7 @@ final class ModelOperators {
                     .withNewSelector()
                     .withMatchLabels(Resources.labels(thing))
                     .endSelector()
-                    .withTemplate(thing.pods("db:1"))
+                    .withTemplate(thing.podTemplate("db:1"))
                     .endSpec()
                     .build();
         }

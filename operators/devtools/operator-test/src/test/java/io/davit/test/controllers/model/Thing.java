@@ -41,7 +41,7 @@ public class Thing extends CustomResource<Thing.Spec, Thing.Status> implements N
         return getSpec().value();
     }
 
-    PodTemplateSpec pods(String image) {
+    PodTemplateSpec podTemplate(String image) {
         return new PodTemplateSpecBuilder()
                 .withNewMetadata()
                 .withLabels(Resources.labels(this))

@@ -62,7 +62,7 @@ class AdoptionTest {
         @Override
         public UpdateControl<Ferry> reconcile(Ferry ferry, Context<Ferry> context) {
             Ferry patch = new Ferry();
-            patch.setMetadata(named(ferry, ""));
+            patch.setMetadata(metadata(ferry, ""));
             patch.setStatus(new Ferry.Status("north", "Sailing", null));
             return UpdateControl.patchStatus(patch);
         }
@@ -136,7 +136,7 @@ class AdoptionTest {
         assertThat(after.getSpec().getTemplate()).isEqualTo(before.getSpec().getTemplate());
         assertThat(after.getSpec().getRevisionHistoryLimit()).isEqualTo(10);
         assertThat(after.getMetadata().getAnnotations()).containsEntry("team", "blue");
-        assertThat(managers(after)).doesNotContain("ferryreconciler");
+        assertThat(fieldManagers(after)).doesNotContain("ferryreconciler");
         assertThat(pods(cluster, ferry)).hasSize(1).isEqualTo(pods);
         ConfigMap timetable = cluster.get(ConfigMap.class, "anna");
         assertThat(timetable.getData()).containsOnlyKeys("summer");
@@ -250,7 +250,7 @@ class AdoptionTest {
         return context;
     }
 
-    private static List<String> managers(HasMetadata object) {
+    private static List<String> fieldManagers(HasMetadata object) {
         return object.getMetadata().getManagedFields().stream()
                 .map(ManagedFieldsEntry::getManager)
                 .toList();
@@ -263,7 +263,7 @@ class AdoptionTest {
                 .toList();
     }
 
-    private static ObjectMeta named(Ferry ferry, String suffix) {
+    private static ObjectMeta metadata(Ferry ferry, String suffix) {
         return new ObjectMetaBuilder()
                 .withName(name(ferry) + suffix)
                 .withNamespace(ferry.getMetadata().getNamespace())
@@ -272,14 +272,14 @@ class AdoptionTest {
 
     private static Secret key(Ferry ferry, int cabin, String code) {
         return new SecretBuilder()
-                .withMetadata(named(ferry, "-" + cabin))
+                .withMetadata(metadata(ferry, "-" + cabin))
                 .addToStringData("code", code)
                 .build();
     }
 
     private static ConfigMap formerTimetable(Ferry ferry) {
         return new ConfigMapBuilder()
-                .withMetadata(named(ferry, ""))
+                .withMetadata(metadata(ferry, ""))
                 .addToData("summer", "hourly")
                 .addToData("winter", "daily")
                 .build();
@@ -287,7 +287,7 @@ class AdoptionTest {
 
     private static Deployment formerEngine(Ferry ferry) {
         return deployment(ferry)
-                .withMetadata(named(ferry, ""))
+                .withMetadata(metadata(ferry, ""))
                 .editSpec()
                 .withRevisionHistoryLimit(3)
                 .endSpec()

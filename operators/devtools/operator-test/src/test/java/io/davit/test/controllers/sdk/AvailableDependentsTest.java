@@ -20,7 +20,7 @@ class AvailableDependentsTest {
     @Import(HarbourReconciler.class)
     static class Application {}
 
-    private static void harbour(TestCluster cluster, String image) {
+    private static void applyHarbour(TestCluster cluster, String image) {
         cluster.apply("""
                 apiVersion: example.com/v1
                 kind: Harbour
@@ -31,11 +31,11 @@ class AvailableDependentsTest {
 
     @Test
     void anOperatorWaitsUntilItsDeploymentIsAvailable(TestCluster cluster) {
-        harbour(cluster, "nowhere.invalid/tower:1");
+        applyHarbour(cluster, "nowhere.invalid/tower:1");
         cluster.await(Deployment.class, "east-tower", tower -> tower.getStatus().getUnavailableReplicas() == 2);
         assertThat(cluster.find(ConfigMap.class, "east-flag")).isEmpty();
 
-        harbour(cluster, "tower:1");
+        applyHarbour(cluster, "tower:1");
         cluster.await(ConfigMap.class, "east-flag");
         assertThat(cluster.get(Deployment.class, "east-tower").getStatus().getAvailableReplicas())
                 .isPositive();

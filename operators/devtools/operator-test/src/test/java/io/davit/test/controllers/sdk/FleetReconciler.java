@@ -39,7 +39,7 @@ final class FleetReconciler implements Reconciler<Fleet> {
         return UpdateControl.noUpdate();
     }
 
-    private static ConfigMap map(Fleet fleet, String suffix, String label) {
+    private static ConfigMap configMap(Fleet fleet, String suffix, String label) {
         return new ConfigMapBuilder()
                 .withNewMetadata()
                 .withNamespace(fleet.getMetadata().getNamespace())
@@ -54,7 +54,7 @@ final class FleetReconciler implements Reconciler<Fleet> {
 
         @Override
         protected ConfigMap desired(Fleet fleet, Context<Fleet> context) {
-            return map(fleet, "-log", LOG);
+            return configMap(fleet, "-log", LOG);
         }
     }
 
@@ -65,7 +65,7 @@ final class FleetReconciler implements Reconciler<Fleet> {
         @Override
         public Map<ResourceID, ConfigMap> desiredResources(Fleet fleet, Context<Fleet> context) {
             return IntStream.range(0, fleet.getSpec().ships())
-                    .mapToObj(number -> map(fleet, "-ship-" + number, SHIP))
+                    .mapToObj(number -> configMap(fleet, "-ship-" + number, SHIP))
                     .collect(Collectors.toMap(ResourceID::fromResource, Function.identity()));
         }
 

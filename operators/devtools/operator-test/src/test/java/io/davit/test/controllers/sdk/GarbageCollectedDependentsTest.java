@@ -29,7 +29,7 @@ class GarbageCollectedDependentsTest {
     @Autowired
     private DockReconciler docks;
 
-    private static Fleet fleet(TestCluster cluster, String name) {
+    private static Fleet applyFleet(TestCluster cluster, String name) {
         Fleet fleet = cluster.apply("""
                 apiVersion: example.com/v1
                 kind: Fleet
@@ -43,7 +43,7 @@ class GarbageCollectedDependentsTest {
         return fleet;
     }
 
-    private static List<ConfigMap> mapsOf(TestCluster cluster, String fleet) {
+    private static List<ConfigMap> configMapsOf(TestCluster cluster, String fleet) {
         return cluster.list(ConfigMap.class).stream()
                 .filter(map -> map.getMetadata().getName().startsWith(fleet + "-"))
                 .toList();
@@ -51,8 +51,8 @@ class GarbageCollectedDependentsTest {
 
     @Test
     void deletionCascadesToIndirectDependents(TestCluster cluster) {
-        Fleet fleet = fleet(cluster, "north");
-        List<ConfigMap> maps = mapsOf(cluster, "north");
+        Fleet fleet = applyFleet(cluster, "north");
+        List<ConfigMap> maps = configMapsOf(cluster, "north");
         Secret lock = cluster.get(Secret.class, "north-log-lock");
         assertThat(maps).hasSize(SHIPS + 1);
 
@@ -65,13 +65,13 @@ class GarbageCollectedDependentsTest {
 
     @Test
     void dependentsStayWithoutAnOwnerIfTheResourceIsOrphaned(TestCluster cluster, KubernetesClient client) {
-        Fleet fleet = fleet(cluster, "south");
+        Fleet fleet = applyFleet(cluster, "south");
 
         client.resource(fleet).withPropagationPolicy(DeletionPropagation.ORPHAN).delete();
 
         cluster.awaitDeleted(fleet);
         cluster.awaitIdle();
-        assertThat(mapsOf(cluster, "south"))
+        assertThat(configMapsOf(cluster, "south"))
                 .hasSize(SHIPS + 1)
                 .allSatisfy(map ->
                         assertThat(map.getMetadata().getOwnerReferences()).isEmpty());
@@ -82,7 +82,7 @@ class GarbageCollectedDependentsTest {
 
     @Test
     void dependentsOutliveTheCleanUpOfTheirResource(TestCluster cluster) {
-        Dock dock = dock(cluster, "dry");
+        Dock dock = applyDock(cluster, "dry");
         ConfigMap gate = cluster.get(ConfigMap.class, "dry-gate");
 
         cluster.delete(dock);
@@ -94,7 +94,7 @@ class GarbageCollectedDependentsTest {
 
     @Test
     void foregroundDeletionWaitsForDependentsAndCleanup(TestCluster cluster, KubernetesClient client) {
-        Dock dock = dock(cluster, "wet");
+        Dock dock = applyDock(cluster, "wet");
         ConfigMap gate = cluster.get(ConfigMap.class, "wet-gate");
 
         client.resource(dock)
@@ -106,7 +106,7 @@ class GarbageCollectedDependentsTest {
         assertThat(docks.closed()).containsKey("wet");
     }
 
-    private static Dock dock(TestCluster cluster, String name) {
+    private static Dock applyDock(TestCluster cluster, String name) {
         cluster.apply("apiVersion: example.com/v1\nkind: Dock\nmetadata: {name: %s}".formatted(name));
         cluster.await(ConfigMap.class, name + "-gate");
         return cluster.await(Dock.class, name, dock -> !dock.getFinalizers().isEmpty());

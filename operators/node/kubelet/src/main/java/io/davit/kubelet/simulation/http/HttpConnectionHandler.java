@@ -26,14 +26,14 @@ public final class HttpConnectionHandler {
     private static final int MAX_BODY_BYTES = 1 << 20;
 
     /** Responds to a request for a path. */
-    public interface Pages {
+    public interface PageProvider {
         Page get(String path) throws IOException;
     }
 
     private HttpConnectionHandler() {}
 
     /** Serves requests until the client disconnects or asks to close the connection. */
-    public static void serve(InputStream in, OutputStream out, Pages pages) throws IOException {
+    public static void serve(InputStream in, OutputStream out, PageProvider pages) throws IOException {
         EmbeddedChannel connection = new EmbeddedChannel(
                 new HttpServerCodec(),
                 new HttpServerKeepAliveHandler(),
@@ -58,9 +58,9 @@ public final class HttpConnectionHandler {
 
     private static final class Responder extends SimpleChannelInboundHandler<FullHttpRequest> {
 
-        private final Pages pages;
+        private final PageProvider pages;
 
-        Responder(Pages pages) {
+        Responder(PageProvider pages) {
             this.pages = pages;
         }
 

@@ -10,7 +10,7 @@ final class Arithmetic {
 
     private static final Pattern TOKEN =
             Pattern.compile("\\s*(\\d+|\\$?[A-Za-z_]\\w*|==|!=|<=|>=|&&|\\|\\||[-+*/%()<>])");
-    private static final List<List<String>> LEVELS = List.of(
+    private static final List<List<String>> PRECEDENCE_LEVELS = List.of(
             List.of("||"),
             List.of("&&"),
             List.of("==", "!="),
@@ -20,7 +20,7 @@ final class Arithmetic {
 
     private final Shell shell;
     private final List<String> tokens = new ArrayList<>();
-    private int at;
+    private int position;
 
     private Arithmetic(Shell shell, String text) {
         this.shell = shell;
@@ -34,10 +34,10 @@ final class Arithmetic {
         }
     }
 
-    static long value(Shell shell, String text) {
+    static long evaluate(Shell shell, String text) {
         Arithmetic all = new Arithmetic(shell, text);
-        long value = all.level(0);
-        if (all.at < all.tokens.size()) {
+        long value = all.parseBinary(0);
+        if (all.position < all.tokens.size()) {
             throw syntaxError();
         }
         return value;
@@ -48,17 +48,17 @@ final class Arithmetic {
     }
 
     private String peek() {
-        return at < tokens.size() ? tokens.get(at) : "";
+        return position < tokens.size() ? tokens.get(position) : "";
     }
 
-    private long level(int level) {
-        if (level == LEVELS.size()) {
-            return single();
+    private long parseBinary(int level) {
+        if (level == PRECEDENCE_LEVELS.size()) {
+            return parseOperand();
         }
-        long left = level(level + 1);
-        while (LEVELS.get(level).contains(peek())) {
-            String operator = tokens.get(at++);
-            left = apply(left, operator, level(level + 1));
+        long left = parseBinary(level + 1);
+        while (PRECEDENCE_LEVELS.get(level).contains(peek())) {
+            String operator = tokens.get(position++);
+            left = apply(left, operator, parseBinary(level + 1));
         }
         return left;
     }
@@ -85,19 +85,19 @@ final class Arithmetic {
         };
     }
 
-    private long single() {
+    private long parseOperand() {
         String token = peek();
-        at++;
+        position++;
         if (token.equals("(")) {
-            long value = level(0);
+            long value = parseBinary(0);
             if (!peek().equals(")")) {
                 throw syntaxError();
             }
-            at++;
+            position++;
             return value;
         }
         if (token.equals("-")) {
-            return -single();
+            return -parseOperand();
         }
         if (token.matches("\\d{1,18}")) {
             return Long.parseLong(token);

@@ -2,7 +2,7 @@ package io.davit.kubelet.simulation.shell;
 
 import io.davit.kubelet.access.ExecStreams;
 import io.davit.kubelet.access.ExecStreams.Size;
-import io.davit.kubelet.simulation.shell.Shell.Exit;
+import io.davit.kubelet.simulation.shell.Shell.ExitException;
 import io.davit.kubelet.simulation.shell.Shell.Io;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -24,13 +24,13 @@ import org.jspecify.annotations.Nullable;
 final class Commands {
 
     private static final Pattern SHELL = Pattern.compile("(/(usr/)?bin/)?(ba|a|da)?sh");
-    private static final Pattern TIME = Pattern.compile("(\\d{1,9})(?:\\.(\\d{1,3})\\d*)?([smhd]?)");
+    private static final Pattern DURATION_PATTERN = Pattern.compile("(\\d{1,9})(?:\\.(\\d{1,3})\\d*)?([smhd]?)");
     private static final Set<String> BUILTINS =
             Set.of("cd", "exit", "export", "unset", "set", ":", "command", "type", "read", "exec", "trap", "wait");
-    private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern(
+    private static final DateTimeFormatter DATE_FORMAT = DateTimeFormatter.ofPattern(
                     "EEE MMM ppd HH:mm:ss 'UTC' yyyy", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
-    private static final Map<String, Program> ALL = new TreeMap<>();
+    private static final Map<String, Program> PROGRAMS = new TreeMap<>();
 
     /** A command, which receives its arguments without its name and returns its exit code. */
     interface Program {
@@ -38,85 +38,89 @@ final class Commands {
     }
 
     static {
-        ALL.put(":", (shell, arguments, io) -> 0);
-        ALL.put("true", (shell, arguments, io) -> 0);
-        ALL.put("false", (shell, arguments, io) -> 1);
-        ALL.put("trap", (shell, arguments, io) -> 0);
-        ALL.put("wait", (shell, arguments, io) -> 0);
-        ALL.put("set", (shell, arguments, io) -> 0);
-        ALL.put("sync", (shell, arguments, io) -> 0);
-        ALL.put("echo", TextCommands::echo);
-        ALL.put("printf", TextCommands::printf);
-        ALL.put("cat", FileCommands::cat);
-        ALL.put("ls", FileCommands::ls);
-        ALL.put("pwd", (shell, arguments, io) -> print(io, shell.directory()));
-        ALL.put("cd", Commands::cd);
-        ALL.put("env", Commands::env);
-        ALL.put("printenv", Commands::env);
-        ALL.put("export", Commands::export);
-        ALL.put("unset", (shell, arguments, io) -> {
+        PROGRAMS.put(":", (shell, arguments, io) -> 0);
+        PROGRAMS.put("true", (shell, arguments, io) -> 0);
+        PROGRAMS.put("false", (shell, arguments, io) -> 1);
+        PROGRAMS.put("trap", (shell, arguments, io) -> 0);
+        PROGRAMS.put("wait", (shell, arguments, io) -> 0);
+        PROGRAMS.put("set", (shell, arguments, io) -> 0);
+        PROGRAMS.put("sync", (shell, arguments, io) -> 0);
+        PROGRAMS.put("echo", TextCommands::echo);
+        PROGRAMS.put("printf", TextCommands::printf);
+        PROGRAMS.put("cat", FileCommands::cat);
+        PROGRAMS.put("ls", FileCommands::ls);
+        PROGRAMS.put("pwd", (shell, arguments, io) -> print(io, shell.workingDirectory()));
+        PROGRAMS.put("cd", Commands::cd);
+        PROGRAMS.put("env", Commands::env);
+        PROGRAMS.put("printenv", Commands::env);
+        PROGRAMS.put("export", Commands::export);
+        PROGRAMS.put("unset", (shell, arguments, io) -> {
             arguments.forEach(shell::unset);
             return 0;
         });
-        ALL.put("exit", (shell, arguments, io) -> {
-            throw new Exit(arguments.isEmpty() ? shell.status() : number(arguments.getFirst()) & 0xff);
+        PROGRAMS.put("exit", (shell, arguments, io) -> {
+            throw new ExitException(
+                    arguments.isEmpty() ? shell.lastExitCode() : parseNumber(arguments.getFirst()) & 0xff);
         });
-        ALL.put("exec", (shell, arguments, io) -> {
-            throw new Exit(call(shell, arguments, io));
+        PROGRAMS.put("exec", (shell, arguments, io) -> {
+            throw new ExitException(call(shell, arguments, io));
         });
-        ALL.put("sleep", Commands::sleep);
-        ALL.put("date", Commands::date);
-        ALL.put("hostname", (shell, arguments, io) -> print(io, shell.files().text("/etc/hostname")));
-        ALL.put("whoami", (shell, arguments, io) -> print(io, "root"));
-        ALL.put("id", (shell, arguments, io) -> print(io, "uid=0(root) gid=0(root) groups=0(root)"));
-        ALL.put(
+        PROGRAMS.put("sleep", Commands::sleep);
+        PROGRAMS.put("date", Commands::date);
+        PROGRAMS.put(
+                "hostname", (shell, arguments, io) -> print(io, shell.files().readString("/etc/hostname")));
+        PROGRAMS.put("whoami", (shell, arguments, io) -> print(io, "root"));
+        PROGRAMS.put("id", (shell, arguments, io) -> print(io, "uid=0(root) gid=0(root) groups=0(root)"));
+        PROGRAMS.put(
                 "uname",
                 (shell, arguments, io) -> print(
                         io,
                         arguments.isEmpty()
                                 ? "Linux"
-                                : "Linux " + shell.files().text("/etc/hostname") + " simulated x86_64 GNU/Linux"));
-        ALL.put("test", (shell, arguments, io) -> TestCommand.test(shell, arguments));
-        ALL.put(
+                                : "Linux " + shell.files().readString("/etc/hostname")
+                                        + " simulated x86_64 GNU/Linux"));
+        PROGRAMS.put("test", (shell, arguments, io) -> TestCommand.test(shell, arguments));
+        PROGRAMS.put(
                 "[",
                 (shell, arguments, io) ->
                         TestCommand.test(shell, arguments.subList(0, Math.max(0, arguments.size() - 1))));
-        ALL.put("mkdir", FileCommands::mkdir);
-        ALL.put("rm", FileCommands::rm);
-        ALL.put("touch", FileCommands::touch);
-        ALL.put("head", (shell, arguments, io) -> TextCommands.headOrTail(shell, arguments, io, true));
-        ALL.put("tail", (shell, arguments, io) -> TextCommands.headOrTail(shell, arguments, io, false));
-        ALL.put("grep", TextCommands::grep);
-        ALL.put("wc", TextCommands::wc);
-        ALL.put("seq", TextCommands::seq);
-        ALL.put("tee", FileCommands::tee);
-        ALL.put("which", Commands::which);
-        ALL.put("command", Commands::which);
-        ALL.put("type", Commands::which);
-        ALL.put("read", Commands::read);
-        ALL.put("stty", Commands::stty);
-        ALL.put("ps", (shell, arguments, io) -> print(io, "PID   USER     TIME  COMMAND\n    1 root      0:00 sh"));
-        ALL.put("tar", TarCommand::run);
-        ALL.put("wget", NetworkCommands::wget);
-        ALL.put("curl", NetworkCommands::curl);
-        ALL.put("nslookup", NetworkCommands::nslookup);
+        PROGRAMS.put("mkdir", FileCommands::mkdir);
+        PROGRAMS.put("rm", FileCommands::rm);
+        PROGRAMS.put("touch", FileCommands::touch);
+        PROGRAMS.put("head", (shell, arguments, io) -> TextCommands.headOrTail(shell, arguments, io, true));
+        PROGRAMS.put("tail", (shell, arguments, io) -> TextCommands.headOrTail(shell, arguments, io, false));
+        PROGRAMS.put("grep", TextCommands::grep);
+        PROGRAMS.put("wc", TextCommands::wc);
+        PROGRAMS.put("seq", TextCommands::seq);
+        PROGRAMS.put("tee", FileCommands::tee);
+        PROGRAMS.put("which", Commands::which);
+        PROGRAMS.put("command", Commands::which);
+        PROGRAMS.put("type", Commands::which);
+        PROGRAMS.put("read", Commands::read);
+        PROGRAMS.put("stty", Commands::stty);
+        PROGRAMS.put(
+                "ps", (shell, arguments, io) -> print(io, "PID   USER     TIME  COMMAND\n    1 root      0:00 sh"));
+        PROGRAMS.put("tar", TarCommand::run);
+        PROGRAMS.put("wget", NetworkCommands::wget);
+        PROGRAMS.put("curl", NetworkCommands::curl);
+        PROGRAMS.put("nslookup", NetworkCommands::nslookup);
         for (String shell : List.of("sh", "bash", "ash", "dash")) {
-            ALL.put(shell, Commands::sh);
+            PROGRAMS.put(shell, Commands::sh);
         }
     }
 
     private Commands() {}
 
     static @Nullable Program find(String name) {
-        return ALL.get(name);
+        return PROGRAMS.get(name);
     }
 
     static List<String> names() {
-        return ALL.keySet().stream().filter(name -> !isPartOfShell(name)).toList();
+        return PROGRAMS.keySet().stream().filter(name -> !isBuiltin(name)).toList();
     }
 
     /** Returns whether a command is a shell builtin, which has no executable. */
-    static boolean isPartOfShell(String name) {
+    static boolean isBuiltin(String name) {
         return BUILTINS.contains(name);
     }
 
@@ -131,7 +135,7 @@ final class Commands {
         return 0;
     }
 
-    static int number(String text) throws FileException {
+    static int parseNumber(String text) throws FileException {
         if (!text.matches("-?\\d{1,9}")) {
             throw new FileException("invalid number '" + text + "'");
         }
@@ -155,37 +159,38 @@ final class Commands {
         words.addAll(arguments);
         try {
             if (!script(words).isEmpty()) {
-                return shell.script(script(words), io);
+                return shell.runScript(script(words), io);
             }
             String file = arguments.stream()
                     .filter(each -> !each.startsWith("-"))
                     .findFirst()
                     .orElse("");
             return file.isEmpty()
-                    ? interactive(shell, io)
-                    : shell.script(new String(shell.files().read(shell.path(file)), StandardCharsets.UTF_8), io);
-        } catch (Exit exit) {
+                    ? runInteractive(shell, io)
+                    : shell.runScript(
+                            new String(shell.files().read(shell.resolvePath(file)), StandardCharsets.UTF_8), io);
+        } catch (ExitException exit) {
             return exit.code();
         }
     }
 
     /** Runs an interactive shell, which executes each line once it is complete. */
-    private static int interactive(Shell shell, Io io) throws IOException, InterruptedException {
-        boolean terminal = shell.terminal().terminal();
+    private static int runInteractive(Shell shell, Io io) throws IOException, InterruptedException {
+        boolean terminal = shell.terminal().tty();
         LineReader lineReader = new LineReader(shell.terminal());
         StringBuilder script = new StringBuilder();
         while (true) {
             if (terminal) {
-                String prompt = script.isEmpty() ? shell.directory() + " # " : "> ";
+                String prompt = script.isEmpty() ? shell.workingDirectory() + " # " : "> ";
                 io.out().write(prompt.getBytes(StandardCharsets.UTF_8));
             }
-            String line = lineReader.line();
+            String line = lineReader.readLine();
             if (line == null) {
-                return script.isEmpty() ? shell.status() : shell.script(script.toString(), io);
+                return script.isEmpty() ? shell.lastExitCode() : shell.runScript(script.toString(), io);
             }
             script.append(line).append('\n');
             if (isComplete(script.toString())) {
-                shell.script(script.toString(), io);
+                shell.runScript(script.toString(), io);
                 script.setLength(0);
             }
         }
@@ -201,15 +206,15 @@ final class Commands {
     }
 
     /** Reads the named files, or standard input if there are none. */
-    static byte[] input(Shell shell, List<String> arguments, Io io) throws IOException {
+    static byte[] readInput(Shell shell, List<String> arguments, Io io) throws IOException {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         List<String> files =
                 arguments.stream().filter(each -> !each.startsWith("-")).toList();
         for (String file : files) {
             try {
-                all.write(shell.files().read(shell.path(file)));
+                all.write(shell.files().read(shell.resolvePath(file)));
             } catch (FileException e) {
-                throw new FileException(file + ": " + e.text());
+                throw new FileException(file + ": " + e.displayMessage());
             }
         }
         return files.isEmpty() ? io.in().readNBytes(1 << 20) : all.toByteArray();
@@ -217,9 +222,9 @@ final class Commands {
 
     private static int cd(Shell shell, List<String> arguments, Io io) throws IOException {
         String typed = arguments.isEmpty() ? shell.variable("HOME") : arguments.getFirst();
-        String path = shell.path(typed);
+        String path = shell.resolvePath(typed);
         if (!path.equals("/") && !shell.files().isDirectory(path)) {
-            io.printError("sh: cd: can't cd to " + typed + ": " + FileException.MISSING);
+            io.printError("sh: cd: can't cd to " + typed + ": " + FileException.NO_SUCH_FILE);
             return 1;
         }
         shell.changeDirectory(path);
@@ -258,7 +263,7 @@ final class Commands {
                 shell.host().sleep(Duration.ofDays(36_500));
                 continue;
             }
-            Matcher parts = TIME.matcher(time);
+            Matcher parts = DURATION_PATTERN.matcher(time);
             if (!parts.matches()) {
                 io.printError("sleep: invalid number '" + time + "'");
                 return 1;
@@ -284,7 +289,7 @@ final class Commands {
                 .findFirst()
                 .orElse("");
         if (format.isEmpty()) {
-            return print(io, DATE.format(shell.host().now()));
+            return print(io, DATE_FORMAT.format(shell.host().now()));
         }
         String text = format.substring(1).replace("%F", "%Y-%m-%d").replace("%T", "%H:%M:%S");
         Map<String, String> fields = Map.of(
@@ -306,7 +311,7 @@ final class Commands {
                 return 1;
             }
             if (!name.startsWith("-")) {
-                io.print(isPartOfShell(name) ? name : "/bin/" + name);
+                io.print(isBuiltin(name) ? name : "/bin/" + name);
             }
         }
         return 0;
@@ -317,9 +322,9 @@ final class Commands {
                         io.in(),
                         io.out(),
                         io.err(),
-                        shell.terminal().terminal(),
-                        shell.terminal().size()))
-                .line();
+                        shell.terminal().tty(),
+                        shell.terminal().terminalSize()))
+                .readLine();
         arguments.stream()
                 .filter(each -> !each.startsWith("-"))
                 .findFirst()
@@ -328,11 +333,11 @@ final class Commands {
     }
 
     private static int stty(Shell shell, List<String> arguments, Io io) throws IOException {
-        if (!shell.terminal().terminal()) {
+        if (!shell.terminal().tty()) {
             io.printError("stty: standard input: Not a tty");
             return 1;
         }
-        Size size = shell.terminal().size().get();
+        Size size = shell.terminal().terminalSize().get();
         return arguments.contains("size") ? print(io, size.height() + " " + size.width()) : 0;
     }
 }

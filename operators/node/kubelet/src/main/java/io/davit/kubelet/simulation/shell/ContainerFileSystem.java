@@ -40,7 +40,7 @@ public final class ContainerFileSystem {
     }
 
     /** Resolves a path to a normalized absolute one. */
-    static String absolute(String directory, String path) {
+    static String toAbsolute(String directory, String path) {
         Deque<String> parts = new ArrayDeque<>();
         for (String part : (path.startsWith("/") ? path : directory + "/" + path).split("/")) {
             if (part.equals("..")) {
@@ -64,9 +64,9 @@ public final class ContainerFileSystem {
     }
 
     /** Returns the sorted names in a directory. */
-    List<String> names(String directory) {
+    List<String> list(String directory) {
         Location location = locate(directory);
-        TreeSet<String> names = new TreeSet<>(location.disk().names(location.path()));
+        TreeSet<String> names = new TreeSet<>(location.disk().list(location.path()));
         String prefix = directory.equals("/") ? "/" : directory + "/";
         mounts.keySet().stream()
                 .filter(mount -> mount.startsWith(prefix))
@@ -76,32 +76,32 @@ public final class ContainerFileSystem {
     }
 
     byte[] read(String path) throws FileException {
-        Entry entry = find(path).orElseThrow(() -> new FileException(FileException.MISSING));
+        Entry entry = find(path).orElseThrow(() -> new FileException(FileException.NO_SUCH_FILE));
         if (entry.isDirectory()) {
-            throw new FileException(FileException.DIRECTORY);
+            throw new FileException(FileException.IS_DIRECTORY);
         }
         return entry.bytes();
     }
 
     void write(String path, byte[] content, int mode, Instant time) throws FileException {
-        requireDirectoryOf(path);
+        requireParentDirectory(path);
         if (isDirectory(path)) {
-            throw new FileException(FileException.DIRECTORY);
+            throw new FileException(FileException.IS_DIRECTORY);
         }
         Location location = locate(path);
         location.disk().write(location.path(), content, mode, time);
     }
 
     void makeDirectory(String path, Instant time) throws FileException {
-        requireDirectoryOf(path);
+        requireParentDirectory(path);
         Location location = locate(path);
         location.disk().makeDirectory(location.path(), 0755, time);
     }
 
-    private void requireDirectoryOf(String path) throws FileException {
+    private void requireParentDirectory(String path) throws FileException {
         String above = path.substring(0, Math.max(1, path.lastIndexOf('/')));
         if (find(above).isEmpty()) {
-            throw new FileException(FileException.MISSING);
+            throw new FileException(FileException.NO_SUCH_FILE);
         }
         if (!isDirectory(above)) {
             throw new FileException(FileException.NOT_DIRECTORY);
@@ -114,7 +114,7 @@ public final class ContainerFileSystem {
     }
 
     /** Returns the content of a small file; empty if it does not exist. */
-    String text(String path) {
+    String readString(String path) {
         try {
             return new String(read(path), StandardCharsets.UTF_8).strip();
         } catch (FileException e) {

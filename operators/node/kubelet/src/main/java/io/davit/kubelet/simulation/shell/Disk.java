@@ -16,7 +16,7 @@ public final class Disk {
     private static final long MAX_TOTAL_BYTES = 64L << 20;
 
     private static final int ENTRY_OVERHEAD = 200;
-    private static final AtomicLong USED = new AtomicLong();
+    private static final AtomicLong USED_BYTES = new AtomicLong();
 
     private final boolean readOnly;
     private final NavigableMap<String, Entry> entries = new ConcurrentSkipListMap<>();
@@ -26,7 +26,7 @@ public final class Disk {
      *
      * @param content null for a directory
      */
-    record Entry(@Nullable Supplier<byte[]> content, int mode, Instant time, long size) {
+    record Entry(@Nullable Supplier<byte[]> content, int mode, Instant modifiedAt, long size) {
 
         boolean isDirectory() {
             return content == null;
@@ -45,13 +45,13 @@ public final class Disk {
         return new Disk(false);
     }
 
-    /** Returns a read-only disk, to be populated with {@link #fill}. */
+    /** Returns a read-only disk, to be populated with {@link #addFile}. */
     public static Disk readOnly() {
         return new Disk(true);
     }
 
     /** Adds a file and its parent directories, even to a read-only disk. The content is produced when it is read. */
-    public Disk fill(String path, int mode, Instant time, Supplier<byte[]> content) {
+    public Disk addFile(String path, int mode, Instant time, Supplier<byte[]> content) {
         for (int slash = path.indexOf('/', 1); slash > 0; slash = path.indexOf('/', slash + 1)) {
             entries.putIfAbsent(path.substring(0, slash), new Entry(null, 0755, time, 0));
         }
@@ -72,7 +72,7 @@ public final class Disk {
     }
 
     /** Returns the names of a directory's direct children. */
-    List<String> names(String directory) {
+    List<String> list(String directory) {
         String prefix = directory + "/";
         return entries.tailMap(prefix, false).keySet().stream()
                 .takeWhile(path -> path.startsWith(prefix))
@@ -93,12 +93,12 @@ public final class Disk {
         if (readOnly) {
             throw new FileException(FileException.READ_ONLY);
         }
-        if (USED.addAndGet(entry.size()) > MAX_TOTAL_BYTES) {
-            USED.addAndGet(-entry.size());
-            throw new FileException(FileException.FULL);
+        if (USED_BYTES.addAndGet(entry.size()) > MAX_TOTAL_BYTES) {
+            USED_BYTES.addAndGet(-entry.size());
+            throw new FileException(FileException.NO_SPACE);
         }
         Entry old = entries.put(path, entry);
-        USED.addAndGet(old == null ? 0 : -old.size());
+        USED_BYTES.addAndGet(old == null ? 0 : -old.size());
     }
 
     /** Removes a path recursively. */
@@ -108,7 +108,7 @@ public final class Disk {
         }
         entries.entrySet().removeIf(each -> {
             boolean removed = each.getKey().equals(path) || each.getKey().startsWith(path + "/");
-            USED.addAndGet(removed ? -each.getValue().size() : 0);
+            USED_BYTES.addAndGet(removed ? -each.getValue().size() : 0);
             return removed;
         });
     }
@@ -116,7 +116,7 @@ public final class Disk {
     /** Deletes all files and releases their space. */
     public void clear() {
         entries.values().removeIf(entry -> {
-            USED.addAndGet(-entry.size());
+            USED_BYTES.addAndGet(-entry.size());
             return true;
         });
     }

@@ -23,10 +23,10 @@ final class FileCommands {
         for (String file : arguments) {
             try {
                 if (!file.startsWith("-")) {
-                    io.out().write(shell.files().read(shell.path(file)));
+                    io.out().write(shell.files().read(shell.resolvePath(file)));
                 }
             } catch (FileException e) {
-                io.printError("cat: can't open '" + file + "': " + e.text());
+                io.printError("cat: can't open '" + file + "': " + e.displayMessage());
                 worst = 1;
             }
         }
@@ -40,9 +40,9 @@ final class FileCommands {
                 arguments.stream().filter(each -> !each.startsWith("-")).toList();
         int worst = 0;
         for (String typed : paths.isEmpty() ? List.of(".") : paths) {
-            String path = shell.path(typed);
+            String path = shell.resolvePath(typed);
             if (shell.files().find(path).isEmpty()) {
-                io.printError("ls: " + typed + ": " + FileException.MISSING);
+                io.printError("ls: " + typed + ": " + FileException.NO_SUCH_FILE);
                 worst = 1;
                 continue;
             }
@@ -50,11 +50,12 @@ final class FileCommands {
             if (paths.size() > 1 && directory) {
                 io.print(typed + ":");
             }
-            for (String name : directory ? shell.files().names(path) : List.of(typed)) {
+            for (String name : directory ? shell.files().list(path) : List.of(typed)) {
                 if (!name.startsWith(".") || options.contains("a") || !directory) {
                     io.print(
                             options.contains("l")
-                                    ? describe(shell, directory ? ContainerFileSystem.absolute(path, name) : path, name)
+                                    ? describe(
+                                            shell, directory ? ContainerFileSystem.toAbsolute(path, name) : path, name)
                                     : name);
                 }
             }
@@ -73,7 +74,7 @@ final class FileCommands {
                         entry.bytes().length,
                         DateTimeFormatter.ofPattern("MMM ppd HH:mm", Locale.ROOT)
                                 .withZone(ZoneOffset.UTC)
-                                .format(entry.time()),
+                                .format(entry.modifiedAt()),
                         name);
     }
 
@@ -83,7 +84,7 @@ final class FileCommands {
             if (typed.startsWith("-")) {
                 continue;
             }
-            String path = shell.path(typed);
+            String path = shell.resolvePath(typed);
             if (shell.files().find(path).isPresent() && !parents) {
                 throw new FileException("can't create directory '" + typed + "': File exists");
             }
@@ -114,13 +115,13 @@ final class FileCommands {
         String options = String.join(
                 "", arguments.stream().filter(each -> each.startsWith("-")).toList());
         for (String typed : arguments) {
-            String path = shell.path(typed);
+            String path = shell.resolvePath(typed);
             if (typed.startsWith("-")
                     || (options.contains("f") && shell.files().find(path).isEmpty())) {
                 continue;
             }
             if (shell.files().find(path).isEmpty()) {
-                throw new FileException("can't remove '" + typed + "': " + FileException.MISSING);
+                throw new FileException("can't remove '" + typed + "': " + FileException.NO_SUCH_FILE);
             }
             if (shell.files().isDirectory(path)
                     && !options.toLowerCase(Locale.ROOT).contains("r")) {
@@ -133,7 +134,7 @@ final class FileCommands {
 
     static int touch(Shell shell, List<String> arguments, Io io) throws IOException {
         for (String typed : arguments) {
-            String path = shell.path(typed);
+            String path = shell.resolvePath(typed);
             byte[] content =
                     shell.files().find(path).isPresent() ? shell.files().read(path) : new byte[0];
             shell.files().write(path, content, 0644, shell.host().now());
@@ -142,11 +143,12 @@ final class FileCommands {
     }
 
     static int tee(Shell shell, List<String> arguments, Io io) throws IOException {
-        byte[] all = Commands.input(shell, List.of(), io);
+        byte[] all = Commands.readInput(shell, List.of(), io);
         io.out().write(all);
         for (String file : arguments) {
             if (!file.startsWith("-")) {
-                shell.files().write(shell.path(file), all, 0644, shell.host().now());
+                shell.files()
+                        .write(shell.resolvePath(file), all, 0644, shell.host().now());
             }
         }
         return 0;

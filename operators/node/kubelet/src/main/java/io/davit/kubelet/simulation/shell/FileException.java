@@ -7,10 +7,10 @@ public final class FileException extends IOException {
 
     private static final long serialVersionUID = 1;
 
-    static final String MISSING = "No such file or directory";
+    static final String NO_SUCH_FILE = "No such file or directory";
     static final String READ_ONLY = "Read-only file system";
-    static final String FULL = "No space left on device";
-    static final String DIRECTORY = "Is a directory";
+    static final String NO_SPACE = "No space left on device";
+    static final String IS_DIRECTORY = "Is a directory";
     static final String NOT_DIRECTORY = "Not a directory";
 
     FileException(String message) {
@@ -18,7 +18,7 @@ public final class FileException extends IOException {
     }
 
     /** Returns the message for users. */
-    String text() {
+    String displayMessage() {
         return String.valueOf(getMessage());
     }
 }

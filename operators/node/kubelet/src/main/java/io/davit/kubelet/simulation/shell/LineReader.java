@@ -24,12 +24,12 @@ final class LineReader {
 
     LineReader(ExecStreams streams) {
         this.in = streams.in();
-        this.echo = streams.terminal() ? streams.out() : OutputStream.nullOutputStream();
+        this.echo = streams.tty() ? streams.out() : OutputStream.nullOutputStream();
     }
 
     /** Returns the next line without its terminator; null at the end of input. */
     @Nullable
-    String line() throws IOException {
+    String readLine() throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         while (line.size() < MAX_LENGTH) {
             int key = in.read();
@@ -74,7 +74,7 @@ final class LineReader {
     /** Wraps the streams to translate line endings for a terminal. */
     static ExecStreams withTerminalLineEndings(ExecStreams streams) {
         OutputStream out = toTerminal(streams.out());
-        return new ExecStreams(streams.in(), out, out, true, streams.size());
+        return new ExecStreams(streams.in(), out, out, true, streams.terminalSize());
     }
 
     /** Translates LF to CRLF, because a terminal needs an explicit carriage return. */

@@ -62,7 +62,7 @@ final class NetworkCommands {
         if (to.equals("-")) {
             io.out().write(body);
         } else {
-            shell.files().write(shell.path(to), body, 0644, shell.host().now());
+            shell.files().write(shell.resolvePath(to), body, 0644, shell.host().now());
         }
         return 0;
     }
@@ -102,7 +102,7 @@ final class NetworkCommands {
                 .findFirst()
                 .orElse("");
         String server = NAME_SERVER
-                .matcher(shell.files().text("/etc/resolv.conf"))
+                .matcher(shell.files().readString("/etc/resolv.conf"))
                 .results()
                 .map(match -> match.group(1))
                 .findFirst()

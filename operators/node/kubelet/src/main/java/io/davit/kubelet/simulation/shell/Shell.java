@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 public final class Shell {
 
     private static final Pattern ASSIGNMENT = Pattern.compile("(?s)([A-Za-z_][A-Za-z0-9_]*)=(.*)");
-    private static final Pattern NAME = Pattern.compile("(/(usr/)?(local/)?s?bin/)?([^/]+)");
+    private static final Pattern COMMAND_PATH = Pattern.compile("(/(usr/)?(local/)?s?bin/)?([^/]+)");
 
     /** The number of steps between pauses, so that a busy loop does not monopolize a CPU. */
     private static final int STEPS_PER_SLICE = 1_000;
@@ -35,27 +35,27 @@ public final class Shell {
     private final ContainerFileSystem files;
     private final ShellEnvironment shellEnvironment;
     private final ExecStreams terminal;
-    private String directory;
-    private int status;
+    private String workingDirectory;
+    private int lastExitCode;
     private int steps;
     private int depth;
 
     /**
      * @param environment the container's environment
-     * @param directory the initial working directory
+     * @param workingDirectory the initial working directory
      * @param terminal the user's streams
      */
     public Shell(
             Map<String, String> environment,
-            String directory,
+            String workingDirectory,
             ContainerFileSystem files,
             ShellEnvironment shellEnvironment,
             ExecStreams terminal) {
         this.variables = new LinkedHashMap<>(environment);
-        this.directory = directory.isEmpty() ? "/" : directory;
+        this.workingDirectory = workingDirectory.isEmpty() ? "/" : workingDirectory;
         this.files = files;
         this.shellEnvironment = shellEnvironment;
-        this.terminal = terminal.terminal() ? LineReader.withTerminalLineEndings(terminal) : terminal;
+        this.terminal = terminal.tty() ? LineReader.withTerminalLineEndings(terminal) : terminal;
     }
 
     /** The streams of one command. */
@@ -75,13 +75,13 @@ public final class Shell {
     }
 
     /** Thrown to exit the shell. */
-    static final class Exit extends RuntimeException {
+    static final class ExitException extends RuntimeException {
 
         private static final long serialVersionUID = 1;
 
         private final int code;
 
-        Exit(int code) {
+        ExitException(int code) {
             super("exit", null, false, false);
             this.code = code;
         }
@@ -117,7 +117,7 @@ public final class Shell {
 
     /** Returns a command's name without its directory. */
     private static String name(String command) {
-        Matcher name = NAME.matcher(command);
+        Matcher name = COMMAND_PATH.matcher(command);
         return name.matches() ? name.group(4) : command;
     }
 
@@ -125,9 +125,9 @@ public final class Shell {
     public int exec(List<String> command) throws IOException, InterruptedException {
         Io io = new Io(terminal.in(), terminal.out(), terminal.err());
         String program = command.getFirst();
-        if (!isSupported(program) || Commands.isPartOfShell(name(program))) {
+        if (!isSupported(program) || Commands.isBuiltin(name(program))) {
             boolean exists = program.contains("/")
-                    && files.find(ContainerFileSystem.absolute(directory, program))
+                    && files.find(ContainerFileSystem.toAbsolute(workingDirectory, program))
                             .isPresent();
             String reason = exists
                     ? "permission denied"
@@ -138,13 +138,13 @@ public final class Shell {
         }
         try {
             return run(command, io);
-        } catch (Exit exit) {
+        } catch (ExitException exit) {
             return exit.code;
         }
     }
 
     /** Runs a script until its end or an {@code exit}. */
-    int script(String script, Io io) throws IOException, InterruptedException {
+    int runScript(String script, Io io) throws IOException, InterruptedException {
         if (++depth > MAX_DEPTH) {
             io.printError("sh: shells are nested too deeply");
             return 2;
@@ -160,13 +160,13 @@ public final class Shell {
     }
 
     private int run(ShellSyntax syntax, Io io) throws IOException, InterruptedException {
-        step();
-        status = switch (syntax) {
-            case ShellSyntax.Command command -> command(command, io);
-            case ShellSyntax.Pipeline pipeline -> pipeline(pipeline, io);
+        countStep();
+        lastExitCode = switch (syntax) {
+            case ShellSyntax.Command command -> runCommand(command, io);
+            case ShellSyntax.Pipeline pipeline -> runPipeline(pipeline, io);
             case ShellSyntax.AndOr andOr -> {
                 int left = run(andOr.left(), io);
-                yield (left == 0) == andOr.and() ? run(andOr.right(), io) : left;
+                yield (left == 0) == andOr.isAnd() ? run(andOr.right(), io) : left;
             }
             case ShellSyntax.Sequence sequence -> {
                 int last = 0;
@@ -182,7 +182,7 @@ public final class Shell {
                 }
                 yield last;
             }
-            case ShellSyntax.Each each -> {
+            case ShellSyntax.ForLoop each -> {
                 int last = 0;
                 for (String word : WordExpansion.expand(this, each.words())) {
                     set(each.name(), word);
@@ -190,33 +190,33 @@ public final class Shell {
                 }
                 yield last;
             }
-            case ShellSyntax.Choice choice ->
-                run(choice.condition(), io) == 0 ? run(choice.then(), io) : run(choice.fallback(), io);
+            case ShellSyntax.IfClause choice ->
+                run(choice.condition(), io) == 0 ? run(choice.thenBranch(), io) : run(choice.elseBranch(), io);
         };
-        return status;
+        return lastExitCode;
     }
 
-    private void step() throws InterruptedException {
+    private void countStep() throws InterruptedException {
         if (++steps % STEPS_PER_SLICE == 0) {
             shellEnvironment.sleep(Duration.ofMillis(10));
         }
     }
 
     /** Runs the commands sequentially, passing each one's output to the next. */
-    private int pipeline(ShellSyntax.Pipeline pipeline, Io io) throws IOException, InterruptedException {
+    private int runPipeline(ShellSyntax.Pipeline pipeline, Io io) throws IOException, InterruptedException {
         InputStream in = io.in();
         int last = 0;
         for (int i = 0; i < pipeline.parts().size(); i++) {
             boolean end = i == pipeline.parts().size() - 1;
-            ByteArrayOutputStream between = new Limited();
+            ByteArrayOutputStream between = new BoundedBuffer();
             last = run(pipeline.parts().get(i), new Io(in, end ? io.out() : between, io.err()));
             in = new ByteArrayInputStream(between.toByteArray());
         }
-        return pipeline.not() ? (last == 0 ? 1 : 0) : last;
+        return pipeline.negated() ? (last == 0 ? 1 : 0) : last;
     }
 
     /** A buffer that discards output beyond its capacity. */
-    private static final class Limited extends ByteArrayOutputStream {
+    private static final class BoundedBuffer extends ByteArrayOutputStream {
 
         @Override
         public synchronized void write(byte[] bytes, int offset, int length) {
@@ -224,13 +224,13 @@ public final class Shell {
         }
     }
 
-    private int command(ShellSyntax.Command command, Io io) throws IOException, InterruptedException {
+    private int runCommand(ShellSyntax.Command command, Io io) throws IOException, InterruptedException {
         List<String> words = command.words();
         int first = 0;
         Map<String, String> localVariables = new LinkedHashMap<>();
         while (first < words.size() && ASSIGNMENT.matcher(words.get(first)).matches()) {
             String[] parts = words.get(first++).split("=", 2);
-            localVariables.put(parts[0], WordExpansion.text(this, parts[1]));
+            localVariables.put(parts[0], WordExpansion.expandWithoutSplitting(this, parts[1]));
         }
         List<String> arguments = WordExpansion.expand(this, words.subList(first, words.size()));
         if (arguments.isEmpty()) {
@@ -238,10 +238,10 @@ public final class Shell {
         }
         Map<String, String> before = new LinkedHashMap<>(localVariables.isEmpty() ? Map.of() : variables);
         variables.putAll(localVariables);
-        try (Redirected redirected = new Redirected(io, command.redirects())) {
+        try (RedirectedIo redirected = new RedirectedIo(io, command.redirects())) {
             return arguments.isEmpty() ? 0 : run(arguments, redirected.io);
         } catch (FileException e) {
-            io.printError("sh: " + e.text());
+            io.printError("sh: " + e.displayMessage());
             return 1;
         } finally {
             if (!arguments.isEmpty() && !localVariables.isEmpty()) {
@@ -262,23 +262,23 @@ public final class Shell {
         try {
             return program.run(this, arguments.subList(1, arguments.size()), io);
         } catch (FileException e) {
-            io.printError(name(arguments.getFirst()) + ": " + e.text());
+            io.printError(name(arguments.getFirst()) + ": " + e.displayMessage());
             return 1;
         }
     }
 
     /** The streams of a command with redirections. Files are written once it has exited. */
-    private final class Redirected implements AutoCloseable {
+    private final class RedirectedIo implements AutoCloseable {
 
-        private final Map<String, ByteArrayOutputStream> written = new LinkedHashMap<>();
+        private final Map<String, ByteArrayOutputStream> fileBuffers = new LinkedHashMap<>();
         private Io io;
 
-        Redirected(Io defaultIo, List<Redirect> redirects) throws IOException, InterruptedException {
+        RedirectedIo(Io defaultIo, List<Redirect> redirects) throws IOException, InterruptedException {
             io = defaultIo;
             for (Redirect redirect : redirects) {
-                String to = WordExpansion.text(Shell.this, redirect.to());
+                String to = WordExpansion.expandWithoutSplitting(Shell.this, redirect.target());
                 if (redirect.operator().equals("<")) {
-                    byte[] content = to.equals("/dev/null") ? new byte[0] : files.read(path(to));
+                    byte[] content = to.equals("/dev/null") ? new byte[0] : files.read(resolvePath(to));
                     io = new Io(new ByteArrayInputStream(content), io.out(), io.err());
                 } else {
                     OutputStream target = to.equals("&1") ? io.out() : to.equals("&2") ? io.err() : file(to, redirect);
@@ -291,36 +291,36 @@ public final class Shell {
             if (to.equals("/dev/null")) {
                 return OutputStream.nullOutputStream();
             }
-            ByteArrayOutputStream content = new Limited();
-            if (redirect.operator().equals(">>") && files.find(path(to)).isPresent()) {
-                content.write(files.read(path(to)));
+            ByteArrayOutputStream content = new BoundedBuffer();
+            if (redirect.operator().equals(">>") && files.find(resolvePath(to)).isPresent()) {
+                content.write(files.read(resolvePath(to)));
             }
-            written.put(path(to), content);
+            fileBuffers.put(resolvePath(to), content);
             return content;
         }
 
         @Override
         public void close() throws FileException {
-            for (Map.Entry<String, ByteArrayOutputStream> file : written.entrySet()) {
+            for (Map.Entry<String, ByteArrayOutputStream> file : fileBuffers.entrySet()) {
                 files.write(file.getKey(), file.getValue().toByteArray(), 0644, shellEnvironment.now());
             }
         }
     }
 
     /** Returns a script's output without trailing newlines. */
-    String output(String script) throws IOException, InterruptedException {
-        ByteArrayOutputStream out = new Limited();
-        script(script, new Io(InputStream.nullInputStream(), out, terminal.err()));
+    String captureOutput(String script) throws IOException, InterruptedException {
+        ByteArrayOutputStream out = new BoundedBuffer();
+        runScript(script, new Io(InputStream.nullInputStream(), out, terminal.err()));
         return out.toString(StandardCharsets.UTF_8).replaceAll("\n+$", "");
     }
 
     /** Returns a variable's value; empty if it is unset. */
     String variable(String name) {
         return switch (name) {
-            case "?" -> Integer.toString(status);
+            case "?" -> Integer.toString(lastExitCode);
             case "$" -> "1";
             case "#" -> "0";
-            case "PWD" -> directory;
+            case "PWD" -> workingDirectory;
             default -> variables.getOrDefault(name, "");
         };
     }
@@ -337,16 +337,16 @@ public final class Shell {
         return variables;
     }
 
-    int status() {
-        return status;
+    int lastExitCode() {
+        return lastExitCode;
     }
 
-    String directory() {
-        return directory;
+    String workingDirectory() {
+        return workingDirectory;
     }
 
     void changeDirectory(String to) {
-        directory = to;
+        workingDirectory = to;
     }
 
     ContainerFileSystem files() {
@@ -361,8 +361,8 @@ public final class Shell {
         return terminal;
     }
 
-    String path(String typed) {
-        return ContainerFileSystem.absolute(directory, typed);
+    String resolvePath(String typed) {
+        return ContainerFileSystem.toAbsolute(workingDirectory, typed);
     }
 
     /** Returns the files that match a glob with wildcards in its last segment. */
@@ -373,7 +373,7 @@ public final class Shell {
         typed.substring(slash + 1)
                 .chars()
                 .forEach(c -> pattern.append(c == '*' ? ".*" : c == '?' ? "." : Pattern.quote(Character.toString(c))));
-        return files.names(path(prefix.isEmpty() ? "." : prefix)).stream()
+        return files.list(resolvePath(prefix.isEmpty() ? "." : prefix)).stream()
                 .filter(name -> !name.startsWith(".") || typed.startsWith("."))
                 .filter(name -> name.matches(pattern.toString()))
                 .map(name -> prefix + name)

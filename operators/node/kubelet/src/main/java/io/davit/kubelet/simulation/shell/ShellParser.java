@@ -1,9 +1,9 @@
 package io.davit.kubelet.simulation.shell;
 
 import io.davit.kubelet.simulation.shell.ShellSyntax.AndOr;
-import io.davit.kubelet.simulation.shell.ShellSyntax.Choice;
 import io.davit.kubelet.simulation.shell.ShellSyntax.Command;
-import io.davit.kubelet.simulation.shell.ShellSyntax.Each;
+import io.davit.kubelet.simulation.shell.ShellSyntax.ForLoop;
+import io.davit.kubelet.simulation.shell.ShellSyntax.IfClause;
 import io.davit.kubelet.simulation.shell.ShellSyntax.Loop;
 import io.davit.kubelet.simulation.shell.ShellSyntax.Pipeline;
 import io.davit.kubelet.simulation.shell.ShellSyntax.Redirect;
@@ -22,10 +22,10 @@ final class ShellParser {
 
     private static final Pattern OPERATOR = Pattern.compile("&&|\\|\\||;|\\||&(?!\\d)|\\(|\\)|\n");
     private static final Pattern REDIRECT = Pattern.compile("([0-2]?)(>>|>|<)[ \t]*");
-    private static final Set<String> ENDS = Set.of("then", "else", "elif", "fi", "do", "done", "}", ")");
+    private static final Set<String> CLOSING_KEYWORDS = Set.of("then", "else", "elif", "fi", "do", "done", "}", ")");
 
     private final List<String> tokens;
-    private int at;
+    private int position;
 
     private ShellParser(List<String> tokens) {
         this.tokens = tokens;
@@ -42,9 +42,9 @@ final class ShellParser {
     }
 
     static ShellSyntax parse(String script) {
-        ShellParser parser = new ShellParser(tokens(script));
-        ShellSyntax all = parser.sequence();
-        if (parser.at < parser.tokens.size()) {
+        ShellParser parser = new ShellParser(tokenize(script));
+        ShellSyntax all = parser.parseSequence();
+        if (parser.position < parser.tokens.size()) {
             throw unexpected(parser.peek());
         }
         return all;
@@ -55,7 +55,7 @@ final class ShellParser {
         return new SyntaxException("syntax error: unexpected \"" + display + "\"");
     }
 
-    private static List<String> tokens(String script) {
+    private static List<String> tokenize(String script) {
         List<String> tokens = new ArrayList<>();
         int i = 0;
         while (i < script.length()) {
@@ -94,7 +94,7 @@ final class ShellParser {
             if (c == '\\') {
                 i += 2;
             } else if (c == '\'' || c == '`') {
-                i = behind(script, i, c);
+                i = quoteEnd(script, i, c);
             } else if (c == '"') {
                 i = WordExpansion.quoteEnd(script, i);
             } else if (script.startsWith("$(", i)) {
@@ -108,7 +108,7 @@ final class ShellParser {
         return Math.min(i, script.length());
     }
 
-    static int behind(String script, int quote, char c) {
+    static int quoteEnd(String script, int quote, char c) {
         int end = script.indexOf(c, quote + 1);
         if (end < 0) {
             throw new SyntaxException("syntax error: unterminated quoted string");
@@ -117,12 +117,12 @@ final class ShellParser {
     }
 
     private String peek() {
-        return at < tokens.size() ? tokens.get(at) : "";
+        return position < tokens.size() ? tokens.get(position) : "";
     }
 
     private boolean accept(String token) {
-        boolean exists = at < tokens.size() && peek().equals(token);
-        at += exists ? 1 : 0;
+        boolean exists = position < tokens.size() && peek().equals(token);
+        position += exists ? 1 : 0;
         return exists;
     }
 
@@ -132,100 +132,100 @@ final class ShellParser {
         }
     }
 
-    private void skipLines() {
+    private void skipNewlines() {
         while (accept("\n") || accept(";")) {
             // the next one
         }
     }
 
-    private ShellSyntax sequence() {
+    private ShellSyntax parseSequence() {
         List<ShellSyntax> parts = new ArrayList<>();
-        skipLines();
-        while (at < tokens.size() && !ENDS.contains(peek())) {
-            parts.add(list());
+        skipNewlines();
+        while (position < tokens.size() && !CLOSING_KEYWORDS.contains(peek())) {
+            parts.add(parseAndOr());
             if (!accept(";") && !accept("\n") && !accept("&")) {
                 break;
             }
-            skipLines();
+            skipNewlines();
         }
         return parts.size() == 1 ? parts.getFirst() : new Sequence(parts);
     }
 
-    private ShellSyntax list() {
-        ShellSyntax left = pipeline();
+    private ShellSyntax parseAndOr() {
+        ShellSyntax left = parsePipeline();
         while (peek().equals("&&") || peek().equals("||")) {
-            boolean and = tokens.get(at++).equals("&&");
-            skipLines();
-            left = new AndOr(left, and, pipeline());
+            boolean and = tokens.get(position++).equals("&&");
+            skipNewlines();
+            left = new AndOr(left, and, parsePipeline());
         }
         return left;
     }
 
-    private ShellSyntax pipeline() {
+    private ShellSyntax parsePipeline() {
         boolean not = accept("!");
-        List<ShellSyntax> parts = new ArrayList<>(List.of(command()));
+        List<ShellSyntax> parts = new ArrayList<>(List.of(parseCommand()));
         while (accept("|")) {
-            skipLines();
-            parts.add(command());
+            skipNewlines();
+            parts.add(parseCommand());
         }
         return parts.size() == 1 && !not ? parts.getFirst() : new Pipeline(parts, not);
     }
 
-    private ShellSyntax command() {
+    private ShellSyntax parseCommand() {
         return switch (peek()) {
-            case "while", "until" -> loop(tokens.get(at++).equals("until"));
-            case "for" -> each();
-            case "if" -> choice();
+            case "while", "until" -> parseLoop(tokens.get(position++).equals("until"));
+            case "for" -> parseFor();
+            case "if" -> parseIf();
             case "(" -> parseEnclosed("(", ")");
             case "{" -> parseEnclosed("{", "}");
-            default -> simple();
+            default -> parseSimpleCommand();
         };
     }
 
     private ShellSyntax parseEnclosed(String open, String close) {
         expect(open);
-        ShellSyntax body = sequence();
+        ShellSyntax body = parseSequence();
         expect(close);
         return body;
     }
 
-    private ShellSyntax loop(boolean until) {
-        ShellSyntax condition = sequence();
+    private ShellSyntax parseLoop(boolean until) {
+        ShellSyntax condition = parseSequence();
         return new Loop(condition, until, parseEnclosed("do", "done"));
     }
 
-    private ShellSyntax each() {
+    private ShellSyntax parseFor() {
         expect("for");
         String name = peek();
-        at++;
+        position++;
         List<String> words = new ArrayList<>();
         if (accept("in")) {
-            while (at < tokens.size() && !peek().equals(";") && !peek().equals("\n")) {
-                words.add(tokens.get(at++));
+            while (position < tokens.size() && !peek().equals(";") && !peek().equals("\n")) {
+                words.add(tokens.get(position++));
             }
         }
-        skipLines();
-        return new Each(name, words, parseEnclosed("do", "done"));
+        skipNewlines();
+        return new ForLoop(name, words, parseEnclosed("do", "done"));
     }
 
-    private ShellSyntax choice() {
-        at++;
-        ShellSyntax condition = sequence();
+    private ShellSyntax parseIf() {
+        position++;
+        ShellSyntax condition = parseSequence();
         expect("then");
-        ShellSyntax then = sequence();
+        ShellSyntax then = parseSequence();
         if (peek().equals("elif")) {
-            return new Choice(condition, then, choice());
+            return new IfClause(condition, then, parseIf());
         }
-        ShellSyntax fallback = accept("else") ? sequence() : new Sequence(List.of());
+        ShellSyntax fallback = accept("else") ? parseSequence() : new Sequence(List.of());
         expect("fi");
-        return new Choice(condition, then, fallback);
+        return new IfClause(condition, then, fallback);
     }
 
-    private ShellSyntax simple() {
+    private ShellSyntax parseSimpleCommand() {
         List<String> words = new ArrayList<>();
         List<Redirect> redirects = new ArrayList<>();
-        while (at < tokens.size() && !OPERATOR.matcher(peek()).matches()) {
-            String token = tokens.get(at++);
+        while (position < tokens.size() && !OPERATOR.matcher(peek()).matches()) {
+            String token = tokens.get(position++);
             Matcher redirect = REDIRECT.matcher(token);
             if (!redirect.lookingAt()) {
                 words.add(token);

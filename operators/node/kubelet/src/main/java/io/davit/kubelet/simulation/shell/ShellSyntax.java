@@ -10,9 +10,9 @@ sealed interface ShellSyntax {
     Stream<String> commands();
 
     /**
-     * @param to a file, or {@code &1} to duplicate another stream
+     * @param target a file, or {@code &1} to duplicate another stream
      */
-    record Redirect(int stream, String operator, String to) {}
+    record Redirect(int stream, String operator, String target) {}
 
     record Command(List<String> words, List<Redirect> redirects) implements ShellSyntax {
         @Override
@@ -23,7 +23,7 @@ sealed interface ShellSyntax {
         }
     }
 
-    record Pipeline(List<ShellSyntax> parts, boolean not) implements ShellSyntax {
+    record Pipeline(List<ShellSyntax> parts, boolean negated) implements ShellSyntax {
         @Override
         public Stream<String> commands() {
             return parts.stream().flatMap(ShellSyntax::commands);
@@ -31,9 +31,9 @@ sealed interface ShellSyntax {
     }
 
     /**
-     * @param and true for {@code &&}, false for {@code ||}
+     * @param isAnd true for {@code &&}, false for {@code ||}
      */
-    record AndOr(ShellSyntax left, boolean and, ShellSyntax right) implements ShellSyntax {
+    record AndOr(ShellSyntax left, boolean isAnd, ShellSyntax right) implements ShellSyntax {
         @Override
         public Stream<String> commands() {
             return Stream.concat(left.commands(), right.commands());
@@ -54,17 +54,17 @@ sealed interface ShellSyntax {
         }
     }
 
-    record Each(String name, List<String> words, ShellSyntax body) implements ShellSyntax {
+    record ForLoop(String name, List<String> words, ShellSyntax body) implements ShellSyntax {
         @Override
         public Stream<String> commands() {
             return body.commands();
         }
     }
 
-    record Choice(ShellSyntax condition, ShellSyntax then, ShellSyntax fallback) implements ShellSyntax {
+    record IfClause(ShellSyntax condition, ShellSyntax thenBranch, ShellSyntax elseBranch) implements ShellSyntax {
         @Override
         public Stream<String> commands() {
-            return Stream.of(condition, then, fallback).flatMap(ShellSyntax::commands);
+            return Stream.of(condition, thenBranch, elseBranch).flatMap(ShellSyntax::commands);
         }
     }
 }

@@ -31,14 +31,14 @@ final class TarCommand {
     private TarCommand() {}
 
     static int run(Shell shell, List<String> arguments, Io io) throws IOException {
-        String directory = shell.directory();
+        String directory = shell.workingDirectory();
         String file = "-";
         String options = "";
         List<String> names = new ArrayList<>();
         for (int i = 0; i < arguments.size(); i++) {
             String word = arguments.get(i);
             if (word.equals("-C") && i + 1 < arguments.size()) {
-                directory = shell.path(arguments.get(++i));
+                directory = shell.resolvePath(arguments.get(++i));
             } else if (!word.startsWith("--") && (i == 0 || (word.startsWith("-") && word.length() > 1))) {
                 options += word;
                 if (word.endsWith("f") && i + 1 < arguments.size()) {
@@ -56,7 +56,7 @@ final class TarCommand {
         } else {
             InputStream in = file.equals("-")
                     ? io.in()
-                    : new ByteArrayInputStream(shell.files().read(shell.path(file)));
+                    : new ByteArrayInputStream(shell.files().read(shell.resolvePath(file)));
             read(shell, directory, in, options.contains("x"), io);
         }
         return 0;
@@ -67,9 +67,9 @@ final class TarCommand {
         ByteArrayOutputStream retained = new ByteArrayOutputStream();
         OutputStream out = file.equals("-") ? io.out() : retained;
         for (String name : names) {
-            String path = ContainerFileSystem.absolute(directory, name);
+            String path = ContainerFileSystem.toAbsolute(directory, name);
             if (shell.files().find(path).isEmpty()) {
-                throw new FileException(name + ": " + FileException.MISSING);
+                throw new FileException(name + ": " + FileException.NO_SUCH_FILE);
             }
             add(shell, path, name.replaceFirst("^/+", ""), out);
         }
@@ -77,7 +77,7 @@ final class TarCommand {
         if (!file.equals("-")) {
             shell.files()
                     .write(
-                            shell.path(file),
+                            shell.resolvePath(file),
                             retained.toByteArray(),
                             0644,
                             shell.host().now());
@@ -88,20 +88,20 @@ final class TarCommand {
         Entry entry = shell.files().find(path).orElseThrow();
         byte[] content = entry.bytes();
         if (name.length() > MAX_NAME_LENGTH) {
-            byte[] longer = pax(name);
-            out.write(head("pax", longer.length, 0644, entry, 'x'));
+            byte[] longer = paxRecord(name);
+            out.write(header("pax", longer.length, 0644, entry, 'x'));
             write(longer, out);
         }
-        out.write(head(name, content.length, entry.mode(), entry, entry.isDirectory() ? '5' : '0'));
+        out.write(header(name, content.length, entry.mode(), entry, entry.isDirectory() ? '5' : '0'));
         write(content, out);
         if (entry.isDirectory()) {
-            for (String child : shell.files().names(path)) {
-                add(shell, ContainerFileSystem.absolute(path, child), name + "/" + child, out);
+            for (String child : shell.files().list(path)) {
+                add(shell, ContainerFileSystem.toAbsolute(path, child), name + "/" + child, out);
             }
         }
     }
 
-    private static byte[] pax(String name) {
+    private static byte[] paxRecord(String name) {
         String record = " path=" + name + "\n";
         int length = record.getBytes(StandardCharsets.UTF_8).length;
         int total = length + Integer.toString(length).length();
@@ -114,14 +114,14 @@ final class TarCommand {
         out.write(new byte[(BLOCK_SIZE - content.length % BLOCK_SIZE) % BLOCK_SIZE]);
     }
 
-    private static byte[] head(String name, int size, int mode, Entry entry, char type) {
+    private static byte[] header(String name, int size, int mode, Entry entry, char type) {
         byte[] head = new byte[BLOCK_SIZE];
         put(head, 0, name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH)));
         put(head, 100, "%07o".formatted(mode));
         put(head, 108, "%07o".formatted(0));
         put(head, 116, "%07o".formatted(0));
         put(head, 124, "%011o".formatted(size));
-        put(head, 136, "%011o".formatted(entry.time().getEpochSecond()));
+        put(head, 136, "%011o".formatted(entry.modifiedAt().getEpochSecond()));
         put(head, 148, "        ");
         head[156] = (byte) type;
         put(head, 257, "ustar");
@@ -147,7 +147,7 @@ final class TarCommand {
                 head = in.readNBytes(BLOCK_SIZE)) {
             String name = longer.isEmpty() ? name(head) : longer;
             longer = "";
-            byte[] content = content(in, head);
+            byte[] content = readContent(in, head);
             char type = (char) head[156];
             if (type == 'x') {
                 Matcher path = PAX_PATH.matcher(new String(content, StandardCharsets.UTF_8));
@@ -157,8 +157,8 @@ final class TarCommand {
             } else if (!extract) {
                 io.print(name);
             } else if (type == '0' || type == 0 || type == '5') {
-                extract(shell, ContainerFileSystem.absolute(directory, name), type == '5', content, (int)
-                        octal(head, 100, 8));
+                extract(shell, ContainerFileSystem.toAbsolute(directory, name), type == '5', content, (int)
+                        readOctal(head, 100, 8));
             }
         }
     }
@@ -173,10 +173,10 @@ final class TarCommand {
         }
     }
 
-    private static byte[] content(InputStream in, byte[] head) throws IOException {
-        long size = octal(head, 124, 12);
+    private static byte[] readContent(InputStream in, byte[] head) throws IOException {
+        long size = readOctal(head, 124, 12);
         if (size > MAX_BYTES) {
-            throw new FileException(FileException.FULL);
+            throw new FileException(FileException.NO_SPACE);
         }
         byte[] content = in.readNBytes((int) size);
         int rest = (int) ((BLOCK_SIZE - size % BLOCK_SIZE) % BLOCK_SIZE);
@@ -187,12 +187,12 @@ final class TarCommand {
     }
 
     private static String name(byte[] head) {
-        String prefix = text(head, 345, 155);
-        boolean ustar = text(head, 257, 5).equals("ustar");
-        return (ustar && !prefix.isEmpty() ? prefix + "/" : "") + text(head, 0, MAX_NAME_LENGTH);
+        String prefix = readString(head, 345, 155);
+        boolean ustar = readString(head, 257, 5).equals("ustar");
+        return (ustar && !prefix.isEmpty() ? prefix + "/" : "") + readString(head, 0, MAX_NAME_LENGTH);
     }
 
-    private static String text(byte[] head, int from, int length) {
+    private static String readString(byte[] head, int from, int length) {
         int end = from;
         while (end < from + length && head[end] != 0) {
             end++;
@@ -200,8 +200,8 @@ final class TarCommand {
         return new String(Arrays.copyOfRange(head, from, end), StandardCharsets.UTF_8);
     }
 
-    private static long octal(byte[] head, int from, int length) throws FileException {
-        String digits = text(head, from, length).strip();
+    private static long readOctal(byte[] head, int from, int length) throws FileException {
+        String digits = readString(head, from, length).strip();
         if (!digits.matches("[0-7]{0,12}")) {
             throw new FileException("invalid tar header");
         }

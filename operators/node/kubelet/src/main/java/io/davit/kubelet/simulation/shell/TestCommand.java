@@ -14,14 +14,14 @@ final class TestCommand {
         return switch (arguments.size()) {
             case 0 -> 1;
             case 1 -> arguments.getFirst().isEmpty() ? 1 : 0;
-            case 2 -> holds(shell, arguments.get(0), arguments.get(1)) ? 0 : 1;
-            case 3 -> holds(arguments.get(0), arguments.get(1), arguments.get(2)) ? 0 : 1;
+            case 2 -> evaluate(shell, arguments.get(0), arguments.get(1)) ? 0 : 1;
+            case 3 -> evaluate(arguments.get(0), arguments.get(1), arguments.get(2)) ? 0 : 1;
             default -> throw new FileException("too many arguments");
         };
     }
 
-    private static boolean holds(Shell shell, String operator, String value) throws FileException {
-        String path = shell.path(value);
+    private static boolean evaluate(Shell shell, String operator, String value) throws FileException {
+        String path = shell.resolvePath(value);
         return switch (operator) {
             case "-z" -> value.isEmpty();
             case "-n" -> !value.isEmpty();
@@ -38,16 +38,16 @@ final class TestCommand {
         };
     }
 
-    private static boolean holds(String left, String operator, String right) throws FileException {
+    private static boolean evaluate(String left, String operator, String right) throws FileException {
         return switch (operator) {
             case "=", "==" -> left.equals(right);
             case "!=" -> !left.equals(right);
-            case "-eq" -> Commands.number(left) == Commands.number(right);
-            case "-ne" -> Commands.number(left) != Commands.number(right);
-            case "-lt" -> Commands.number(left) < Commands.number(right);
-            case "-le" -> Commands.number(left) <= Commands.number(right);
-            case "-gt" -> Commands.number(left) > Commands.number(right);
-            case "-ge" -> Commands.number(left) >= Commands.number(right);
+            case "-eq" -> Commands.parseNumber(left) == Commands.parseNumber(right);
+            case "-ne" -> Commands.parseNumber(left) != Commands.parseNumber(right);
+            case "-lt" -> Commands.parseNumber(left) < Commands.parseNumber(right);
+            case "-le" -> Commands.parseNumber(left) <= Commands.parseNumber(right);
+            case "-gt" -> Commands.parseNumber(left) > Commands.parseNumber(right);
+            case "-ge" -> Commands.parseNumber(left) >= Commands.parseNumber(right);
             default -> throw new FileException(operator + ": unknown operand");
         };
     }

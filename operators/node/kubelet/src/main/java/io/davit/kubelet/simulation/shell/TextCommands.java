@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 /** Commands that print or filter text. */
 final class TextCommands {
 
-    private static final Pattern COUNT = Pattern.compile("-(n|c)?\\s?\\+?(\\d{1,9})(\\s|$)");
+    private static final Pattern COUNT_OPTION = Pattern.compile("-(n|c)?\\s?\\+?(\\d{1,9})(\\s|$)");
 
     private static final Pattern FORMAT_SPECIFIER = Pattern.compile("%([-0]?\\d*)([sd%])");
 
@@ -58,14 +58,14 @@ final class TextCommands {
 
     /** Implements {@code head} and {@code tail}. */
     static int headOrTail(Shell shell, List<String> arguments, Io io, boolean first) throws IOException {
-        Matcher desired = COUNT.matcher(String.join(" ", arguments) + " ");
+        Matcher desired = COUNT_OPTION.matcher(String.join(" ", arguments) + " ");
         boolean specified = desired.find();
         int count = specified ? Integer.parseInt(desired.group(2)) : 10;
         boolean bytes = specified && "c".equals(desired.group(1));
         List<String> files = arguments.stream()
                 .filter(each -> !each.startsWith("-") && !each.matches("\\+?\\d+"))
                 .toList();
-        byte[] all = Commands.input(shell, files, io);
+        byte[] all = Commands.readInput(shell, files, io);
         if (bytes && desired.group().contains("+")) {
             io.out().write(all, Math.min(count - 1, all.length), Math.max(0, all.length - count + 1));
         } else if (bytes) {
@@ -94,9 +94,9 @@ final class TextCommands {
         boolean anyCase = options.contains("i");
         String word = anyCase ? words.getFirst().toLowerCase(Locale.ROOT) : words.getFirst();
         List<String> found = new String(
-                        Commands.input(shell, words.subList(1, words.size()), io), StandardCharsets.UTF_8)
+                        Commands.readInput(shell, words.subList(1, words.size()), io), StandardCharsets.UTF_8)
                 .lines()
-                .filter(line -> has(anyCase ? line.toLowerCase(Locale.ROOT) : line, word) != options.contains("v"))
+                .filter(line -> matches(anyCase ? line.toLowerCase(Locale.ROOT) : line, word) != options.contains("v"))
                 .toList();
         if (options.contains("c")) {
             io.print(Integer.toString(found.size()));
@@ -112,7 +112,7 @@ final class TextCommands {
      * Returns whether a line matches. The only supported regular expression features are the anchors {@code ^} and
      * {@code $}.
      */
-    private static boolean has(String line, String word) {
+    private static boolean matches(String line, String word) {
         if (word.startsWith("^")) {
             return line.startsWith(word.substring(1));
         }
@@ -120,7 +120,7 @@ final class TextCommands {
     }
 
     static int wc(Shell shell, List<String> arguments, Io io) throws IOException {
-        byte[] all = Commands.input(shell, arguments, io);
+        byte[] all = Commands.readInput(shell, arguments, io);
         String text = new String(all, StandardCharsets.UTF_8);
         long lines = text.chars().filter(c -> c == '\n').count();
         long words = text.isBlank() ? 0 : text.strip().split("\\s+").length;
@@ -136,8 +136,8 @@ final class TextCommands {
     }
 
     static int seq(Shell shell, List<String> arguments, Io io) throws IOException {
-        int last = Commands.number(arguments.isEmpty() ? "" : arguments.getLast());
-        for (int i = arguments.size() > 1 ? Commands.number(arguments.getFirst()) : 1; i <= last; i++) {
+        int last = Commands.parseNumber(arguments.isEmpty() ? "" : arguments.getLast());
+        for (int i = arguments.size() > 1 ? Commands.parseNumber(arguments.getFirst()) : 1; i <= last; i++) {
             io.print(Integer.toString(i));
         }
         return 0;

@@ -12,14 +12,14 @@ import java.util.regex.Pattern;
 final class WordExpansion {
 
     private static final Pattern VARIABLE = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*|[0-9?$#@*!]");
-    private static final Pattern BRACED =
+    private static final Pattern BRACED_VARIABLE =
             Pattern.compile("([A-Za-z_][A-Za-z0-9_]*|[0-9?#@*])(?::?([-=+?])(.*))?", Pattern.DOTALL);
 
     private final Shell shell;
     private final List<String> fields = new ArrayList<>();
     private final StringBuilder field = new StringBuilder();
-    private boolean started;
-    private boolean pattern;
+    private boolean fieldStarted;
+    private boolean hasGlob;
 
     private WordExpansion(Shell shell) {
         this.shell = shell;
@@ -37,31 +37,31 @@ final class WordExpansion {
     }
 
     /** Expands a word into a single argument, without field splitting. */
-    static String text(Shell shell, String word) throws IOException, InterruptedException {
+    static String expandWithoutSplitting(Shell shell, String word) throws IOException, InterruptedException {
         WordExpansion expansion = new WordExpansion(shell);
         expansion.read(word, true);
         return expansion.field.toString();
     }
 
     private void endWord() {
-        if (!started) {
+        if (!fieldStarted) {
             return;
         }
         String done = field.toString();
-        List<String> files = pattern ? shell.expandGlob(done) : List.of();
+        List<String> files = hasGlob ? shell.expandGlob(done) : List.of();
         if (files.isEmpty()) {
             fields.add(done);
         } else {
             fields.addAll(files);
         }
         field.setLength(0);
-        started = false;
-        pattern = false;
+        fieldStarted = false;
+        hasGlob = false;
     }
 
     private void add(String text) {
         field.append(text);
-        started = true;
+        fieldStarted = true;
     }
 
     /** Appends the result of an expansion. Outside quotes, blanks split it into separate arguments. */
@@ -89,7 +89,7 @@ final class WordExpansion {
         while (i < word.length()) {
             char c = word.charAt(i);
             if (c == '\'') {
-                int end = ShellParser.behind(word, i, c);
+                int end = ShellParser.quoteEnd(word, i, c);
                 add(word.substring(i + 1, end - 1));
                 i = end;
             } else if (c == '"') {
@@ -101,9 +101,9 @@ final class WordExpansion {
                 add(word.charAt(i + 1) == '\n' ? "" : word.substring(i + 1, i + 2));
                 i += 2;
             } else if (c == '$' || c == '`') {
-                i = dollar(word, i, whole);
+                i = expandDollar(word, i, whole);
             } else {
-                pattern |= c == '*' || c == '?';
+                hasGlob |= c == '*' || c == '?';
                 add(word.substring(i, ++i));
             }
         }
@@ -117,7 +117,7 @@ final class WordExpansion {
                 add(text.charAt(i + 1) == '\n' ? "" : text.substring(i + 1, i + 2));
                 i += 2;
             } else if (c == '$' || c == '`') {
-                i = dollar(text, i, true);
+                i = expandDollar(text, i, true);
             } else {
                 add(text.substring(i, ++i));
             }
@@ -125,20 +125,20 @@ final class WordExpansion {
     }
 
     /** Expands a {@code $} expression, and returns the index after it. */
-    private int dollar(String text, int from, boolean whole) throws IOException, InterruptedException {
+    private int expandDollar(String text, int from, boolean whole) throws IOException, InterruptedException {
         if (text.charAt(from) == '`') {
-            int end = ShellParser.behind(text, from, '`');
-            addSplit(shell.output(text.substring(from + 1, end - 1)), whole);
+            int end = ShellParser.quoteEnd(text, from, '`');
+            addSplit(shell.captureOutput(text.substring(from + 1, end - 1)), whole);
             return end;
         }
         if (text.startsWith("$((", from)) {
             int end = bracketEnd(text, from + 1);
-            add(Long.toString(Arithmetic.value(shell, text.substring(from + 3, end - 2))));
+            add(Long.toString(Arithmetic.evaluate(shell, text.substring(from + 3, end - 2))));
             return end;
         }
         if (text.startsWith("$(", from)) {
             int end = bracketEnd(text, from + 1);
-            addSplit(shell.output(text.substring(from + 2, end - 1)), whole);
+            addSplit(shell.captureOutput(text.substring(from + 2, end - 1)), whole);
             return end;
         }
         if (text.startsWith("${", from)) {
@@ -162,15 +162,15 @@ final class WordExpansion {
         if (inside.startsWith("#") && inside.length() > 1) {
             return Integer.toString(shell.variable(inside.substring(1)).length());
         }
-        Matcher parts = BRACED.matcher(inside);
+        Matcher parts = BRACED_VARIABLE.matcher(inside);
         if (!parts.matches()) {
             throw new ShellParser.SyntaxException("syntax error: bad substitution");
         }
         String value = shell.variable(parts.group(1));
         String operator = parts.group(2) == null ? "" : parts.group(2);
         return switch (operator) {
-            case "-", "=", "?" -> value.isEmpty() ? text(shell, parts.group(3)) : value;
-            case "+" -> value.isEmpty() ? "" : text(shell, parts.group(3));
+            case "-", "=", "?" -> value.isEmpty() ? expandWithoutSplitting(shell, parts.group(3)) : value;
+            case "+" -> value.isEmpty() ? "" : expandWithoutSplitting(shell, parts.group(3));
             default -> value;
         };
     }
@@ -197,7 +197,7 @@ final class WordExpansion {
             if (c == '\\') {
                 i++;
             } else if (c == '\'' || c == '`') {
-                i = ShellParser.behind(text, i, c) - 1;
+                i = ShellParser.quoteEnd(text, i, c) - 1;
             } else if (c == '"') {
                 i = quoteEnd(text, i) - 1;
             } else if (c == '(') {

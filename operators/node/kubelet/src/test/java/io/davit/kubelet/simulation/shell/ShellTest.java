@@ -24,19 +24,19 @@ class ShellTest {
 
     private final ContainerFileSystem files = new ContainerFileSystem(
             Disk.writable()
-                    .fill("/etc/hostname", 0644, Instant.EPOCH, () -> bytes("web\n"))
-                    .fill("/tmp/.keep", 0644, Instant.EPOCH, () -> bytes("")),
+                    .addFile("/etc/hostname", 0644, Instant.EPOCH, () -> bytes("web\n"))
+                    .addFile("/tmp/.keep", 0644, Instant.EPOCH, () -> bytes("")),
             Map.of(
                     "/config",
                     Disk.readOnly()
-                            .fill("/color", 0644, Instant.EPOCH, () -> bytes("blue\n"))
-                            .fill("/size", 0644, Instant.EPOCH, () -> bytes("7\n"))));
+                            .addFile("/color", 0644, Instant.EPOCH, () -> bytes("blue\n"))
+                            .addFile("/size", 0644, Instant.EPOCH, () -> bytes("7\n"))));
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
-    private final Waiting host = new Waiting();
+    private final FakeEnvironment host = new FakeEnvironment();
 
     /** Time passes only while somebody sleeps. */
-    private static final class Waiting implements ShellEnvironment {
+    private static final class FakeEnvironment implements ShellEnvironment {
 
         private Instant now = Instant.parse("2026-01-31T10:00:00Z");
 

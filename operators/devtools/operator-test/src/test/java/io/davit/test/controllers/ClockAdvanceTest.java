@@ -29,7 +29,7 @@ import org.springframework.context.annotation.Configuration;
 /** What takes minutes in a cluster takes none in a test. With {@code davit.test.nodes=1}. */
 @OperatorTest
 @Tag("e2e")
-class MovedTimeTest {
+class ClockAdvanceTest {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);
 

@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class AllowRulesTest {
+class NetworkPolicyAdditivityTest {
 
     private static final List<String> NAMESPACES = List.of("a", "b", "c");
     private static final List<String> VALUES = List.of("x", "y", "z");
@@ -36,16 +36,16 @@ class AllowRulesTest {
         random = new Random(seed);
         NetworkState network = cluster();
         List<NetworkPolicy> policies = new ArrayList<>();
-        IntStream.range(0, 6).mapToObj(this::policy).forEach(policies::add);
+        IntStream.range(0, 6).mapToObj(this::randomPolicy).forEach(policies::add);
         policies.forEach(network::put);
-        Set<String> open = open(network);
+        Set<String> open = allowedConnections(network);
 
         for (int step = 0; step < 15; step++) {
             int selected = random.nextInt(policies.size());
             NetworkPolicy more = withRule(policies.get(selected));
             policies.set(selected, more);
             network.put(more);
-            Set<String> now = open(network);
+            Set<String> now = allowedConnections(network);
 
             assertThat(now)
                     .as("seed %d, step %d, %s", seed, step, more.getSpec())
@@ -57,38 +57,47 @@ class AllowRulesTest {
     private NetworkState cluster() {
         NetworkFixture networkFixture = new NetworkFixture();
         for (String namespace : NAMESPACES) {
-            networkFixture.lines("namespace %s n=%s".formatted(namespace, any(VALUES)));
+            networkFixture.addLines("namespace %s n=%s".formatted(namespace, randomElement(VALUES)));
             for (int i = 0; i < 3; i++) {
-                networkFixture.lines("pod %s/p%d l=%s 10.%d.0.%d node%d http:%d"
-                        .formatted(namespace, i, any(VALUES), NAMESPACES.indexOf(namespace), i, i % 2, 80 + i % 2));
+                networkFixture.addLines("pod %s/p%d l=%s 10.%d.0.%d node%d http:%d"
+                        .formatted(
+                                namespace,
+                                i,
+                                randomElement(VALUES),
+                                NAMESPACES.indexOf(namespace),
+                                i,
+                                i % 2,
+                                80 + i % 2));
             }
         }
         return networkFixture.network();
     }
 
-    private NetworkPolicy policy(int index) {
+    private NetworkPolicy randomPolicy(int index) {
         return new NetworkPolicyBuilder()
                 .withNewMetadata()
-                .withNamespace(any(NAMESPACES))
+                .withNamespace(randomElement(NAMESPACES))
                 .withName("p" + index)
                 .endMetadata()
                 .withNewSpec()
                 .withNewPodSelector()
-                .addToMatchLabels(random.nextBoolean() ? Map.of() : Map.of("l", any(VALUES)))
+                .addToMatchLabels(random.nextBoolean() ? Map.of() : Map.of("l", randomElement(VALUES)))
                 .endPodSelector()
                 .withPolicyTypes(
                         random.nextInt(3) == 0
                                 ? List.of("Ingress", "Egress")
-                                : List.of(any(List.of("Ingress", "Egress"))))
+                                : List.of(randomElement(List.of("Ingress", "Egress"))))
                 .endSpec()
                 .build();
     }
 
     private NetworkPolicy withRule(NetworkPolicy policy) {
-        List<NetworkPolicyPeer> peers =
-                IntStream.range(0, random.nextInt(3)).mapToObj(i -> peer()).toList();
-        List<NetworkPolicyPort> ports =
-                IntStream.range(0, random.nextInt(3)).mapToObj(i -> port()).toList();
+        List<NetworkPolicyPeer> peers = IntStream.range(0, random.nextInt(3))
+                .mapToObj(i -> randomPeer())
+                .toList();
+        List<NetworkPolicyPort> ports = IntStream.range(0, random.nextInt(3))
+                .mapToObj(i -> randomPort())
+                .toList();
         return random.nextBoolean()
                 ? new NetworkPolicyBuilder(policy)
                         .editSpec()
@@ -108,18 +117,18 @@ class AllowRulesTest {
                         .build();
     }
 
-    private NetworkPolicyPeer peer() {
+    private NetworkPolicyPeer randomPeer() {
         return switch (random.nextInt(4)) {
             case 0 ->
                 new NetworkPolicyPeerBuilder()
                         .withNewPodSelector()
-                        .addToMatchLabels("l", any(VALUES))
+                        .addToMatchLabels("l", randomElement(VALUES))
                         .endPodSelector()
                         .build();
             case 1 ->
                 new NetworkPolicyPeerBuilder()
                         .withNewNamespaceSelector()
-                        .addToMatchLabels("n", any(VALUES))
+                        .addToMatchLabels("n", randomElement(VALUES))
                         .endNamespaceSelector()
                         .build();
             case 2 ->
@@ -127,7 +136,7 @@ class AllowRulesTest {
                         .withNewNamespaceSelector()
                         .endNamespaceSelector()
                         .withNewPodSelector()
-                        .addToMatchLabels("l", any(VALUES))
+                        .addToMatchLabels("l", randomElement(VALUES))
                         .endPodSelector()
                         .build();
             default ->
@@ -140,7 +149,7 @@ class AllowRulesTest {
         };
     }
 
-    private NetworkPolicyPort port() {
+    private NetworkPolicyPort randomPort() {
         return random.nextInt(4) == 0
                 ? new NetworkPolicyPortBuilder().withNewPort("http").build()
                 : new NetworkPolicyPortBuilder()
@@ -149,7 +158,7 @@ class AllowRulesTest {
                         .build();
     }
 
-    private static Set<String> open(NetworkState network) {
+    private static Set<String> allowedConnections(NetworkState network) {
         NetworkPolicyEvaluator evaluator = new NetworkPolicyEvaluator(network);
         List<Pod> pods = NAMESPACES.stream()
                 .flatMap(namespace -> network.podsIn(namespace).stream())
@@ -159,9 +168,11 @@ class AllowRulesTest {
             for (Pod to : pods) {
                 for (int number = 80; number < 82; number++) {
                     DestinationPort port = DestinationPort.of(number, "TCP", to);
-                    if (evaluator.egress(Peer.of(from), Peer.of(to), port).isAllowed()
+                    if (evaluator
+                                    .evaluateEgress(Peer.of(from), Peer.of(to), port)
+                                    .isAllowed()
                             && evaluator
-                                    .ingress(Peer.of(from), Peer.of(to), port)
+                                    .evaluateIngress(Peer.of(from), Peer.of(to), port)
                                     .isAllowed()) {
                         open.add(Key.of(from) + " > " + Key.of(to) + ":" + number);
                     }
@@ -171,7 +182,7 @@ class AllowRulesTest {
         return open;
     }
 
-    private String any(List<String> values) {
+    private String randomElement(List<String> values) {
         return values.get(random.nextInt(values.size()));
     }
 }

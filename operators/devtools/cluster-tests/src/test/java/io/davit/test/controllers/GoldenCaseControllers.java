@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The recorded clusters made pods, but had no node to run them. Where there are nodes, {@link ControlPlaneOfTests} makes them. */
-public final class WorkloadsOfGoldenCases implements TestControllers {
+public final class GoldenCaseControllers implements TestControllers {
 
     @Override
     public Running start(Config administrator, TestNodes nodes, OperatorClock clock) {

@@ -15,16 +15,17 @@ import java.nio.charset.StandardCharsets;
  *
  * <p>It uses no libraries, so that it is ready before envtest's second poll.
  */
-public final class EtcdStandIn {
+public final class EtcdStub {
 
     private static final String FLAG = "listen-client-urls";
     private static final int DEFAULT_PORT = 2379;
     private static final int TIMEOUT_MILLIS = 1000;
-    private static final String HEALTHY =
+    private static final String HEALTHY_RESPONSE =
             "HTTP/1.0 200 OK\r\nContent-Type: application/json\r\n\r\n{\"health\":\"true\"}";
-    private static final String OTHER = "HTTP/1.0 501 Not Implemented\r\n\r\nDavit's etcd stub only serves /health";
+    private static final String NOT_IMPLEMENTED_RESPONSE =
+            "HTTP/1.0 501 Not Implemented\r\n\r\nDavit's etcd stub only serves /health";
 
-    private EtcdStandIn() {}
+    private EtcdStub() {}
 
     /** Accepts etcd's flags and listens on loopback, on the port in {@code --listen-client-urls}. */
     public static void main(String... flags) throws IOException {
@@ -70,7 +71,8 @@ public final class EtcdStandIn {
             while (header != null && !header.isEmpty()) {
                 header = lines.readLine();
             }
-            String response = request != null && request.startsWith("GET /health") ? HEALTHY : OTHER;
+            String response =
+                    request != null && request.startsWith("GET /health") ? HEALTHY_RESPONSE : NOT_IMPLEMENTED_RESPONSE;
             client.getOutputStream().write(response.getBytes(StandardCharsets.ISO_8859_1));
         } catch (IOException e) {
             // the client retries

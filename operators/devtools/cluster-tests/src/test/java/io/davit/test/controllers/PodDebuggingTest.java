@@ -21,7 +21,7 @@ import io.davit.operator.controller.Controller;
 import io.davit.scheduler.Scheduler;
 import io.davit.test.DavitExtension;
 import io.davit.test.kubectl.KubectlSession;
-import io.davit.test.kubectl.KubectlSession.Printed;
+import io.davit.test.kubectl.KubectlSession.Output;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Event;
@@ -66,7 +66,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What people type when a pod misbehaves, and programs that do the same. */
 @Tag("e2e")
-class DiagnosisTest {
+class PodDebuggingTest {
 
     private static final String PODS = """
             apiVersion: v1
@@ -113,26 +113,26 @@ class DiagnosisTest {
     @TempDir
     static Path folder;
 
-    private static final Watched RUNTIME = new Watched();
+    private static final CountingRuntime RUNTIME = new CountingRuntime();
     private static KubectlSession kubectl;
     private static ControlPlane controllers;
 
     /** Knows how many clients are served right now. */
-    private static final class Watched implements ContainerRuntime {
+    private static final class CountingRuntime implements ContainerRuntime {
 
         private final ContainerRuntime simulated = new SimulatedRuntime();
-        private final AtomicInteger served = new AtomicInteger();
+        private final AtomicInteger activeClients = new AtomicInteger();
 
         private interface Call<T> {
             T run() throws IOException, InterruptedException;
         }
 
         private <T> T count(Call<T> call) throws IOException, InterruptedException {
-            served.incrementAndGet();
+            activeClients.incrementAndGet();
             try {
                 return call.run();
             } finally {
-                served.decrementAndGet();
+                activeClients.decrementAndGet();
             }
         }
 
@@ -141,9 +141,10 @@ class DiagnosisTest {
             PodAccess access = simulated.access(cluster);
             return new PodAccess() {
                 @Override
-                public void logs(ContainerInstance run, LogConsumer lines) throws IOException, InterruptedException {
+                public void streamLogs(ContainerInstance run, LogConsumer lines)
+                        throws IOException, InterruptedException {
                     count(() -> {
-                        access.logs(run, lines);
+                        access.streamLogs(run, lines);
                         return 0;
                     });
                 }
@@ -166,10 +167,10 @@ class DiagnosisTest {
                 }
 
                 @Override
-                public void forward(Pod pod, int port, InputStream in, OutputStream out)
+                public void portForward(Pod pod, int port, InputStream in, OutputStream out)
                         throws IOException, InterruptedException {
                     count(() -> {
-                        access.forward(pod, port, in, out);
+                        access.portForward(pod, port, in, out);
                         return 0;
                     });
                 }
@@ -182,7 +183,7 @@ class DiagnosisTest {
         }
 
         @Override
-        public Start start(Pod pod, Container container, int attempt, Instant now) {
+        public StartResult start(Pod pod, Container container, int attempt, Instant now) {
             return simulated.start(pod, container, attempt, now);
         }
 
@@ -202,14 +203,14 @@ class DiagnosisTest {
         kubectl = KubectlSession.of(davit.running(), folder);
         List<Controller> all = new ArrayList<>(ControlPlane.controllers());
         all.addAll(ControlPlane.workloads());
-        all.add(new Scheduler(Scheduler.DEFAULT));
+        all.add(new Scheduler(Scheduler.DEFAULT_SCHEDULER_NAME));
         all.add(KubeletController.impersonated(KubeletController.defaultNodes(1), RUNTIME));
         all.add(new LoadBalancerController(LoopbackRange.parse("127.8.0.0/24")));
         all.add(new IngressController(LoopbackRange.parse("127.8.0.0/24")));
         controllers = ControlPlane.start(davit.running().config("admin"), all);
-        kubectl.withStdin(PODS, "apply", "-f", "-").ok();
-        ok("wait --for=condition=Ready pod/web --timeout=60s");
-        ok("wait --for=jsonpath={.status.containerStatuses[0].restartCount}=1 pod/broken --timeout=60s");
+        kubectl.withStdin(PODS, "apply", "-f", "-").assertSuccess();
+        runKubectl("wait --for=condition=Ready pod/web --timeout=60s");
+        runKubectl("wait --for=jsonpath={.status.containerStatuses[0].restartCount}=1 pod/broken --timeout=60s");
     }
 
     @AfterAll
@@ -219,27 +220,27 @@ class DiagnosisTest {
         }
     }
 
-    private static String ok(String command) {
-        return kubectl.run(command.split(" ")).ok();
+    private static String runKubectl(String command) {
+        return kubectl.run(command.split(" ")).assertSuccess();
     }
 
     private static PodResource pod(String name) {
         return davit.client().pods().inNamespace("default").withName(name);
     }
 
-    private static void awaitServed(int clients) {
+    private static void awaitActiveClients(int clients) {
         Await.atMost(Duration.ofSeconds(10))
-                .untilAsserted(() -> assertThat(RUNTIME.served).hasValue(clients));
+                .untilAsserted(() -> assertThat(RUNTIME.activeClients).hasValue(clients));
     }
 
     @Test
     void logsShowContainerOutput() {
-        assertThat(ok("logs web")).startsWith("started nginx\nlistening on port 80\n");
-        assertThat(ok("logs web --tail=1 --timestamps")).matches("\\d{4}-\\d\\d-\\d\\dT[0-9:.]+Z .*\n");
-        assertThat(ok("logs web --limit-bytes=7")).isEqualTo("started");
-        assertThat(ok("logs -l app=web --all-containers --prefix --tail=-1"))
+        assertThat(runKubectl("logs web")).startsWith("started nginx\nlistening on port 80\n");
+        assertThat(runKubectl("logs web --tail=1 --timestamps")).matches("\\d{4}-\\d\\d-\\d\\dT[0-9:.]+Z .*\n");
+        assertThat(runKubectl("logs web --limit-bytes=7")).isEqualTo("started");
+        assertThat(runKubectl("logs -l app=web --all-containers --prefix --tail=-1"))
                 .startsWith("[pod/web/web] started nginx\n");
-        assertThat(ok("logs broken --previous")).isEqualTo("no configuration\n");
+        assertThat(runKubectl("logs broken --previous")).isEqualTo("no configuration\n");
         assertThat(kubectl.run("logs", "web", "--previous").err())
                 .isEqualTo("Error from server (BadRequest): previous terminated container \"web\" in pod \"web\""
                         + " not found\n");
@@ -252,42 +253,42 @@ class DiagnosisTest {
     @ValueSource(booleans = {true, false})
     void commandsRunInContainers(boolean webSockets) throws IOException {
         Map<String, String> protocol = Map.of("KUBECTL_REMOTE_COMMAND_WEBSOCKETS", Boolean.toString(webSockets));
-        Printed script = kubectl.run(
+        Output script = kubectl.run(
                 protocol, "", "exec", "web", "--", "sh", "-c", "echo $SKY; cat /colors/sky; echo no >&2; exit 3");
-        assertThat(script.exit()).isEqualTo(3);
+        assertThat(script.exitCode()).isEqualTo(3);
         assertThat(script.out()).isEqualTo("blue\nblue");
         assertThat(script.err()).isEqualTo("no\ncommand terminated with exit code 3\n");
         assertThat(kubectl.run(protocol, "typed\n", "exec", "-i", "web", "--", "cat")
-                        .ok())
+                        .assertSuccess())
                 .isEqualTo("typed\n");
         assertThat(kubectl.run(protocol, "", "exec", "nowhere", "--", "ls").err())
                 .contains("container not found (\"app\")");
 
-        Path file = kubectl.file("local-" + webSockets, "x".repeat(100_000));
+        Path file = kubectl.writeFile("local-" + webSockets, "x".repeat(100_000));
         Path back = folder.resolve("back-" + webSockets);
-        kubectl.run(protocol, "", "cp", file.toString(), "web:/scratch/copy").ok();
-        kubectl.run(protocol, "", "cp", "web:/scratch/copy", back.toString()).ok();
+        kubectl.run(protocol, "", "cp", file.toString(), "web:/scratch/copy").assertSuccess();
+        kubectl.run(protocol, "", "cp", "web:/scratch/copy", back.toString()).assertSuccess();
         assertThat(back).hasSameTextualContentAs(file);
     }
 
     @Test
     void aOneOffPodPrintsItsOutput() {
-        Printed page = kubectl.run(
+        Output page = kubectl.run(
                 "run", "try", "--image=busybox", "-i", "--rm", "--restart=Never", "--", "wget", "-qO-", "web:8080");
-        assertThat(page.ok()).contains("welcome\n");
-        Printed failure = kubectl.run(
+        assertThat(page.assertSuccess()).contains("welcome\n");
+        Output failure = kubectl.run(
                 "run", "fail", "--image=busybox", "-i", "--rm", "--restart=Never", "--", "wget", "-qO-", "none:8080");
-        assertThat(failure.exit()).isEqualTo(1);
+        assertThat(failure.exitCode()).isEqualTo(1);
         assertThat(failure.out() + failure.err()).contains("bad address 'none'");
     }
 
     @Test
     void anEphemeralContainerJoinsAPod() {
-        ok("run helped --image=nginx --annotations=simulated.davit.io/page=welcome");
-        ok("wait --for=condition=Ready pod/helped --timeout=60s");
-        Printed debugging = kubectl.withStdin(
+        runKubectl("run helped --image=nginx --annotations=simulated.davit.io/page=welcome");
+        runKubectl("wait --for=condition=Ready pod/helped --timeout=60s");
+        Output debugging = kubectl.withStdin(
                 "wget -qO- localhost\nexit\n", "debug", "helped", "--image=busybox", "-i", "-c", "debugger");
-        assertThat(debugging.ok()).contains("welcome\n");
+        assertThat(debugging.assertSuccess()).contains("welcome\n");
     }
 
     @ParameterizedTest
@@ -304,13 +305,13 @@ class DiagnosisTest {
             assertThat(told).as(() -> read(folder.resolve("forward"))).matches("Forwarding from 127.0.0.1:\\d+ -> 80");
             String port = told.replaceAll(".*:(\\d+) .*", "$1");
             for (int i = 0; i < 3; i++) {
-                assertThat(page(port)).isEqualTo("welcome\n");
+                assertThat(fetchPage(port)).isEqualTo("welcome\n");
             }
         } finally {
             forwarding.destroy();
             forwarding.waitFor(10, TimeUnit.SECONDS);
         }
-        awaitServed(0);
+        awaitActiveClients(0);
     }
 
     private static String read(Path file) {
@@ -321,11 +322,11 @@ class DiagnosisTest {
         }
     }
 
-    private static String page(String port) throws IOException {
-        return page("127.0.0.1", port);
+    private static String fetchPage(String port) throws IOException {
+        return fetchPage("127.0.0.1", port);
     }
 
-    private static String page(String host, String port) throws IOException {
+    private static String fetchPage(String host, String port) throws IOException {
         URLConnection connection =
                 URI.create("http://" + host + ":" + port + "/").toURL().openConnection();
         connection.setRequestProperty("Connection", "close");
@@ -337,20 +338,21 @@ class DiagnosisTest {
     @Test
     @EnabledOnOs(value = OS.LINUX, disabledReason = "others answer only at 127.0.0.1")
     void loadBalancersAndNodePortsAreReachableLocally() throws IOException, InterruptedException {
-        ok("expose pod web --name=public --type=LoadBalancer --port=8080 --target-port=80");
-        ok("wait --for=jsonpath={.status.loadBalancer.ingress[0].ip} service/public --timeout=60s");
-        String address = ok("get service public -o jsonpath={.status.loadBalancer.ingress[0].ip}");
+        runKubectl("expose pod web --name=public --type=LoadBalancer --port=8080 --target-port=80");
+        runKubectl("wait --for=jsonpath={.status.loadBalancer.ingress[0].ip} service/public --timeout=60s");
+        String address = runKubectl("get service public -o jsonpath={.status.loadBalancer.ingress[0].ip}");
         assertThat(address).startsWith("127.8.0.");
         assertThat(awaitPage(address, "8080")).isEqualTo("welcome\n");
-        assertThat(awaitPage("127.0.0.1", ok("get service public -o jsonpath={.spec.ports[0].nodePort}")))
+        assertThat(awaitPage("127.0.0.1", runKubectl("get service public -o jsonpath={.spec.ports[0].nodePort}")))
                 .isEqualTo("welcome\n");
-        awaitServed(0);
+        awaitActiveClients(0);
 
-        ok("patch service public -p {\"spec\":{\"type\":\"ClusterIP\"}}");
+        runKubectl("patch service public -p {\"spec\":{\"type\":\"ClusterIP\"}}");
 
         awaitEvent("DeletedLoadBalancer");
-        assertThat(ok("get service public -o jsonpath={.status.loadBalancer}")).isEqualTo("{}");
-        assertThatThrownBy(() -> page(address, "8080")).isInstanceOf(ConnectException.class);
+        assertThat(runKubectl("get service public -o jsonpath={.status.loadBalancer}"))
+                .isEqualTo("{}");
+        assertThatThrownBy(() -> fetchPage(address, "8080")).isInstanceOf(ConnectException.class);
     }
 
     private static void awaitEvent(String reason) {
@@ -371,14 +373,14 @@ class DiagnosisTest {
         return Await.atMost(Duration.ofSeconds(10))
                 .pollInterval(Duration.ofMillis(50))
                 .ignoreExceptionsInstanceOf(SocketException.class)
-                .until(() -> page(host, port), _ -> true);
+                .until(() -> fetchPage(host, port), _ -> true);
     }
 
     @Test
     void theApiServerProxiesToPodsAndServices() {
-        assertThat(ok("get --raw /api/v1/namespaces/default/pods/web:80/proxy/"))
+        assertThat(runKubectl("get --raw /api/v1/namespaces/default/pods/web:80/proxy/"))
                 .isEqualTo("welcome\n");
-        assertThat(ok("get --raw /api/v1/namespaces/default/services/http:web:8080/proxy/x"))
+        assertThat(runKubectl("get --raw /api/v1/namespaces/default/services/http:web:8080/proxy/x"))
                 .isEqualTo("welcome\n");
         assertThat(kubectl.run("get", "--raw", "/api/v1/namespaces/default/pods/web:81/proxy/")
                         .err())
@@ -392,33 +394,35 @@ class DiagnosisTest {
     @Test
     void anIngressIsServedOnlyWithoutAccessControls() throws Exception {
         String addresses = "get ingress web -o jsonpath={.status.loadBalancer.ingress[*].ip}";
-        ok("create ingress web --class=davit --default-backend=web:8080");
+        runKubectl("create ingress web --class=davit --default-backend=web:8080");
         Await.atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
-            assertThat(ok(addresses)).isEqualTo("127.8.0.1");
-            assertThat(throughIngress()).isEqualTo("200 welcome\n");
+            assertThat(runKubectl(addresses)).isEqualTo("127.8.0.1");
+            assertThat(fetchThroughIngress()).isEqualTo("200 welcome\n");
         });
 
-        ok("annotate ingress web nginx.ingress.kubernetes.io/auth-type=basic");
+        runKubectl("annotate ingress web nginx.ingress.kubernetes.io/auth-type=basic");
 
         Await.atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
-            assertThat(ok(addresses)).isEmpty();
-            assertThat(ok("events --for ingress/web")).contains("UnsupportedAccessControl", "auth-type");
+            assertThat(runKubectl(addresses)).isEmpty();
+            assertThat(runKubectl("events --for ingress/web")).contains("UnsupportedAccessControl", "auth-type");
         });
-        assertThat(throughIngress()).startsWith("503 Ingress default/web is not served");
+        assertThat(fetchThroughIngress()).startsWith("503 Ingress default/web is not served");
 
-        ok("patch ingress web -p {\"spec\":{\"ingressClassName\":\"other\"}}");
-        ok(
+        runKubectl("patch ingress web -p {\"spec\":{\"ingressClassName\":\"other\"}}");
+        runKubectl(
                 "patch ingress web --subresource=status -p {\"status\":{\"loadBalancer\":{\"ingress\":[{\"ip\":\"127.8.0.9\"}]}}}");
         // The second Event shows that the reconciliation of the first has finished.
         for (String name : List.of("second", "third")) {
-            ok("patch ingress web -p {\"spec\":{\"ingressClassName\":\"" + name + "\"}}");
+            runKubectl("patch ingress web -p {\"spec\":{\"ingressClassName\":\"" + name + "\"}}");
             Await.atMost(Duration.ofMinutes(1))
-                    .until(() -> ok("events --for ingress/web").contains("IngressClass " + name));
+                    .until(() -> runKubectl("events --for ingress/web").contains("IngressClass " + name));
         }
-        assertThat(ok(addresses)).as("the address of another controller").isEqualTo("127.8.0.9");
+        assertThat(runKubectl(addresses))
+                .as("the address of another controller")
+                .isEqualTo("127.8.0.9");
     }
 
-    private static String throughIngress() throws IOException, InterruptedException {
+    private static String fetchThroughIngress() throws IOException, InterruptedException {
         try (HttpClient client = HttpClient.newHttpClient()) {
             HttpResponse<String> response = client.send(
                     HttpRequest.newBuilder(URI.create("http://127.8.0.1/")).build(),
@@ -434,12 +438,12 @@ class DiagnosisTest {
                 kind: NetworkPolicy
                 metadata: {name: closed}
                 spec: {podSelector: {matchLabels: {run: closed}}, policyTypes: [Ingress]}
-                """, "apply", "-f", "-").ok();
-        ok("run closed --image=nginx");
-        ok("wait --for=condition=Ready pod/closed --timeout=60s");
-        String address = ok("get pod closed -o jsonpath={.status.podIP}");
+                """, "apply", "-f", "-").assertSuccess();
+        runKubectl("run closed --image=nginx");
+        runKubectl("wait --for=condition=Ready pod/closed --timeout=60s");
+        String address = runKubectl("get pod closed -o jsonpath={.status.podIP}");
 
-        assertThat(ok("exec closed -- wget -qO- localhost")).startsWith("nginx in pod closed");
+        assertThat(runKubectl("exec closed -- wget -qO- localhost")).startsWith("nginx in pod closed");
         assertThat(kubectl.run("exec", "web", "--", "wget", "-qO-", address).err())
                 .startsWith("wget: can't connect to remote host (" + address + "): Connection timed out");
     }
@@ -453,22 +457,22 @@ class DiagnosisTest {
         }
         assertThat(out).hasToString("web\n");
         try (LocalPortForward forward = pod("web").portForward(80)) {
-            assertThat(page(Integer.toString(forward.getLocalPort()))).isEqualTo("welcome\n");
+            assertThat(fetchPage(Integer.toString(forward.getLocalPort()))).isEqualTo("welcome\n");
         }
-        awaitServed(0);
+        awaitActiveClients(0);
     }
 
     @Test
     void aDroppedConnectionLeaksNothing() throws Exception {
-        awaitServed(0);
+        awaitActiveClients(0);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ExecWatch sleeping = pod("web").writingOutput(out).exec("sleep", "1000");
         LogWatch following = pod("web").watchLog(out);
-        awaitServed(2);
+        awaitActiveClients(2);
 
         sleeping.close();
         following.close();
 
-        awaitServed(0);
+        awaitActiveClients(0);
     }
 }

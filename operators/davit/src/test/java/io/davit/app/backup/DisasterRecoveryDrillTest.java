@@ -33,7 +33,7 @@ import org.springframework.util.FileSystemUtils;
 
 /** Two clusters use one location, and the second is restored from the first. */
 @Tag("e2e")
-class RehearsalTest {
+class DisasterRecoveryDrillTest {
 
     private static final String BACKUP = "Backup";
     private static final String SCHEDULE = "EtcdSnapshotSchedule";
@@ -48,26 +48,26 @@ class RehearsalTest {
             production.create(BACKUP, "all", "{source: default, retention: 1}");
             production.create(SCHEDULE, "all", "{schedule: '0 3 29 2 *', retention: 1}");
             production.await(SCHEDULE, "all", "lastVerifiedTime");
-            production.finish("BackupRun", "of-production", "{backupRef: {name: all}}");
+            production.createAndAwait("BackupRun", "of-production", "{backupRef: {name: all}}");
             List<String> ofProduction = runsOf(production);
             assertThat(ofProduction).hasSize(2);
 
-            rehearsal.finish(
+            rehearsal.createAndAwait(
                     "Restore", "trial", "{backup: all, resources: [backups.davit.io, etcdsnapshotschedules.davit.io]}");
             assertThat(rehearsal.isSuspended(BACKUP)).isTrue();
             assertThat(rehearsal.isSuspended(SCHEDULE)).isTrue();
             rehearsal.await("Restore", "trial", "backups.davit.io/default/all: suspended");
             rehearsal.await("Restore", "trial", "etcdsnapshotschedules.davit.io/default/all: suspended");
 
-            rehearsal.finish("BackupRun", "of-rehearsal", "{backupRef: {name: all}}");
-            rehearsal.finish("EtcdSnapshot", "of-rehearsal", "{scheduleRef: {name: all}}");
+            rehearsal.createAndAwait("BackupRun", "of-rehearsal", "{backupRef: {name: all}}");
+            rehearsal.createAndAwait("EtcdSnapshot", "of-rehearsal", "{scheduleRef: {name: all}}");
             for (String kind : List.of(BACKUP, SCHEDULE)) {
                 rehearsal.await(kind, "all", "{by: %s, from: [%s]}".formatted(rehearsal.uid(), production.uid()));
             }
             assertThat(runsOf(production)).isEqualTo(ofProduction);
 
             production.resource(BACKUP, "all").delete();
-            production.finish("Restore", "own", "{backup: all, resources: [backups.davit.io]}");
+            production.createAndAwait("Restore", "own", "{backup: all, resources: [backups.davit.io]}");
             production.await("Restore", "own", "run=of-production");
             assertThat(production.isSuspended(BACKUP)).isFalse();
 
@@ -94,7 +94,7 @@ class RehearsalTest {
     void aCloneFromASnapshotExpiresNothingOfTheOriginalAndMayReuseItsRunNames() throws IOException {
         try (Cluster production = new Cluster("production")) {
             production.create(BACKUP, "all", "{source: default, retention: 1}");
-            production.finish("BackupRun", "monday", "{backupRef: {name: all}}");
+            production.createAndAwait("BackupRun", "monday", "{backupRef: {name: all}}");
             production.create(SCHEDULE, "all", "{schedule: '0 3 29 2 *', retention: 1}");
             production.await(SCHEDULE, "all", "lastVerifiedTime");
             List<String> ofProduction = runsOf(production);
@@ -112,24 +112,24 @@ class RehearsalTest {
 
             try (Cluster clone = new Cluster("clone")) {
                 assertThat(clone.uid()).isEqualTo(production.uid());
-                clone.finish("BackupRun", "tuesday", "{backupRef: {name: all}}");
-                clone.finish("EtcdSnapshot", "tuesday", "{scheduleRef: {name: all}}");
+                clone.createAndAwait("BackupRun", "tuesday", "{backupRef: {name: all}}");
+                clone.createAndAwait("EtcdSnapshot", "tuesday", "{scheduleRef: {name: all}}");
                 for (String kind : List.of(BACKUP, SCHEDULE)) {
                     clone.await(kind, "all", "from: [%s]".formatted(production.uid()));
                 }
                 assertThat(runsOf(production)).hasSize(2).isEqualTo(ofProduction);
 
-                production.finish("BackupRun", "tuesday", "{backupRef: {name: all}}");
-                production.finish("EtcdSnapshot", "tuesday", "{scheduleRef: {name: all}}");
+                production.createAndAwait("BackupRun", "tuesday", "{backupRef: {name: all}}");
+                production.createAndAwait("EtcdSnapshot", "tuesday", "{scheduleRef: {name: all}}");
                 assertThat(runsOf(production))
                         .filteredOn(name -> name.startsWith("tuesday@"))
                         .hasSize(2);
                 assertThat(runsOf(production)).doesNotContain("monday");
 
                 String restore = "{backup: all, run: tuesday, resources: [configmaps]}";
-                production.finish("Restore", "own", restore);
+                production.createAndAwait("Restore", "own", restore);
                 production.await("Restore", "own", "run=tuesday@");
-                clone.finish("Restore", "own", restore);
+                clone.createAndAwait("Restore", "own", restore);
                 clone.await("Restore", "own", "run=tuesday,");
             }
         }
@@ -150,7 +150,7 @@ class RehearsalTest {
                 .create();
         cluster.create("BackupLocation", "archive", "{directory: {path: archive}, readOnly: true}");
         cluster.await("BackupLocation", "archive", "runs=2");
-        cluster.finish(
+        cluster.createAndAwait(
                 "Restore", "old", "{backup: shop/nightly, locationRef: {name: archive}, resources: [configmaps]}");
         assertThat(cluster.client
                         .configMaps()
@@ -185,7 +185,7 @@ class RehearsalTest {
         private final KubernetesClient client;
 
         Cluster(String name) throws IOException {
-            runningServer = RunningServer.of(new RunningServer.Plan(
+            runningServer = RunningServer.of(new RunningServer.StartupConfig(
                     temp.resolve(name),
                     false,
                     0,
@@ -194,7 +194,7 @@ class RehearsalTest {
                     List.of(),
                     new DefaultLocation(temp.resolve("backups"), temp.resolve("backup.key")),
                     false,
-                    ServerAddresses.THIS_MACHINE,
+                    ServerAddresses.LOOPBACK,
                     UnaryOperator.identity(),
                     null));
             client = new KubernetesClientBuilder()
@@ -237,7 +237,7 @@ class RehearsalTest {
                     """.formatted(kind, name, spec)).create();
         }
 
-        void finish(String kind, String name, String spec) {
+        void createAndAwait(String kind, String name, String spec) {
             create(kind, name, spec);
             await(kind, name, "completionTime");
         }

@@ -31,7 +31,7 @@ import org.springframework.context.annotation.Configuration;
  */
 @OperatorTest
 @Tag("slow")
-class BoundsTest {
+class RolloutBoundsTest {
 
     private static final int REPLICAS = 10;
     private static final int CONCURRENCY = 2;
@@ -75,7 +75,7 @@ class BoundsTest {
     }
 
     @Test
-    void aRolloutNeverHasTooManyOrTooFewPods(TestCluster cluster, KubernetesClient client) throws Exception {
+    void aRolloutRespectsMaxSurgeAndMaxUnavailable(TestCluster cluster, KubernetesClient client) throws Exception {
         List<Bounds> pairs = pairs();
         for (int i = 0; i < pairs.size(); i += CONCURRENCY) {
             List<Bounds> some = pairs.subList(i, Math.min(pairs.size(), i + CONCURRENCY));
@@ -91,7 +91,7 @@ class BoundsTest {
                         it -> it.getStatus().getUpdatedReplicas() == REPLICAS
                                 && it.getStatus().getReplicas() == REPLICAS
                                 && it.getStatus().getAvailableReplicas() == REPLICAS));
-                workloadHistory.end();
+                workloadHistory.awaitSynced();
                 some.forEach(each -> verify(workloadHistory, each));
             }
             all.forEach(cluster::delete);
@@ -101,11 +101,13 @@ class BoundsTest {
     private static void verify(WorkloadHistory workloadHistory, Bounds bounds) {
         workloadHistory.replay(now -> {
             String state = "%s with seed %d at revision %d".formatted(bounds, SEED, now.revision());
-            int desired = now.all(ReplicaSet.class, bounds.name()).stream()
+            int desired = now.list(ReplicaSet.class, bounds.name()).stream()
                     .mapToInt(set -> set.getSpec().getReplicas())
                     .sum();
             assertThat(desired).as(state).isLessThanOrEqualTo(REPLICAS + bounds.surge());
-            assertThat(now.available(bounds.name())).as(state).isGreaterThanOrEqualTo(REPLICAS - bounds.unavailable());
+            assertThat(now.availablePods(bounds.name()))
+                    .as(state)
+                    .isGreaterThanOrEqualTo(REPLICAS - bounds.unavailable());
         });
     }
 
@@ -154,8 +156,8 @@ class BoundsTest {
                         .getItems();
                 old.parallelStream().forEach(pod -> evict(client, pod));
                 old.forEach(cluster::awaitDeleted);
-                workloadHistory.end();
-                workloadHistory.replay(now -> assertThat(now.available(drain.name()))
+                workloadHistory.awaitSynced();
+                workloadHistory.replay(now -> assertThat(now.availablePods(drain.name()))
                         .as("%s with seed %d at revision %d", drain, SEED, now.revision())
                         .isGreaterThanOrEqualTo(drain.minAvailable()));
             }

@@ -26,13 +26,13 @@ import org.springframework.context.annotation.Configuration;
 /** With {@code davit.test.nodes=1}. */
 @OperatorTest
 @Tag("e2e")
-class LivingClusterTest {
+class WorkloadLifecycleTest {
 
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
     static class WithoutOperators {}
 
-    private static String web(String image) {
+    private static String webDeployment(String image) {
         return """
                 apiVersion: apps/v1
                 kind: Deployment
@@ -54,7 +54,7 @@ class LivingClusterTest {
     }
 
     /** Image, size and revision of each ReplicaSet. */
-    private static List<String> sets(TestCluster cluster) {
+    private static List<String> describeReplicaSets(TestCluster cluster) {
         return cluster.list(ReplicaSet.class).stream()
                 .map(set -> "%s x %d as %s"
                         .formatted(
@@ -71,18 +71,18 @@ class LivingClusterTest {
 
     @Test
     void deploymentsRollOutAndKeepHealthyPods(TestCluster cluster) {
-        cluster.apply(web("web:1"));
+        cluster.apply(webDeployment("web:1"));
         assertThat(cluster.simulateReady(Deployment.class, "web").getStatus().getAvailableReplicas())
                 .as("nobody has to pretend")
                 .isEqualTo(4);
 
-        cluster.apply(web("web:2"));
-        cluster.await(Deployment.class, "web", LivingClusterTest::isRolledOut);
-        assertThat(sets(cluster)).containsExactlyInAnyOrder("web:1 x 0 as 1", "web:2 x 4 as 2");
+        cluster.apply(webDeployment("web:2"));
+        cluster.await(Deployment.class, "web", WorkloadLifecycleTest::isRolledOut);
+        assertThat(describeReplicaSets(cluster)).containsExactlyInAnyOrder("web:1 x 0 as 1", "web:2 x 4 as 2");
 
-        cluster.apply(web("nowhere.invalid/web:3"));
+        cluster.apply(webDeployment("nowhere.invalid/web:3"));
         cluster.await(Deployment.class, "web", it -> it.getStatus().getUnavailableReplicas() == 2);
-        assertThat(sets(cluster))
+        assertThat(describeReplicaSets(cluster))
                 .containsExactlyInAnyOrder("web:1 x 0 as 1", "web:2 x 3 as 2", "nowhere.invalid/web:3 x 2 as 3");
     }
 
@@ -97,7 +97,7 @@ class LivingClusterTest {
                   minReplicas: 5
                   maxReplicas: 9
                 """;
-        cluster.apply(web("web:1"));
+        cluster.apply(webDeployment("web:1"));
         cluster.apply(autoscaler.formatted("one"));
         cluster.await(Deployment.class, "web", it -> it.getSpec().getReplicas() == 5);
         HorizontalPodAutoscaler one = cluster.await(
@@ -274,11 +274,11 @@ class LivingClusterTest {
         assertThat(cluster.list(Pod.class).stream().map(it -> it.getMetadata().getName()))
                 .contains("small", "urgent")
                 .doesNotContain("large");
-        free(cluster, "small", "urgent");
+        deletePods(cluster, "small", "urgent");
     }
 
     /** Others of these tests need room on the same node. */
-    private static void free(TestCluster cluster, String... pods) {
+    private static void deletePods(TestCluster cluster, String... pods) {
         for (String name : pods) {
             Pod pod = cluster.get(Pod.class, name);
             cluster.delete(pod);
@@ -394,7 +394,7 @@ class LivingClusterTest {
         cluster.await(
                 Pod.class, "critical", it -> "Running".equals(it.getStatus().getPhase()));
         assertThat(cluster.get(Pod.class, "filler").getStatus().getReason()).isEqualTo("Preempting");
-        free(cluster, "critical");
+        deletePods(cluster, "critical");
     }
 
     @Test

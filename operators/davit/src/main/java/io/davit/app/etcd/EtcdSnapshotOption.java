@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Parameters;
 
 /** The options that select an etcd snapshot. */
-final class EtcdCopyOption {
+final class EtcdSnapshotOption {
 
     @Parameters(
             index = "0",
@@ -38,8 +38,8 @@ final class EtcdCopyOption {
     private @Nullable String snapshot;
 
     /** Returns all etcd snapshots in a repository, newest first. */
-    static List<Run> all(Repository repository) {
-        return repository.runsWithUntested().stream()
+    static List<Run> listSnapshots(Repository repository) {
+        return repository.readableRuns().stream()
                 .filter(SnapshotMetadata::isSnapshot)
                 .toList();
     }
@@ -56,8 +56,9 @@ final class EtcdCopyOption {
     }
 
     private String series(Repository repository) {
-        List<Run> runs = all(repository);
-        Set<String> names = runs.stream().map(EtcdCopyOption::schedule).collect(Collectors.toCollection(TreeSet::new));
+        List<Run> runs = listSnapshots(repository);
+        Set<String> names =
+                runs.stream().map(EtcdSnapshotOption::schedule).collect(Collectors.toCollection(TreeSet::new));
         if (schedule == null && names.size() > 1) {
             throw new CommandException(
                     "the location has snapshots of several schedules: specify one of " + String.join(", ", names));

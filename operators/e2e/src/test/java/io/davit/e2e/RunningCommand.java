@@ -17,34 +17,34 @@ import org.awaitility.core.ConditionTimeoutException;
  *
  * @param output the file of what it writes
  */
-public record Started(String command, Process process, Path output) implements AutoCloseable {
+public record RunningCommand(String command, Process process, Path output) implements AutoCloseable {
 
     private static final int LAST_LINES = 60;
-    private static final int MINUTES = 3;
+    private static final int TIMEOUT_MINUTES = 3;
 
-    void awaitEnd(long time, TimeUnit unit) throws IOException, InterruptedException {
+    void awaitExit(long time, TimeUnit unit) throws IOException, InterruptedException {
         if (!process.waitFor(time, unit) || process.exitValue() != 0) {
-            throw failed(process.isAlive() ? "does not end" : "failed");
+            throw failure(process.isAlive() ? "does not end" : "failed");
         }
     }
 
     /** Waits until it writes a line that begins like this. */
     public String awaitLine(String prefix) throws IOException, InterruptedException {
         try {
-            Await.atMost(Duration.ofMinutes(MINUTES))
+            Await.atMost(Duration.ofMinutes(TIMEOUT_MINUTES))
                     .pollInterval(Duration.ofMillis(100))
-                    .until(() -> !process.isAlive() || line(prefix).isPresent());
-            return line(prefix).orElseThrow();
+                    .until(() -> !process.isAlive() || findLine(prefix).isPresent());
+            return findLine(prefix).orElseThrow();
         } catch (ConditionTimeoutException | NoSuchElementException _) {
-            throw failed("did not print '" + prefix + "'");
+            throw failure("did not print '" + prefix + "'");
         }
     }
 
-    private Optional<String> line(String prefix) throws IOException {
+    private Optional<String> findLine(String prefix) throws IOException {
         return lines().stream().filter(each -> each.startsWith(prefix)).findFirst();
     }
 
-    private AssertionError failed(String how) throws IOException {
+    private AssertionError failure(String how) throws IOException {
         List<String> lines = lines();
         List<String> last = lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size());
         return new AssertionError("'" + command + "' " + how + ":\n" + String.join("\n", last));

@@ -19,7 +19,7 @@ import org.springframework.context.annotation.Configuration;
 
 @OperatorTest
 @Tag("e2e")
-class TidyClusterTest {
+class CascadingDeletionTest {
 
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
@@ -68,12 +68,12 @@ class TidyClusterTest {
             assertThat(cluster.in("quay").list(ConfigMap.class)).containsAll(cargo);
 
             cluster.delete(quay);
-            quay = recreated(client, quay);
+            quay = recreateNamespace(client, quay);
         }
     }
 
     /** Made again as soon as the server has let the last one go. */
-    private static Namespace recreated(KubernetesClient client, Namespace namespace) {
+    private static Namespace recreateNamespace(KubernetesClient client, Namespace namespace) {
         Namespace again = new NamespaceBuilder()
                 .withNewMetadata()
                 .withName(namespace.getMetadata().getName())
