@@ -10,9 +10,9 @@ import java.util.stream.Collectors;
 /** Provides the CRDs and admission policies of the bundled operators as YAML manifests. */
 public final class Manifests {
 
-    private static final List<String> BACKUP =
+    private static final List<String> BACKUP_CRDS =
             List.of("backups", "backupruns", "backuplocations", "restores", "storedruns", "backuprundeletions");
-    private static final List<String> ETCD =
+    private static final List<String> ETCD_CRDS =
             List.of("etcdsnapshots", "etcdsnapshotschedules", "etcdmaintenances", "etcdrestores");
 
     /** A separate file, because two charts install it. */
@@ -22,12 +22,12 @@ public final class Manifests {
 
     /** Returns the CRDs of the backup operator. */
     public static String ofBackups() {
-        return join(BACKUP);
+        return join(BACKUP_CRDS);
     }
 
     /** Returns the additional CRDs of the etcd snapshot operator. */
     public static String ofEtcdSnapshots() {
-        return join(ETCD);
+        return join(ETCD_CRDS);
     }
 
     /** Returns the CRDs of all bundled operators. */

@@ -26,7 +26,7 @@ class ManifestsTest {
         }
         generate(folder);
 
-        assertThat(texts(MANIFESTS)).isEqualTo(texts(folder)).hasSize(11);
+        assertThat(readFiles(MANIFESTS)).isEqualTo(readFiles(folder)).hasSize(11);
     }
 
     private static void generate(Path definitions) {
@@ -35,7 +35,7 @@ class ManifestsTest {
         assertThat(warnings).isEmpty();
     }
 
-    private static Map<String, String> texts(Path folder) throws IOException {
+    private static Map<String, String> readFiles(Path folder) throws IOException {
         Map<String, String> texts = new TreeMap<>();
         try (Stream<Path> files = Files.list(folder)) {
             for (Path file : files.toList()) {

@@ -205,7 +205,7 @@ class ArchitectureTest {
 
             @Override
             public void finish(ConditionEvents events) {
-                cycles.all().forEach(cycle -> events.add(SimpleConditionEvent.violated(cycle, cycle)));
+                cycles.findCycles().forEach(cycle -> events.add(SimpleConditionEvent.violated(cycle, cycle)));
             }
         };
     }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Which packages need each other. */
 final class PackageCycles {
 
-    private final Map<String, Set<String>> needs = new TreeMap<>();
+    private final Map<String, Set<String>> dependencies = new TreeMap<>();
 
     /** A deprecated class only keeps a released name alive; {@code ArchitectureTest} checks that Davit uses none. */
     void add(JavaClass item) {
@@ -28,16 +28,16 @@ final class PackageCycles {
             JavaClass target = dependency.getTargetClass().getBaseComponentType();
             String to = target.getPackageName();
             if (to.startsWith("io.davit") && !from.equals(to)) {
-                needs.computeIfAbsent(from, name -> new TreeSet<>()).add(to);
+                dependencies.computeIfAbsent(from, name -> new TreeSet<>()).add(to);
             }
         }
     }
 
     /** A shortest cycle through each package that is in one, as a text. */
-    List<String> all() {
+    List<String> findCycles() {
         List<String> cycles = new ArrayList<>();
         Set<String> told = new TreeSet<>();
-        for (String each : needs.keySet()) {
+        for (String each : dependencies.keySet()) {
             List<String> cycle = told.contains(each) ? null : shortestCycle(each);
             if (cycle != null) {
                 told.addAll(cycle);
@@ -52,7 +52,7 @@ final class PackageCycles {
         Deque<String> next = new ArrayDeque<>(List.of(start));
         while (!next.isEmpty()) {
             String at = next.remove();
-            for (String to : needs.getOrDefault(at, Set.of())) {
+            for (String to : dependencies.getOrDefault(at, Set.of())) {
                 if (to.equals(start)) {
                     return path(start, at, cameFrom);
                 }

@@ -20,7 +20,7 @@ class PublicApiTest {
     private static final Pattern SOURCE = Pattern.compile("(?!.*/target/).*\\.(md|java|kt)");
 
     @Test
-    void coversTheTypesThatUsersAreShown() throws IOException {
+    void coversAllDocumentedTypes() throws IOException {
         List<String> entries = Files.readAllLines(Path.of("../.ci/public-api"));
         Set<String> types = new TreeSet<>();
         for (String directory : List.of("guide", "samples", "../operators/davit/src/main/project")) {

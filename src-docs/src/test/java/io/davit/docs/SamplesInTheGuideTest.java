@@ -26,7 +26,7 @@ class SamplesInTheGuideTest {
     private static final Path TUTORIAL = Path.of("guide/first-test.md");
 
     private static final Pattern BLOCK = Pattern.compile("(?s)```java\n(.*?)```");
-    private static final Pattern LEFT_OUT = Pattern.compile("\n *// …\n");
+    private static final Pattern OMISSION_MARKER = Pattern.compile("\n *// …\n");
 
     private static final List<List<String>> SOURCES = new ArrayList<>();
 
@@ -62,8 +62,9 @@ class SamplesInTheGuideTest {
 
     @ParameterizedTest(name = "{0}, block {index}")
     @MethodSource("blocks")
-    void areExcerptsOfCodeThatRuns(Path page, String block) {
-        List<List<String>> parts = LEFT_OUT.splitAsStream(block.replaceFirst("\\{ … }\n$", "{"))
+    void javaBlocksAreExcerptsOfTestedCode(Path page, String block) {
+        List<List<String>> parts = OMISSION_MARKER
+                .splitAsStream(block.replaceFirst("\\{ … }\n$", "{"))
                 .map(SamplesInTheGuideTest::lines)
                 .toList();
 

@@ -387,9 +387,10 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
         Files
     }
 
-    private static final String METHODS = "How to back up the data. SnapshotCopy copies the files of a temporary"
-            + " snapshot to the location, Snapshot keeps a snapshot in the storage system, and Files copies the files"
-            + " of the volume itself. A volume without a VolumeSnapshotClass always uses Files.";
+    private static final String METHODS_DESCRIPTION =
+            "How to back up the data. SnapshotCopy copies the files of a temporary"
+                    + " snapshot to the location, Snapshot keeps a snapshot in the storage system, and Files copies the files"
+                    + " of the volume itself. A volume without a VolumeSnapshotClass always uses Files.";
 
     private static final String CLONE_CLASS = "The StorageClass of the temporary PersistentVolumeClaim that"
             + " SnapshotCopy reads. Its reclaim policy must be Delete. Defaults to the class of the original.";
@@ -413,7 +414,7 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
                     + " up, in addition to the source's selector.")
             io.fabric8.kubernetes.api.model.@Nullable LabelSelector selector,
 
-            @Default("SnapshotCopy") @JsonPropertyDescription(METHODS)
+            @Default("SnapshotCopy") @JsonPropertyDescription(METHODS_DESCRIPTION)
             VolumeMethod method,
 
             @JsonPropertyDescription(CLONE_CLASS) @Nullable String cloneStorageClassName,
@@ -445,7 +446,7 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
             @Default("docker.io/library/busybox:1.37") @JsonPropertyDescription(MOVER_IMAGE)
             String image,
 
-            @JsonPropertyDescription(METHODS + " Defaults to Snapshot.") @Nullable
+            @JsonPropertyDescription(METHODS_DESCRIPTION + " Defaults to Snapshot.") @Nullable
             VolumeMethod method,
 
             @JsonPropertyDescription(CLONE_CLASS) @Nullable String cloneStorageClassName,

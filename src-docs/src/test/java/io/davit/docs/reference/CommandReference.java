@@ -40,13 +40,13 @@ final class CommandReference {
                 .map(argument -> List.of(
                         Markdown.code(usage(argument)),
                         (argument.isOption() && argument.required() && argument.group() == null ? "Required. " : "")
-                                + Markdown.plain(String.join(" ", argument.description()))));
+                                + Markdown.escape(String.join(" ", argument.description()))));
         String footer = String.join("\n", command.usageMessage().footer()).strip();
         return "%s %s\n\n%s\n\n%s%s"
                 .formatted(
                         level,
                         command.qualifiedName(),
-                        Markdown.plain(String.join(" ", command.usageMessage().description())),
+                        Markdown.escape(String.join(" ", command.usageMessage().description())),
                         Markdown.table(List.of("Argument", "Meaning"), arguments),
                         footer.isEmpty() ? "" : "```\n" + footer + "\n```\n\n");
     }

@@ -68,7 +68,7 @@ final class CrdReference {
         return "## %s\n\n%s\n\nAPI version `%s/%s`, resource `%s`, scope `%s`.\n\n%s"
                 .formatted(
                         kind,
-                        Markdown.plain(root.getDescription()),
+                        Markdown.escape(root.getDescription()),
                         crd.getSpec().getGroup(),
                         version.getName(),
                         crd.getSpec().getNames().getPlural(),
@@ -96,7 +96,7 @@ final class CrdReference {
                     Markdown.code(path),
                     type(field),
                     schema.getRequired().contains(entry.getKey()) ? "required" : defaultOf(field),
-                    Markdown.plain(field.getDescription()));
+                    Markdown.escape(field.getDescription()));
             return Stream.concat(Stream.of(row), rows(kind, path, field));
         });
     }

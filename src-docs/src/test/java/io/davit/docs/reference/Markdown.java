@@ -30,7 +30,7 @@ final class Markdown {
     }
 
     /** Text in which no character is taken for Markdown. */
-    static String plain(String text) {
+    static String escape(String text) {
         return oneLine(text).replaceAll("[*<\\[\\\\]", "\\\\$0");
     }
 

@@ -55,7 +55,7 @@ final class MetricReference {
                 .map(metric -> List.of(
                         Markdown.code(metric.name()),
                         metric.getClass().getSimpleName().toLowerCase(Locale.ROOT),
-                        Markdown.plain(metric.help())
+                        Markdown.escape(metric.help())
                                 + (metric.labels().isEmpty()
                                         ? ""
                                         : " Labels: "
@@ -121,27 +121,28 @@ final class MetricReference {
             case "counter" -> "_total";
             case "timer" -> "_seconds";
             default ->
-                chained(method, call, "baseUnit")
+                chainedArgument(method, call, "baseUnit")
                         .map(unit -> "_" + value(unit, names))
                         .orElse("");
         };
         Optional<ExpressionTree> meaning = start.equals("gauges.add")
                 ? Optional.of(call.getArguments().get(1))
-                : chained(method, call, "description").or(() -> chained(method, call, "help"));
+                : chainedArgument(method, call, "description").or(() -> chainedArgument(method, call, "help"));
         return List.of(
                 Markdown.code(value(name(method, call), names).replace('.', '_') + suffix),
                 type,
-                meaning.map(text -> Markdown.plain(value(text, names))).orElse(""));
+                meaning.map(text -> Markdown.escape(value(text, names))).orElse(""));
     }
 
     private static ExpressionTree name(MethodTree method, MethodInvocationTree call) {
         return call.getArguments().isEmpty()
-                ? chained(method, call, "name").orElseThrow()
+                ? chainedArgument(method, call, "name").orElseThrow()
                 : call.getArguments().getFirst();
     }
 
     /** The argument of a later call on the builder. */
-    private static Optional<ExpressionTree> chained(MethodTree method, MethodInvocationTree builder, String step) {
+    private static Optional<ExpressionTree> chainedArgument(
+            MethodTree method, MethodInvocationTree builder, String step) {
         return Source.find(method, MethodInvocationTree.class)
                 .filter(call -> call.getMethodSelect() instanceof MemberSelectTree select
                         && select.getIdentifier().contentEquals(step)

@@ -13,18 +13,19 @@ import org.junit.jupiter.api.Test;
 /** Keeps the reference pages equal to the code. {@code -Ddavit.reference=update} rewrites them. */
 class ReferenceTest {
 
-    private static final String NOTE = "This page is generated from the code; `CONTRIBUTING.md` has the command.";
+    private static final String GENERATED_NOTICE =
+            "This page is generated from the code; `CONTRIBUTING.md` has the command.";
 
     private static List<Source> sources = List.of();
 
     @BeforeAll
     static void read() throws IOException {
-        sources = Source.allBelow(Path.of(".."));
+        sources = Source.parseAll(Path.of(".."));
     }
 
     @Test
     void commandReferenceIsCurrent() throws Exception {
-        keep(
+        verifyOrUpdate(
                 "commands",
                 "Commands",
                 CommandReference.markdown(),
@@ -35,7 +36,7 @@ class ReferenceTest {
 
     @Test
     void propertyReferenceIsCurrent() throws IOException {
-        keep(
+        verifyOrUpdate(
                 "properties",
                 "Spring properties",
                 PropertyReference.markdown(sources),
@@ -44,7 +45,7 @@ class ReferenceTest {
 
     @Test
     void annotationReferenceIsCurrent() throws IOException {
-        keep(
+        verifyOrUpdate(
                 "annotations",
                 "Annotations",
                 AnnotationReference.markdown(sources),
@@ -54,7 +55,7 @@ class ReferenceTest {
 
     @Test
     void metricReferenceIsCurrent() throws IOException {
-        keep(
+        verifyOrUpdate(
                 "metrics",
                 "Metrics",
                 MetricReference.markdown(sources),
@@ -66,7 +67,7 @@ class ReferenceTest {
 
     @Test
     void crdReferenceIsCurrent() throws IOException {
-        keep(
+        verifyOrUpdate(
                 "crds",
                 "CRD fields",
                 CrdReference.markdown(
@@ -78,9 +79,9 @@ class ReferenceTest {
                 "| `status.changes[].action` | string |");
     }
 
-    private static void keep(String name, String title, String body, String... examples) throws IOException {
+    private static void verifyOrUpdate(String name, String title, String body, String... examples) throws IOException {
         Path page = Path.of("guide", "reference-" + name + ".md");
-        String text = "# " + title + "\n\n" + NOTE + "\n\n" + body.strip() + "\n";
+        String text = "# " + title + "\n\n" + GENERATED_NOTICE + "\n\n" + body.strip() + "\n";
         assertThat(text).contains(examples);
         if ("update".equals(System.getProperty("davit.reference"))) {
             Files.writeString(page, text);

@@ -26,16 +26,16 @@ import org.jspecify.annotations.Nullable;
 /** A source file of the product as a syntax tree, which unlike its class has the Javadoc. */
 record Source(CompilationUnitTree unit, Trees trees) {
 
-    private static final List<String> MARKS =
+    private static final List<String> MARKERS =
             List.of("@ConfigurationProperties", "@interface", "io.micrometer", "Gauges", "io.prometheus");
 
     /** The files that may declare properties, annotations or metrics, by path. */
-    static List<Source> allBelow(Path checkout) throws IOException {
+    static List<Source> parseAll(Path checkout) throws IOException {
         List<Path> files = new ArrayList<>();
         for (String directory : List.of("framework", "operators", "admission-webhooks")) {
             try (Stream<Path> found = Files.walk(checkout.resolve(directory))) {
-                for (Path file : found.filter(Source::isProduct).sorted().toList()) {
-                    if (MARKS.stream().anyMatch(Files.readString(file)::contains)) {
+                for (Path file : found.filter(Source::isMainSource).sorted().toList()) {
+                    if (MARKERS.stream().anyMatch(Files.readString(file)::contains)) {
                         files.add(file);
                     }
                 }
@@ -51,7 +51,7 @@ record Source(CompilationUnitTree unit, Trees trees) {
         }
     }
 
-    private static boolean isProduct(Path file) {
+    private static boolean isMainSource(Path file) {
         String path = file.toString().replace('\\', '/');
         return path.endsWith(".java")
                 && path.contains("/src/main/java/io/davit/")

@@ -56,14 +56,14 @@ class LinksTest {
     }
 
     private static Stream<String> brokenLinks(Path file) {
-        return page(file).links().stream().filter(link -> !works(file, link)).map(link -> file + ": " + link);
+        return page(file).links().stream().filter(link -> !resolves(file, link)).map(link -> file + ": " + link);
     }
 
     private static Page page(Path file) {
         return PAGES.computeIfAbsent(file.normalize(), Page::read);
     }
 
-    private static boolean works(Path file, String link) {
+    private static boolean resolves(Path file, String link) {
         if (link.contains("://")) {
             String host = URI.create(link).getHost();
             return host != null && (link.startsWith("https://") || host.equals("localhost") || host.startsWith("127."));
