@@ -64,7 +64,7 @@ final class BackgroundScan implements Runnable {
         Gauge.builder(
                         "davit.admission.scan.missed.resources",
                         () -> lastReports()
-                                .map(each -> each.recordSkipped().size())
+                                .map(each -> each.skippedResources().size())
                                 .orElse(0))
                 .description("Resources that the last scan could not list")
                 .register(meters);
@@ -93,7 +93,7 @@ final class BackgroundScan implements Runnable {
                         Tags.of("policy", each.policy(), "result", each.status().name()),
                         () -> resultCounts.getOrDefault(each, 0L)))
                 .toList());
-        reports.recordSkipped().forEach((resource, reason) -> LOG.warn("The scan skipped {}: {}", resource, reason));
+        reports.skippedResources().forEach((resource, reason) -> LOG.warn("The scan skipped {}: {}", resource, reason));
         LOG.info("Scanned {} objects", reports.objectCount());
         if (writer != null) {
             writer.write(workloads.reports(reports));

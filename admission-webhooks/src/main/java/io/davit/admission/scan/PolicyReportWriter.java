@@ -71,16 +71,16 @@ public final class PolicyReportWriter {
             meta.name(name);
             meta.label(MANAGED_BY, FIELD_MANAGER);
             meta.node().set("ownerReferences", owners);
-            if (!reports.recordSkipped().isEmpty()) {
+            if (!reports.skippedResources().isEmpty()) {
                 meta.annotation(
                         MISSED_RESOURCES_ANNOTATION,
-                        String.join(",", reports.recordSkipped().keySet()));
+                        String.join(",", reports.skippedResources().keySet()));
             }
             if (!comparableContent(report).equals(stored.remove(meta.namespace()))) {
                 send("PATCH", meta.namespace(), "?force=true&fieldManager=" + FIELD_MANAGER, report);
             }
         }
-        if (reports.recordSkipped().isEmpty()) {
+        if (reports.skippedResources().isEmpty()) {
             stored.keySet().forEach(namespace -> send("DELETE", namespace, "", null));
         }
     }

@@ -131,7 +131,7 @@ public final class ScanReports {
     }
 
     /** Returns the resources that could not be listed completely, with the reasons. */
-    public SortedMap<String, String> recordSkipped() {
+    public SortedMap<String, String> skippedResources() {
         return Collections.unmodifiableSortedMap(skippedResources);
     }
 

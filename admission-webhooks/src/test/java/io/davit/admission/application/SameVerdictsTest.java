@@ -155,7 +155,7 @@ class SameVerdictsTest {
                         .forEach(message -> scanned.computeIfAbsent(
                                         Manifest.titleOf(each.object()), any -> new HashSet<>())
                                 .add(policyMessage(message, each.policy()))));
-        assertThat(reports.recordSkipped()).isEmpty();
+        assertThat(reports.skippedResources()).isEmpty();
         assertThat(reports.listedResults()).anyMatch(each -> each.status() == ScanReports.Status.skip);
         assertSame(scanned, expected);
     }

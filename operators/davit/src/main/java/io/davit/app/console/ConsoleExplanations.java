@@ -161,7 +161,7 @@ public record ConsoleExplanations(
                 .put("leftOut", found - reports.listedResults().size())
                 .put("policies", policies.validatingConstraints().size())
                 .put("objects", reports.objectCount());
-        reports.recordSkipped().values().forEach(response.putArray("missed")::add);
+        reports.skippedResources().values().forEach(response.putArray("missed")::add);
         ArrayNode findings = response.putArray("findings");
         reports.listedResults()
                 .forEach(each -> findings.addObject()

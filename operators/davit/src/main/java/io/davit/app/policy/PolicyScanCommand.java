@@ -80,9 +80,10 @@ public final class PolicyScanCommand implements Callable<Integer> {
                 });
         out.flush();
         PrintWriter err = spec.commandLine().getErr();
-        reports.recordSkipped().forEach((resource, reason) -> err.println("not scanned: " + resource + ": " + reason));
+        reports.skippedResources()
+                .forEach((resource, reason) -> err.println("not scanned: " + resource + ": " + reason));
         err.flush();
-        return !reports.recordSkipped().isEmpty() ? ExitCode.USAGE : rejected > 0 ? ExitCode.SOFTWARE : ExitCode.OK;
+        return !reports.skippedResources().isEmpty() ? ExitCode.USAGE : rejected > 0 ? ExitCode.SOFTWARE : ExitCode.OK;
     }
 
     public static ObjectNode body(RawApiClient.ApiResponse response) {

@@ -105,10 +105,10 @@ public final class MaintenanceTask {
      * the others.
      */
     private List<ObservedMember> observeMembers() {
-        return members.stream().map(MaintenanceTask::observeMembers).toList();
+        return members.stream().map(MaintenanceTask::observeMember).toList();
     }
 
-    private static ObservedMember observeMembers(MemberClient member) {
+    private static ObservedMember observeMember(MemberClient member) {
         MemberStatus status = member.status();
         if (status.leaderId() == 0) {
             throw new EtcdException(

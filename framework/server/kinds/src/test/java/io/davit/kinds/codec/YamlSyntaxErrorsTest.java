@@ -21,13 +21,13 @@ class YamlSyntaxErrorsTest {
 
     @ParameterizedTest
     @MethodSource
-    void saysWhatIsWrongInTheWordsThatClientsKnow(String yaml, String error) {
+    void reportsLibyamlErrorMessages(String yaml, String error) {
         assertThatThrownBy(() -> YamlBody.read(yaml.getBytes(StandardCharsets.UTF_8)))
                 .isInstanceOf(YamlBody.InvalidYamlException.class)
                 .hasMessage(error);
     }
 
-    static Stream<Arguments> saysWhatIsWrongInTheWordsThatClientsKnow() {
+    static Stream<Arguments> reportsLibyamlErrorMessages() {
         return Stream.of(
                 Arguments.of("kind: [ConfigMap", "yaml: line 1: did not find expected ',' or ']'"),
                 Arguments.of("kind: [ConfigMap\n", "yaml: line 1: did not find expected ',' or ']'"),

@@ -54,11 +54,11 @@ public final class IndexReader {
     }
 
     public InputStream open(IndexEntry indexEntry) {
-        return findChildPage(blocks.read(indexEntry.content().location()), indexEntry.depth());
+        return openContent(blocks.read(indexEntry.content().location()), indexEntry.depth());
     }
 
     /** Streams the content that is the given number of levels below a chunk list. */
-    private InputStream findChildPage(byte[] list, int levels) {
+    private InputStream openContent(byte[] list, int levels) {
         InputStream content = new ByteArrayInputStream(list);
         for (int level = 0; level < levels; level++) {
             content = new ChunkInputStream(content, blocks);
@@ -88,7 +88,7 @@ public final class IndexReader {
         byte[] top = blocks.read(content);
         chunks.accept(ContentHash.of(top, top.length), content);
         for (int level = 0; level < depth; level++) {
-            ListReader parts = new ListReader(findChildPage(top, level));
+            ListReader parts = new ListReader(openContent(top, level));
             while (!parts.isAtEnd()) {
                 ContentHash hash = parts.readHash();
                 chunks.accept(hash, parts.readLocation());

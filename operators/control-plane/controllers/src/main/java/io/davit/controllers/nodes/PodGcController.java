@@ -64,11 +64,11 @@ public final class PodGcController implements Controller {
 
     /** The action to take on a pod. */
     enum Action {
-        STAYS,
+        KEEP,
 
         /** The pod's node does not exist, possibly only temporarily. */
         ORPHANED,
-        GOES
+        DELETE
     }
 
     /**
@@ -77,12 +77,12 @@ public final class PodGcController implements Controller {
     static Action decide(Pod pod, @Nullable Node node) {
         boolean deleted = pod.getMetadata().getDeletionTimestamp() != null;
         if (PodReadinessMarker.nodeNames(pod).isEmpty()) {
-            return deleted ? Action.GOES : Action.STAYS;
+            return deleted ? Action.DELETE : Action.KEEP;
         }
         if (node == null) {
             return Action.ORPHANED;
         }
-        return deleted && NodeTaints.isOutOfService(node) ? Action.GOES : Action.STAYS;
+        return deleted && NodeTaints.isOutOfService(node) ? Action.DELETE : Action.KEEP;
     }
 
     /** Returns the terminated pods above the threshold: evicted ones first, then the oldest. */
@@ -132,7 +132,7 @@ public final class PodGcController implements Controller {
 
         private Collection<Key> affectedKeys(Pod pod) {
             List<Key> keys = new ArrayList<>();
-            if (decide(pod, nodeOf(pod)) != Action.STAYS) {
+            if (decide(pod, nodeOf(pod)) != Action.KEEP) {
                 keys.add(Key.of(pod));
             }
             if (threshold > 0 && PodStates.isTerminal(pod)) {
@@ -150,9 +150,9 @@ public final class PodGcController implements Controller {
 
         Result sync(Key key) {
             Optional<Pod> pod = pods.get(key);
-            return switch (pod.map(found -> decide(found, nodeOf(found))).orElse(Action.STAYS)) {
-                case STAYS -> Result.done();
-                case GOES -> deletePod(pod.orElseThrow());
+            return switch (pod.map(found -> decide(found, nodeOf(found))).orElse(Action.KEEP)) {
+                case KEEP -> Result.done();
+                case DELETE -> deletePod(pod.orElseThrow());
                 case ORPHANED -> collectOrphaned(pod.orElseThrow());
             };
         }

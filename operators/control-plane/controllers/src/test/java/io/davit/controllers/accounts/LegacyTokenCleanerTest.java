@@ -15,15 +15,15 @@ class LegacyTokenCleanerTest {
 
     @ParameterizedTest
     @CsvSource({
-        "2024-01-01, , , false, IS_REFUSED",
-        "2024-01-01, , , true, STAYS",
-        "2025-12-31, , , false, STAYS",
-        "2024-01-01, 2026-05-01, , false, STAYS",
-        "2024-01-01, 2025-05-01, , false, IS_REFUSED",
-        "2024-01-01, yesterday, , false, STAYS",
-        "2024-01-01, , 2026-05-01, false, STAYS",
-        "2024-01-01, , 2025-05-01, false, GOES",
-        "2024-01-01, , long ago, false, IS_REFUSED",
+        "2024-01-01, , , false, INVALIDATE",
+        "2024-01-01, , , true, KEEP",
+        "2025-12-31, , , false, KEEP",
+        "2024-01-01, 2026-05-01, , false, KEEP",
+        "2024-01-01, 2025-05-01, , false, INVALIDATE",
+        "2024-01-01, yesterday, , false, KEEP",
+        "2024-01-01, , 2026-05-01, false, KEEP",
+        "2024-01-01, , 2025-05-01, false, DELETE",
+        "2024-01-01, , long ago, false, INVALIDATE",
     })
     void decidesWhetherToKeepInvalidateOrDeleteAToken(
             String created, String lastUsed, String invalidSince, boolean required, Action action) {

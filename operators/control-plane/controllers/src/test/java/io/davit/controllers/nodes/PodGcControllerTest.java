@@ -48,13 +48,13 @@ class PodGcControllerTest {
 
     @ParameterizedTest
     @CsvSource({
-        "false, '', , false, STAYS",
-        "true, '', , false, GOES",
+        "false, '', , false, KEEP",
+        "true, '', , false, DELETE",
         "false, gone, , false, ORPHANED",
-        "true, n, node.kubernetes.io/unreachable, false, STAYS",
-        "true, n, node.kubernetes.io/out-of-service, false, GOES",
-        "false, n, node.kubernetes.io/out-of-service, false, STAYS",
-        "true, n, node.kubernetes.io/out-of-service, true, STAYS",
+        "true, n, node.kubernetes.io/unreachable, false, KEEP",
+        "true, n, node.kubernetes.io/out-of-service, false, DELETE",
+        "false, n, node.kubernetes.io/out-of-service, false, KEEP",
+        "true, n, node.kubernetes.io/out-of-service, true, KEEP",
     })
     void decidesWhichPodsToCollect(
             boolean deleted, String nodeName, @Nullable String taint, boolean ready, Action action) {
