@@ -8,7 +8,6 @@ import io.davit.policy.ParamKind;
 import io.davit.policy.ParamReference;
 import io.davit.policy.ParamSource;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 

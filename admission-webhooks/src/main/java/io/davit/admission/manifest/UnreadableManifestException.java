@@ -17,10 +17,6 @@ public final class UnreadableManifestException extends RuntimeException {
         this.reason = reason;
     }
 
-    public String file() {
-        return file;
-    }
-
     public String reason() {
         return reason;
     }

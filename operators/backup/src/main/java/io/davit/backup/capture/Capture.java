@@ -144,11 +144,6 @@ public final class Capture {
         deleteSnapshots(api, run.metadata(), backupNamespace(run.id()));
     }
 
-    /** Returns the run's warnings, including those about volume files that were not backed up exactly. */
-    public static List<String> fileWarnings(Run run) {
-        return RunWarnings.of(run);
-    }
-
     /** Returns the namespace of the run's Backup. */
     static String backupNamespace(RunId run) {
         return run.series().replaceFirst("/.*", "");

@@ -75,11 +75,6 @@ public final class Type {
         return schema.listType() == ListType.ATOMIC;
     }
 
-    /** Returns whether this is an untyped map, whose topology cannot have changed. */
-    boolean isUndeclaredMap() {
-        return schema.properties().isEmpty() && schema.additionalProperties() == null;
-    }
-
     /** Returns whether this is an opaque embedded object. */
     private boolean isRaw() {
         return schema.reference().endsWith(".runtime.RawExtension");

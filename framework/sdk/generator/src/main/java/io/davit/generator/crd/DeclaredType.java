@@ -41,11 +41,6 @@ record DeclaredType(JavaType type, @Nullable AnnotatedType source) {
         return new DeclaredType(content, typeArgument(type.isMapLikeType() ? 1 : 0));
     }
 
-    /** Returns the key type of a map. */
-    DeclaredType keyType() {
-        return new DeclaredType(type.getKeyType(), typeArgument(0));
-    }
-
     private @Nullable AnnotatedType typeArgument(int index) {
         if (source instanceof java.lang.reflect.AnnotatedArrayType array) {
             return array.getAnnotatedGenericComponentType();

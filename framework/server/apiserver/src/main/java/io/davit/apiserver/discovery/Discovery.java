@@ -44,15 +44,6 @@ public final class Discovery {
         return new Discovery(definitions, foreign);
     }
 
-    public boolean hasGroup(String group) {
-        return groups.containsKey(group);
-    }
-
-    public boolean hasGroup(GroupVersion groupVersion) {
-        ApiGroup group = groups.get(groupVersion.group());
-        return group != null && group.versions().containsKey(groupVersion.version());
-    }
-
     /** Returns whether a group has only custom resources; false for an unknown group. */
     public boolean isCustomGroup(String group) {
         ApiGroup apiGroup = groups.get(group);

@@ -1,7 +1,5 @@
 package io.davit.apiserver.request;
 
-import io.davit.model.GroupResource;
-import io.davit.model.GroupVersion;
 import io.davit.model.GroupVersionResource;
 import io.davit.model.error.ApiException;
 import io.davit.rbac.Action;
@@ -141,14 +139,6 @@ public record RequestInfo(
                 ? new Action.OnResource(
                         verb, group, resource, subresource, namespace, name, version, fieldSelector, labelSelector)
                 : new Action.OnPath(verb, path);
-    }
-
-    public GroupVersion groupVersion() {
-        return new GroupVersion(group, version);
-    }
-
-    public GroupResource groupResource() {
-        return new GroupResource(group, resource);
     }
 
     public GroupVersionResource groupVersionResource() {

@@ -18,10 +18,6 @@ final class GoTypes {
     /** An alias (with {@code underlying}), a struct (with {@code fields}), or a custom type (with neither). */
     record Type(String name, String group, String version, String underlying, List<Field> fields, boolean custom) {
 
-        String simpleName() {
-            return name.substring(name.lastIndexOf('.') + 1);
-        }
-
         /** Returns whether the type has {@code apiVersion} and {@code kind}. */
         boolean isKind() {
             return fields.stream().anyMatch(f -> f.inline() && f.type().endsWith(".TypeMeta"));

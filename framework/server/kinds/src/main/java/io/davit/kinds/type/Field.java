@@ -53,15 +53,6 @@ public final class Field {
         return type instanceof GoType.Pointer;
     }
 
-    public boolean omitEmpty() {
-        return omitEmpty;
-    }
-
-    /** Returns whether an empty struct or zero time is omitted from JSON. */
-    public boolean omitZero() {
-        return omitZero;
-    }
-
     /** Returns whether the field is serialized even if it is empty. */
     public boolean isAlwaysWritten() {
         return alwaysWritten;

@@ -14,7 +14,6 @@ import io.davit.registry.watchcache.WatchCache;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.WeakHashMap;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -80,10 +80,6 @@ public final class WatchCache implements AutoCloseable {
         return new WatchCache(store, prefix, budget);
     }
 
-    public String prefix() {
-        return prefix;
-    }
-
     public @Nullable CachedObject get(String key) {
         return current().objects().get(key);
     }

@@ -84,11 +84,6 @@ public record WriteOptions(
         return new WriteOptions(desired, fieldValidation, fieldManager, caller, rawOptions, warn, annotate, deadline);
     }
 
-    /** Returns a copy with the options object that admission sees. */
-    public WriteOptions withRawOptions(ObjectNode json) {
-        return new WriteOptions(dryRun, fieldValidation, fieldManager, caller, json, warn, annotate, deadline);
-    }
-
     /** Returns the admission attributes of the write. */
     public Attributes attributes(
             Operation operation, ResourceTarget target, @Nullable ObjectNode object, @Nullable ObjectNode old) {

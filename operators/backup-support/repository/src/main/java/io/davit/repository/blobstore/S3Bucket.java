@@ -66,18 +66,6 @@ public record S3Bucket(
         return new S3Bucket(name, prefix, endpoint, region, Optional.of(newProfile), caBundle, profile, pathStyle);
     }
 
-    public S3Bucket withProfile(String newProfile) {
-        return new S3Bucket(name, prefix, endpoint, region, credentials, caBundle, Optional.of(newProfile), pathStyle);
-    }
-
-    public S3Bucket withPathStyle(boolean forced) {
-        return new S3Bucket(name, prefix, endpoint, region, credentials, caBundle, profile, Optional.of(forced));
-    }
-
-    public S3Bucket withCaBundle(String certificates) {
-        return new S3Bucket(name, prefix, endpoint, region, credentials, Optional.of(certificates), profile, pathStyle);
-    }
-
     String folder() {
         return Prefixes.folder(prefix);
     }

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
 
 /** The Service rules of one node. A Service's rules are recomputed only when it or its endpoints change. */
 public final class NodeRules {
@@ -69,11 +68,5 @@ public final class NodeRules {
         List<String> lines = new ArrayList<>();
         of(service).forEach(port -> lines.addAll(format.lines(port)));
         return lines.isEmpty() ? "" : String.join("\n", lines) + "\n";
-    }
-
-    @Nullable
-    List<PortRules> cachedRules(Key service) {
-        CachedRules before = cache.get(service);
-        return before == null ? null : before.rules();
     }
 }
