@@ -10,9 +10,9 @@ import { t } from '../texts.js';
 import { Review } from './review.js';
 
 /** Longer documents get no highlighting or margin, to keep typing responsive. */
-const MOST_DECORATED = 3000;
+const MAX_DECORATED = 3000;
 const LINE_REM = 1.25;
-const MOST_CHOICES = 10;
+const MAX_CHOICES = 10;
 
 /** Unsaved edits by object, which survive navigation to another view. */
 const drafts = new Map();
@@ -76,7 +76,7 @@ export function Editor({ kind, object, at, isNew, focus, onSaved }) {
   const parsed = useMemo(() => parse(text), [text]);
   const lines = useMemo(() => text.split('\n'), [text]);
   const places = useMemo(() => outline(lines), [lines]);
-  const decorated = lines.length <= MOST_DECORATED;
+  const decorated = lines.length <= MAX_DECORATED;
   const managed = base.metadata.managedFields ?? [];
   const ownersAt = place => (place.keyEnd === place.keyStart && !place.isText && typeof place.path.at(-1) !== 'number' ? [] : ownersOf(managed, parsed.value ?? base, place.path));
   const owners = useMemo(() => (decorated ? places.map(ownersAt) : []), [places, base]);
@@ -132,7 +132,7 @@ export function Editor({ kind, object, at, isNew, focus, onSaved }) {
 
   const place = places[Math.min(caret.row, places.length - 1)];
   const chosen = offer?.choices[offer.active];
-  const firstChoice = Math.max(0, (offer?.active ?? 0) - MOST_CHOICES + 1);
+  const firstChoice = Math.max(0, (offer?.active ?? 0) - MAX_CHOICES + 1);
   return html`<div class="tools bar">
       <span class="quiet">${at ? t.editor.past : allowed === false ? t.editor.forbidden : readOnly ? '' : t.editor.hint}</span>
       ${!readOnly && allowed && html`<button disabled=${!draft} onClick=${() => setDraft()}>${t.editor.discard}</button>
@@ -149,7 +149,7 @@ export function Editor({ kind, object, at, isNew, focus, onSaved }) {
           onFocus=${() => readOnly || setHeld(object)} onBlur=${leave} />
         ${offer && html`<ul id="completions" class="choices" role="listbox" aria-label=${t.editor.completions}
           style=${{ top: `${(offer.row + 1) * LINE_REM + 0.5}rem`, left: `${offer.start}ch` }}>
-          ${offer.choices.map((choice, index) => index >= firstChoice && index < firstChoice + MOST_CHOICES && html`
+          ${offer.choices.map((choice, index) => index >= firstChoice && index < firstChoice + MAX_CHOICES && html`
             <li id="completion-${index}" role="option" aria-selected=${index === offer.active}
               onMouseDown=${event => { event.preventDefault(); accept(choice); }}>${choice.name}<span class="quiet">${choice.type}</span></li>`)}
         </ul>`}

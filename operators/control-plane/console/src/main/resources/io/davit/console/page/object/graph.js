@@ -8,8 +8,8 @@ import { cellOf } from '../parts/table.js';
 import { objectLink } from '../route.js';
 import { t } from '../texts.js';
 
-const MOST_DEPENDENTS = 40;
-const MOST_LEVELS = 8;
+const MAX_DEPENDENTS = 40;
+const MAX_LEVELS = 8;
 
 /** After the first scan of all kinds, only these and the kinds that had dependents are refreshed. */
 const USUAL_DEPENDENTS = ['pods', 'replicasets.apps', 'jobs.batch'];
@@ -20,7 +20,7 @@ const nodeOf = (kind, { uid, name, namespace }) => ({ kind, uid, name, namespace
 async function climb(kind, metadata, at, signal, found = { roots: [], below: new Map() }, level = 0) {
   const node = nodeOf(kind, metadata);
   let owned = false;
-  for (const reference of level < MOST_LEVELS ? metadata.ownerReferences ?? [] : []) {
+  for (const reference of level < MAX_LEVELS ? metadata.ownerReferences ?? [] : []) {
     const ownerKind = kindOf(reference);
     const owner = ownerKind && await readObject(ownerKind, metadata.namespace, reference.name, at, signal).catch(() => undefined);
     if (owner?.metadata.uid !== reference.uid) continue;
@@ -63,8 +63,8 @@ function Node({ node, below, current, above }) {
     <a class="node" href=${objectLink(node.kind.id, node.namespace, node.name, 'graph')} aria-current=${node.uid === current ? 'true' : undefined}>
       <span class="quiet">${node.kind.kind}</span><strong>${node.name}</strong><span class="states">${node.states?.map(state)}</span></a>
     ${dependents.length > 0 && html`<ul>
-      ${dependents.slice(0, MOST_DEPENDENTS).map(each => html`<${Node} key=${each.uid} node=${each} below=${below} current=${current} above=${[...above, node.uid]} />`)}
-      ${dependents.length > MOST_DEPENDENTS && html`<li><span class="node">${t.more(dependents.length - MOST_DEPENDENTS)}</span></li>`}
+      ${dependents.slice(0, MAX_DEPENDENTS).map(each => html`<${Node} key=${each.uid} node=${each} below=${below} current=${current} above=${[...above, node.uid]} />`)}
+      ${dependents.length > MAX_DEPENDENTS && html`<li><span class="node">${t.more(dependents.length - MAX_DEPENDENTS)}</span></li>`}
     </ul>`}
   </li>`;
 }

@@ -3,13 +3,13 @@ import { html, useState } from '../ui.js';
 import { t } from '../texts.js';
 
 const OPEN_LEVELS = 6;
-const MOST_OPEN_ITEMS = 30;
+const MAX_OPEN_ITEMS = 30;
 
 const isBranch = value => value !== null && typeof value === 'object' && Object.keys(value).length > 0;
 
 function Branch({ name, value, level, folded }) {
   const size = Object.keys(value).length;
-  const [open, setOpen] = useState(level < OPEN_LEVELS && size <= MOST_OPEN_ITEMS && !folded.includes(name));
+  const [open, setOpen] = useState(level < OPEN_LEVELS && size <= MAX_OPEN_ITEMS && !folded.includes(name));
   const label = [value.name, value.type, value.manager].find(each => typeof each === 'string');
   return html`<details open=${open} onToggle=${event => setOpen(event.target.open)}>
     <summary><b>${name}</b> <span class="quiet">${label ?? (Array.isArray(value) ? t.tree.items(size) : '')}</span></summary>

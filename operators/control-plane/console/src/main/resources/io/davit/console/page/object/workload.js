@@ -11,7 +11,7 @@ import { cellOf } from '../parts/table.js';
 import { objectLink } from '../route.js';
 import { t } from '../texts.js';
 
-const MOST_ROWS = 50;
+const MAX_ROWS = 50;
 
 function countsOf({ kind, spec, status = {} }) {
   if (kind === 'DaemonSet') {
@@ -50,8 +50,8 @@ function Newest({ kindId, title, empty, filter = () => true, table: { columns, r
   const newestFirst = rows.filter(filter).sort((one, other) => other.created - one.created || one.key.localeCompare(other.key));
   return html`<${Card} title=${title} wide><${Problem} error=${error} />
     <${SimpleTable} label=${title} columns=${shown.map(column => column.name)} empty=${loading ? t.loading : empty}
-      rows=${newestFirst.slice(0, MOST_ROWS).map(row => shown.map(cell(row)))} />
-    ${newestFirst.length > MOST_ROWS && html`<${Quiet}>${t.more(newestFirst.length - MOST_ROWS)}<//>`}
+      rows=${newestFirst.slice(0, MAX_ROWS).map(row => shown.map(cell(row)))} />
+    ${newestFirst.length > MAX_ROWS && html`<${Quiet}>${t.more(newestFirst.length - MAX_ROWS)}<//>`}
   <//>`;
 }
 

@@ -5,7 +5,7 @@ import { toYaml } from '../model/yaml.js';
 import { t } from '../texts.js';
 import { Quiet } from './basics.js';
 
-const MOST_LINES = 200;
+const MAX_LINES = 200;
 
 function linesOf(value) {
   if (value === undefined) return [];
@@ -24,7 +24,7 @@ function differing(before, after) {
 
 const holdsSecret = ({ path }) => path[0] !== 'type' && (path[0] !== 'metadata' || path[1] === 'annotations');
 
-const cut = lines => (lines.length > MOST_LINES ? [...lines.slice(0, MOST_LINES), t.more(lines.length - MOST_LINES)] : lines).join('\n');
+const cut = lines => (lines.length > MAX_LINES ? [...lines.slice(0, MAX_LINES), t.more(lines.length - MAX_LINES)] : lines).join('\n');
 
 /** Values of Secrets are never shown. */
 export function Diff({ changes, kind }) {

@@ -10,7 +10,7 @@ import { RevisionSlider } from '../parts/timebar.js';
 import { adjust, objectLink } from '../route.js';
 import { t } from '../texts.js';
 
-const MOST_PAGES = 20;
+const MAX_PAGES = 20;
 const OPEN_AT_FIRST = 10;
 const USUAL_SPAN = 50;
 
@@ -18,7 +18,7 @@ async function changedObjects(query, from, to, signal) {
   const first = await ask('changes', { ...query, from, to }, signal);
   const items = [...first.items];
   let { next } = first;
-  for (let count = 1; next && count < MOST_PAGES; count++) {
+  for (let count = 1; next && count < MAX_PAGES; count++) {
     const page = await ask('changes', { ...query, from, to: next }, signal);
     items.push(...page.items);
     next = page.next;

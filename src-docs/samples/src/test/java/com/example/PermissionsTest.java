@@ -29,7 +29,7 @@ import org.springframework.context.annotation.Import;
 /** All samples at once, in good times and in bad ones: they need each right that their chart grants, and no other. */
 @OperatorTest
 @Import(PretendedDatabase.class)
-class RightsTest {
+class PermissionsTest {
 
     static final String RESOURCES = """
             apiVersion: example.com/v1
