@@ -5,7 +5,6 @@ public final class UnreadableManifestException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    private final String file;
     private final String reason;
 
     /**
@@ -13,7 +12,6 @@ public final class UnreadableManifestException extends RuntimeException {
      */
     public UnreadableManifestException(String file, String reason) {
         super(file + " " + reason);
-        this.file = file;
         this.reason = reason;
     }
 

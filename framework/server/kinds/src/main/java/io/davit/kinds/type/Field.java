@@ -11,8 +11,6 @@ public final class Field {
 
     private final String name;
     private final GoType type;
-    private final boolean omitEmpty;
-    private final boolean omitZero;
     private final boolean alwaysWritten;
     private final boolean required;
     private final int number;
@@ -29,8 +27,6 @@ public final class Field {
             String attributesJson) {
         this.name = name;
         this.type = type;
-        this.omitEmpty = omitEmpty;
-        this.omitZero = omitZero;
         // Go's omitempty never leaves out a struct; only omitzero does.
         boolean struct = type instanceof StructType
                 || (type instanceof GoType.Custom custom && custom.encoding() != GoType.CustomEncoding.JSON);
