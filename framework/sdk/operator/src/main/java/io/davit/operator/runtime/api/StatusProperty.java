@@ -3,6 +3,8 @@ package io.davit.operator.runtime.api;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.deser.BeanDeserializerBase;
 import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
 import com.fasterxml.jackson.databind.util.TokenBuffer;
 import java.io.IOException;
@@ -23,6 +25,13 @@ final class StatusProperty extends SettableBeanProperty.Delegating {
     @Override
     protected SettableBeanProperty withDelegate(SettableBeanProperty other) {
         return new StatusProperty(other);
+    }
+
+    /** With {@code @JsonIgnoreProperties(ignoreUnknown = true)}, Jackson would hide the conditions from the framework. */
+    @Override
+    public SettableBeanProperty withValueDeserializer(JsonDeserializer<?> deserializer) {
+        return super.withValueDeserializer(
+                deserializer instanceof BeanDeserializerBase bean ? bean.withIgnoreAllUnknown(false) : deserializer);
     }
 
     @Override
