@@ -94,7 +94,7 @@ final class DnsQueryHandler {
             return Rcode.REFUSED;
         }
         DnsResponse result = dnsZone.resolve(request.getName().toString(), type(request.getType()));
-        if (result.outcome() == DnsResponse.Outcome.ELSEWHERE) {
+        if (result.outcome() == DnsResponse.Outcome.OUT_OF_ZONE) {
             return hasUpstream() ? forward(request, response) : Rcode.REFUSED;
         }
         response.getHeader().setFlag(Flags.AA);

@@ -107,7 +107,7 @@ final class ConnectionTracer {
     private List<Branch> traceViaDns(Pod pod) {
         PodResolver resolver = PodResolver.of(pod);
         PodResolver.Resolution found = resolver.resolve(target.host(), dnsZone);
-        boolean outside = found.outcome() == Outcome.ELSEWHERE && isExternalName(target.host());
+        boolean outside = found.outcome() == Outcome.OUT_OF_ZONE && isExternalName(target.host());
         if (found.outcome() != Outcome.KNOWN && !outside) {
             Optional<Pod> targetPod = ConnectionSource.pod(target.host(), connectionSource.namespace(), network);
             if (targetPod.isPresent()) {

@@ -50,7 +50,7 @@ public final class ClusterDnsZone {
             return resolvePtr(full, type);
         }
         if (!full.equals(ROOT) && !full.endsWith("." + ROOT)) {
-            return DnsResponse.ELSEWHERE;
+            return DnsResponse.OUT_OF_ZONE;
         }
         String rest = full.substring(0, full.length() - ROOT.length());
         List<String> labels = rest.isEmpty() ? List.of() : Arrays.asList(rest.split("\\."));
@@ -236,7 +236,7 @@ public final class ClusterDnsZone {
     private DnsResponse resolvePtr(String name, RecordType type) {
         Ip ip = ReverseNames.parse(name);
         if (ip == null) {
-            return DnsResponse.ELSEWHERE;
+            return DnsResponse.OUT_OF_ZONE;
         }
         String address = ip.toString();
         List<DnsRecord> records = new ArrayList<>();

@@ -16,10 +16,10 @@ public record DnsResponse(Outcome outcome, List<DnsRecord> records, List<DnsReco
         /** The name does not exist: NXDOMAIN. */
         UNKNOWN,
         /** The name is outside the cluster domain. */
-        ELSEWHERE
+        OUT_OF_ZONE
     }
 
     static final DnsResponse UNKNOWN = new DnsResponse(Outcome.UNKNOWN, List.of(), List.of());
-    static final DnsResponse ELSEWHERE = new DnsResponse(Outcome.ELSEWHERE, List.of(), List.of());
+    static final DnsResponse OUT_OF_ZONE = new DnsResponse(Outcome.OUT_OF_ZONE, List.of(), List.of());
     static final DnsResponse EMPTY = new DnsResponse(Outcome.KNOWN, List.of(), List.of());
 }

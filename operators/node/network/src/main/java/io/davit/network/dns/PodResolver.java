@@ -85,7 +85,7 @@ public record PodResolver(boolean usesClusterDns, List<String> searches, int ndo
         for (String candidate : candidates) {
             attempts++;
             DnsResponse four = names.resolve(candidate, RecordType.A);
-            if (four.outcome() == Outcome.ELSEWHERE) {
+            if (four.outcome() == Outcome.OUT_OF_ZONE) {
                 externalName = externalName.isEmpty() ? candidate : externalName;
                 continue;
             }
@@ -97,7 +97,7 @@ public record PodResolver(boolean usesClusterDns, List<String> searches, int ndo
         }
         return externalName.isEmpty()
                 ? new Resolution(Outcome.UNKNOWN, candidates.getLast(), attempts, List.of(), "")
-                : new Resolution(Outcome.ELSEWHERE, name.endsWith(".") ? name : name + ".", attempts, List.of(), "");
+                : new Resolution(Outcome.OUT_OF_ZONE, name.endsWith(".") ? name : name + ".", attempts, List.of(), "");
     }
 
     private static Resolution resolution(String name, int attempts, List<DnsRecord> records) {

@@ -62,8 +62,8 @@ class ClusterDnsZoneTest {
         "mail.shop.svc.cluster.local, KNOWN",
         "1-2-3-4.nowhere.pod.cluster.local, UNKNOWN",
         "web.pod.cluster.local, UNKNOWN",
-        "example.com, ELSEWHERE",
-        "notcluster.local, ELSEWHERE"
+        "example.com, OUT_OF_ZONE",
+        "notcluster.local, OUT_OF_ZONE"
     })
     void distinguishesExistingFromUnknownNames(String name, Outcome outcome) {
         assertThat(dnsZone.resolve(name, RecordType.A).outcome()).isEqualTo(outcome);
