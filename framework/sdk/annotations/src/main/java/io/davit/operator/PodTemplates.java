@@ -34,7 +34,7 @@ public final class PodTemplates {
     private static final Set<String> ATOMIC_ITEMS = Set.of("env", "volumes", "resourceClaims");
 
     /** A probe or a lifecycle hook has exactly one of these. */
-    private static final List<String> HANDLERS = List.of("exec", "httpGet", "tcpSocket", "grpc", "sleep");
+    private static final List<String> HANDLER_FIELDS = List.of("exec", "httpGet", "tcpSocket", "grpc", "sleep");
 
     private PodTemplates() {}
 
@@ -58,8 +58,8 @@ public final class PodTemplates {
     }
 
     private static void merge(ObjectNode target, ObjectNode overrides) {
-        if (HANDLERS.stream().anyMatch(name -> overrides.path(name).isObject())) {
-            HANDLERS.stream().filter(name -> !overrides.has(name)).forEach(target::remove);
+        if (HANDLER_FIELDS.stream().anyMatch(name -> overrides.path(name).isObject())) {
+            HANDLER_FIELDS.stream().filter(name -> !overrides.has(name)).forEach(target::remove);
         }
         for (Map.Entry<String, JsonNode> field : overrides.properties()) {
             String name = field.getKey();

@@ -105,7 +105,7 @@ public final class Template {
     private @Nullable Object substitute(String text) {
         Matcher matcher = PLACEHOLDER.matcher(text);
         if (matcher.matches() && matcher.group(1).isEmpty()) {
-            return value(matcher.group(2));
+            return requireValue(matcher.group(2));
         }
         return matcher.replaceAll(match -> Matcher.quoteReplacement(
                 match.group(1).isEmpty()
@@ -114,14 +114,14 @@ public final class Template {
     }
 
     private String stringValue(String name) {
-        Object value = value(name);
+        Object value = requireValue(name);
         if (value == null) {
             throw new IllegalArgumentException("${%s} is part of a string, so it must not be null".formatted(name));
         }
         return value.toString();
     }
 
-    private @Nullable Object value(String name) {
+    private @Nullable Object requireValue(String name) {
         if (!values.containsKey(name)) {
             throw new IllegalArgumentException(
                     "the template has no value for ${%1$s}; call with(\"%1$s\", …), or write $${%1$s} for the literal text"

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class PodTemplatesTest {
 
-    private static final String BASE = """
+    private static final String BASE_TEMPLATE = """
             metadata: {labels: {app: db}}
             spec:
               containers:
@@ -21,9 +21,9 @@ class PodTemplatesTest {
 
     @Test
     void mergesListsByTheirKeys() {
-        PodTemplateSpec base = pod(BASE);
+        PodTemplateSpec base = parseTemplate(BASE_TEMPLATE);
 
-        assertThat(PodTemplates.merge(base, pod("""
+        assertThat(PodTemplates.merge(base, parseTemplate("""
                 metadata: {labels: {app: other, team: shop}}
                 spec:
                   nodeSelector: {disk: ssd}
@@ -34,7 +34,7 @@ class PodTemplatesTest {
                     env: [{name: A, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]
                     readinessProbe: {tcpSocket: {port: 1}}
                   volumes: [{name: data, hostPath: {path: /data}}]
-                """))).isEqualTo(pod("""
+                """))).isEqualTo(parseTemplate("""
                 metadata: {labels: {app: db, team: shop}}
                 spec:
                   nodeSelector: {disk: ssd}
@@ -47,16 +47,17 @@ class PodTemplatesTest {
                   - {name: proxy, image: proxy}
                   volumes: [{name: data, hostPath: {path: /data}}]
                 """));
-        assertThat(base).isEqualTo(pod(BASE));
+        assertThat(base).isEqualTo(parseTemplate(BASE_TEMPLATE));
     }
 
     @Test
     void absentOverridesChangeNothing() {
-        assertThat(PodTemplates.merge(pod(BASE), null)).isEqualTo(pod(BASE));
-        assertThat(PodTemplates.merge(pod(BASE), pod("spec: {}"))).isEqualTo(pod(BASE));
+        assertThat(PodTemplates.merge(parseTemplate(BASE_TEMPLATE), null)).isEqualTo(parseTemplate(BASE_TEMPLATE));
+        assertThat(PodTemplates.merge(parseTemplate(BASE_TEMPLATE), parseTemplate("spec: {}")))
+                .isEqualTo(parseTemplate(BASE_TEMPLATE));
     }
 
-    private static PodTemplateSpec pod(String yaml) {
+    private static PodTemplateSpec parseTemplate(String yaml) {
         return Template.of(yaml).as(PodTemplateSpec.class);
     }
 }

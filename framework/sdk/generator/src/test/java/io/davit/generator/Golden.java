@@ -10,12 +10,12 @@ import java.nio.file.Path;
 /** Files that say what is expected. {@code -Dgolden.write=true} writes them anew; look at the difference before a commit. */
 public final class Golden {
 
-    private static final Path FILES = Path.of("src/test/resources/golden");
+    private static final Path DIRECTORY = Path.of("src/test/resources/golden");
 
     private Golden() {}
 
     public static void assertMatches(String file, String text) {
-        Path expected = FILES.resolve(file);
+        Path expected = DIRECTORY.resolve(file);
         try {
             if (Boolean.getBoolean("golden.write")) {
                 Files.createDirectories(expected.getParent());

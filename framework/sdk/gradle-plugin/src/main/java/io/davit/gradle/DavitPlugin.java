@@ -72,7 +72,7 @@ public final class DavitPlugin implements Plugin<Project> {
                     "classes",
                     main.getOutput().getClassesDirs()));
             paths.forEach((name, files) -> task.getInputs().files(files).withPropertyName(name));
-            Provider<Map<String, String>> values = values(project, davit, resources);
+            Provider<Map<String, String>> values = generatorSettings(project, davit, resources);
             task.getInputs().property("settings", values);
             task.getOutputs()
                     .dirs(Map.of(
@@ -158,7 +158,7 @@ public final class DavitPlugin implements Plugin<Project> {
     }
 
     /** Returns the settings that are not input files. An empty value means that the setting is absent. */
-    private static Provider<Map<String, String>> values(
+    private static Provider<Map<String, String>> generatorSettings(
             Project project, DavitExtension davit, Provider<Directory> resources) {
         MapProperty<String, String> values = project.getObjects().mapProperty(String.class, String.class);
         values.put("name", project.getName());

@@ -23,19 +23,19 @@ public final class ImageBuilder implements AutoCloseable {
     private static final String ARCHIVE_SCHEME = "tar://";
 
     private final TempDirectoryProvider directories = new TempDirectoryProvider();
-    private final Path parent;
+    private final Path parentDirectory;
 
     /** Never reused by another build: Jib detects changes by modification times, which are fixed here. */
     private final Path layerCache;
 
     /** Keeps temporary files in the given directory, because the system's may be small or mounted {@code noexec}. */
-    public ImageBuilder(Path parent) throws IOException {
-        this.parent = Files.createDirectories(parent.toAbsolutePath());
+    public ImageBuilder(Path parentDirectory) throws IOException {
+        this.parentDirectory = Files.createDirectories(parentDirectory.toAbsolutePath());
         this.layerCache = newDirectory();
     }
 
     public Path newDirectory() throws IOException {
-        return directories.newDirectory(parent);
+        return directories.newDirectory(parentDirectory);
     }
 
     /**
@@ -46,7 +46,7 @@ public final class ImageBuilder implements AutoCloseable {
     public SavedImage pull(String image, Architecture architecture) throws IOException {
         String source = image.replace("{arch}", architecture.toString());
         Path file = newDirectory().resolve("image.tar");
-        Containerizer target = to(file, ImageRegistry.parse("base"));
+        Containerizer target = tarContainerizer(file, ImageRegistry.parse("base"));
         JibContainerBuilder base;
         if (source.startsWith(ARCHIVE_SCHEME)) {
             Path archive = Path.of(source.substring(ARCHIVE_SCHEME.length()));
@@ -76,11 +76,11 @@ public final class ImageBuilder implements AutoCloseable {
 
     /** Saves an image that runs as {@link Layers#USER}. */
     public SavedImage save(JibContainerBuilder image, ImageReference name, Path file) throws IOException {
-        containerize(image.setUser(Layers.USER), to(file, name), "cannot build " + name);
+        containerize(image.setUser(Layers.USER), tarContainerizer(file, name), "cannot build " + name);
         return SavedImage.read(file);
     }
 
-    private Containerizer to(Path file, ImageReference name) {
+    private Containerizer tarContainerizer(Path file, ImageReference name) {
         return Containerizer.to(TarImage.at(file).named(name))
                 .setApplicationLayersCache(layerCache)
                 .setBaseImageLayersCache(layerCache);

@@ -47,12 +47,12 @@ public final class ImageFileSystem {
         this.image = image;
         for (int index = 0; index < image.layers().size(); index++) {
             int layer = index;
-            read(layer, (header, content) -> apply(layer, header));
+            readLayer(layer, (header, content) -> applyTarEntry(layer, header));
         }
     }
 
     /** Returns the real path of a program on the image's {@code PATH}. */
-    public Optional<String> which(String program) {
+    public Optional<String> findExecutable(String program) {
         String path = image.environment().stream()
                 .filter(variable -> variable.startsWith("PATH="))
                 .findFirst()
@@ -66,9 +66,9 @@ public final class ImageFileSystem {
     /** Copies a file or directory, if it exists, replacing links with their targets. */
     public void copy(String path, Path target) throws IOException {
         Map<Entry, List<Path>> targets = new HashMap<>();
-        collect(path, target, new HashSet<>(), targets);
+        collectCopyTargets(path, target, new HashSet<>(), targets);
         for (int layer : targets.keySet().stream().map(Entry::layer).distinct().toList()) {
-            read(layer, (header, content) -> {
+            readLayer(layer, (header, content) -> {
                 List<Path> files = targets.getOrDefault(new Entry(layer, header.getName(), null), List.of());
                 for (Path file : files) {
                     Files.createDirectories(file.getParent());
@@ -83,7 +83,7 @@ public final class ImageFileSystem {
         }
     }
 
-    private void collect(String path, Path target, Set<String> ancestors, Map<Entry, List<Path>> targets) {
+    private void collectCopyTargets(String path, Path target, Set<String> ancestors, Map<Entry, List<Path>> targets) {
         realPath(path).ifPresent(real -> {
             Entry file = entries.get(real);
             if (file != null) {
@@ -93,7 +93,7 @@ public final class ImageFileSystem {
                     Path copy = target.resolve(descendant.substring(real.length() + 1));
                     // On Windows, a backslash in a name could lead out of the target.
                     if (copy.normalize().startsWith(target.normalize())) {
-                        collect(descendant, copy, ancestors, targets);
+                        collectCopyTargets(descendant, copy, ancestors, targets);
                     }
                 }
                 ancestors.remove(real);
@@ -101,7 +101,7 @@ public final class ImageFileSystem {
         });
     }
 
-    private void apply(int layer, TarArchiveEntry header) {
+    private void applyTarEntry(int layer, TarArchiveEntry header) {
         String name = ("/" + header.getName()).replaceFirst("/$", "");
         int slash = name.lastIndexOf('/');
         String file = name.substring(slash + 1);
@@ -160,11 +160,11 @@ public final class ImageFileSystem {
         return Optional.of(real);
     }
 
-    private void read(int layer, Visitor visitor) throws IOException {
+    private void readLayer(int layer, Visitor visitor) throws IOException {
         try (TarFile archive = new TarFile(image.file());
                 TarArchiveInputStream content = new TarArchiveInputStream(
                         new GZIPInputStream(
-                                SavedImage.open(archive, image.layers().get(layer)), 1 << 16),
+                                SavedImage.openEntry(archive, image.layers().get(layer)), 1 << 16),
                         "UTF-8")) {
             for (TarArchiveEntry header = content.getNextEntry(); header != null; header = content.getNextEntry()) {
                 visitor.visit(header, content);

@@ -113,7 +113,7 @@ public final class ImageRegistry {
 
     private static BlobDescriptor pushBlob(RegistryClient registry, TarFile archive, String name)
             throws IOException, RegistryException {
-        Blob blob = Blobs.from(out -> SavedImage.open(archive, name).transferTo(out), /* retryable= */ true);
+        Blob blob = Blobs.from(out -> SavedImage.openEntry(archive, name).transferTo(out), /* retryable= */ true);
         BlobDescriptor descriptor = blob.writeTo(OutputStream.nullOutputStream());
         if (registry.checkBlob(descriptor.getDigest()).isEmpty()) {
             registry.pushBlob(descriptor.getDigest(), blob, null, bytes -> {});

@@ -11,10 +11,10 @@ import java.util.Properties;
 /**
  * A base image with a Java runtime.
  *
- * @param musl whether the runtime uses musl instead of glibc
+ * @param usesMusl whether the runtime uses musl instead of glibc
  * @param trainingJvm a copy of the image's own JVM, because an AOT cache is valid for no other; empty if the image gets no cache
  */
-public record JavaBaseImage(SavedImage image, ImageFileSystem files, boolean musl, Optional<Jvm> trainingJvm) {
+public record JavaBaseImage(SavedImage image, ImageFileSystem files, boolean usesMusl, Optional<Jvm> trainingJvm) {
 
     private static final int MIN_JAVA_FOR_AOT_CACHE = 25;
 
@@ -22,7 +22,7 @@ public record JavaBaseImage(SavedImage image, ImageFileSystem files, boolean mus
     public static JavaBaseImage inspect(SavedImage image, int minimumVersion, boolean aot, ImageBuilder builder)
             throws IOException {
         ImageFileSystem files = new ImageFileSystem(image);
-        String java = files.which("java")
+        String java = files.findExecutable("java")
                 .orElseThrow(() -> new ImageBuildException(
                         "davit.baseImage: the image for " + image.platform() + " has no java on its PATH"));
         boolean nativePlatform = System.getProperty("os.name").equals("Linux")

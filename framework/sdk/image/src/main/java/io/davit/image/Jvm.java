@@ -27,7 +27,7 @@ public record Jvm(Path home) {
     }
 
     /** Extracts a Spring Boot executable jar to a plain jar with a {@code lib} directory next to it. */
-    public void extract(Path executable, Path jar) throws IOException {
+    public void extractJar(Path executable, Path jar) throws IOException {
         run(
                 command(
                         "-Djarmode=tools",
@@ -45,7 +45,7 @@ public record Jvm(Path home) {
      * Runs an application in its directory to create an AOT cache, without the developer's environment variables and
      * home directory, which may select a cluster or change JVM flags.
      */
-    public void train(Path directory, Path cache, Map<String, String> environment, List<String> arguments)
+    public void trainAotCache(Path directory, Path cache, Map<String, String> environment, List<String> arguments)
             throws IOException {
         Files.createDirectories(cache.getParent());
         ProcessBuilder command = command(

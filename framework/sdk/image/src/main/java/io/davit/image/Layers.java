@@ -35,12 +35,12 @@ public final class Layers {
     }
 
     /** Returns a layer with a directory's content at the root. Only the files in {@code /usr/bin} are executable. */
-    public FileEntriesLayer of(Path root) throws IOException {
-        return of(root, path -> true);
+    public FileEntriesLayer createLayer(Path root) throws IOException {
+        return createLayer(root, path -> true);
     }
 
     /** Returns a layer with the files whose paths in the image match a filter. */
-    public FileEntriesLayer of(Path root, Predicate<String> filter) throws IOException {
+    public FileEntriesLayer createLayer(Path root, Predicate<String> filter) throws IOException {
         FileEntriesLayer.Builder layer = FileEntriesLayer.builder().setName(String.valueOf(root.getFileName()));
         for (Path file : descendants(root)) {
             String path = "/"

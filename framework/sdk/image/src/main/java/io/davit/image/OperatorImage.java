@@ -61,7 +61,7 @@ public final class OperatorImage {
 
     private Map<Architecture, SavedImage> save() throws IOException {
         for (Architecture architecture : Architecture.values()) {
-            Files.deleteIfExists(archive(architecture));
+            Files.deleteIfExists(archivePath(architecture));
         }
         int javaVersion = requiredJavaVersion(settings.jar());
         Map<Architecture, JavaBaseImage> bases = new EnumMap<>(Architecture.class);
@@ -72,19 +72,19 @@ public final class OperatorImage {
         List<FileEntriesLayer> layers = applicationLayers();
         Map<Architecture, SavedImage> images = new EnumMap<>(Architecture.class);
         for (var base : bases.entrySet()) {
-            Path file = archive(base.getKey());
-            images.put(base.getKey(), builder.save(image(base.getValue(), layers), settings.name(), file));
+            Path file = archivePath(base.getKey());
+            images.put(base.getKey(), builder.save(newImageBuilder(base.getValue(), layers), settings.name(), file));
             System.out.println("Saved " + settings.name() + " as " + file);
         }
         return images;
     }
 
-    private Path archive(Architecture architecture) {
+    private Path archivePath(Architecture architecture) {
         return settings.output().resolve(architecture + ".tar");
     }
 
     private List<FileEntriesLayer> applicationLayers() throws IOException {
-        Jvm.current().extract(settings.jar(), home.resolve("operator.jar"));
+        Jvm.current().extractJar(settings.jar(), home.resolve("operator.jar"));
         Path additions = settings.project().resolve("src/main/image");
         if (Files.isDirectory(additions)) {
             FileUtils.copyDirectory(additions.toFile(), home.toFile());
@@ -97,15 +97,15 @@ public final class OperatorImage {
         }
         LAYERS.setModificationTimes(root);
         Predicate<String> library = path -> path.startsWith(HOME + "/lib/");
-        return List.of(LAYERS.of(root, library), LAYERS.of(root, library.negate()));
+        return List.of(LAYERS.createLayer(root, library), LAYERS.createLayer(root, library.negate()));
     }
 
-    private JibContainerBuilder image(JavaBaseImage base, List<FileEntriesLayer> layers) throws IOException {
+    private JibContainerBuilder newImageBuilder(JavaBaseImage base, List<FileEntriesLayer> layers) throws IOException {
         JibContainerBuilder image = base.image().toBuilder().setFileEntriesLayers(layers);
         List<String> command = new ArrayList<>(List.of("java"));
         command.addAll(argumentFiles("jvm.options"));
         if (base.trainingJvm().isPresent()) {
-            image.addFileEntriesLayer(cacheLayer(base.trainingJvm().get()));
+            image.addFileEntriesLayer(aotCacheLayer(base.trainingJvm().get()));
             command.add("-XX:AOTCache=" + HOME + "/operator.aot");
         }
         command.addAll(List.of("-jar", HOME + "/operator.jar"));
@@ -114,7 +114,7 @@ public final class OperatorImage {
                 .addLabel("org.opencontainers.image.version", settings.name().getQualifier());
     }
 
-    private FileEntriesLayer cacheLayer(Jvm jvm) throws IOException {
+    private FileEntriesLayer aotCacheLayer(Jvm jvm) throws IOException {
         Path cache = root.resolveSibling("cache");
         // One processor selects the serial collector, as in the chart's pods, unless jvm.options selects another.
         List<String> arguments = new ArrayList<>(List.of("-XX:ActiveProcessorCount=1"));
@@ -123,8 +123,8 @@ public final class OperatorImage {
                 "-Dspring.context.exit=onRefresh",
                 "-jar",
                 home.resolve("operator.jar").toString()));
-        jvm.train(home, cache.resolve("operator/operator.aot"), Map.of(), arguments);
-        return LAYERS.of(cache);
+        jvm.trainAotCache(home, cache.resolve("operator/operator.aot"), Map.of(), arguments);
+        return LAYERS.createLayer(cache);
     }
 
     private List<String> argumentFiles(String... names) {

@@ -28,16 +28,17 @@ public record SavedImage(
 
     static SavedImage read(Path file) throws IOException {
         try (TarFile archive = new TarFile(file)) {
-            JsonNode manifest = JSON.readTree(open(archive, "manifest.json")).path(0);
+            JsonNode manifest =
+                    JSON.readTree(openEntry(archive, "manifest.json")).path(0);
             String name = manifest.path("Config").asText();
-            JsonNode configuration = JSON.readTree(open(archive, name));
+            JsonNode configuration = JSON.readTree(openEntry(archive, name));
             return new SavedImage(
                     file,
                     configuration.path("os").asText() + "/"
                             + configuration.path("architecture").asText(),
-                    strings(configuration.at("/config/Env")),
+                    toStrings(configuration.at("/config/Env")),
                     name,
-                    strings(manifest.path("Layers")));
+                    toStrings(manifest.path("Layers")));
         }
     }
 
@@ -46,14 +47,14 @@ public record SavedImage(
         return Jib.from(TarImage.at(file));
     }
 
-    static InputStream open(TarFile archive, String name) throws IOException {
+    static InputStream openEntry(TarFile archive, String name) throws IOException {
         return archive.getInputStream(archive.getEntries().stream()
                 .filter(entry -> entry.getName().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new NoSuchFileException(name)));
     }
 
-    private static List<String> strings(JsonNode array) {
+    private static List<String> toStrings(JsonNode array) {
         return StreamSupport.stream(array.spliterator(), false)
                 .map(JsonNode::asText)
                 .toList();

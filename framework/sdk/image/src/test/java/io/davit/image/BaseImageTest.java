@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class BaseImageTest {
 
-    private static final String JAVA = """
+    private static final String JAVA_LAYER = """
             ./bin -> usr/bin
             ./usr/bin/java -> /etc/alternatives/java
             ./etc/alternatives/java -> ../../opt/jre/bin/java
@@ -48,11 +48,11 @@ class BaseImageTest {
         return builder.pull("tar://" + temp.resolve("{arch}.tar"), architecture);
     }
 
-    private Map<String, String> copy(String path, String... layers) throws IOException {
+    private Map<String, String> extractFiles(String path, String... layers) throws IOException {
         Path target = temp.resolve("copy");
         new ImageFileSystem(pull(Architecture.AMD64, layers)).copy(path, target);
         Map<String, String> files = new HashMap<>();
-        for (var entry : new Layers(Instant.EPOCH).of(target).getEntries()) {
+        for (var entry : new Layers(Instant.EPOCH).createLayer(target).getEntries()) {
             files.put(entry.getExtractionPath().toString(), Files.readString(entry.getSourceFile()));
         }
         return files;
@@ -60,7 +60,7 @@ class BaseImageTest {
 
     @Test
     void upperLayersReplaceAndDeleteFiles() throws IOException {
-        assertThat(copy("/a", """
+        assertThat(extractFiles("/a", """
                 a/replaced = old
                 a/linked => a/replaced
                 a/deleted/file = old
@@ -71,12 +71,13 @@ class BaseImageTest {
                 a/.wh.deleted = -
                 a/opaque/new = new
                 a/opaque/.wh..wh..opq = -
-                """)).isEqualTo(Map.of("/replaced", "new", "/linked", "old", "/opaque/new", "new"));
+                """))
+                .isEqualTo(Map.of("/replaced", "new", "/linked", "old", "/opaque/new", "new"));
     }
 
     @Test
     void resolvesLinksWithinTheImage() throws IOException {
-        assertThat(copy("/a", """
+        assertThat(extractFiles("/a", """
                 etc/java/file = content
                 a/conf -> /etc/java
                 a/above -> ../../../etc/java/file
@@ -89,9 +90,9 @@ class BaseImageTest {
     @ParameterizedTest
     @EnumSource
     void omitsTheAotCacheIfTheImagesJvmCannotRunHere(Architecture architecture) throws IOException {
-        JavaBaseImage base = JavaBaseImage.inspect(pull(architecture, JAVA), 25, true, builder);
+        JavaBaseImage base = JavaBaseImage.inspect(pull(architecture, JAVA_LAYER), 25, true, builder);
 
-        assertThat(base.files().which("java")).contains("/opt/jre/bin/java");
+        assertThat(base.files().findExecutable("java")).contains("/opt/jre/bin/java");
         assertThat(base.trainingJvm()).isEmpty();
     }
 
@@ -102,7 +103,7 @@ class BaseImageTest {
             opt/.wh.jre = -                         | has no java on its PATH
             """)
     void rejectsABaseThatCannotRunTheApplication(String change, String message) throws IOException {
-        SavedImage image = pull(Architecture.ARM64, JAVA, change);
+        SavedImage image = pull(Architecture.ARM64, JAVA_LAYER, change);
 
         assertThatThrownBy(() -> JavaBaseImage.inspect(image, 25, false, builder))
                 .hasMessageContaining(message);
@@ -110,7 +111,7 @@ class BaseImageTest {
 
     @Test
     void rejectsABaseForAnotherArchitecture() throws IOException {
-        String base = TestImages.write(temp.resolve("base.tar"), Architecture.ARM64, JAVA);
+        String base = TestImages.write(temp.resolve("base.tar"), Architecture.ARM64, JAVA_LAYER);
 
         assertThatThrownBy(() -> builder.pull(base, Architecture.AMD64))
                 .hasMessageContaining("is for linux/arm64, not linux/amd64");

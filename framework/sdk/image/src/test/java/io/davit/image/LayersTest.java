@@ -22,7 +22,7 @@ class LayersTest {
             Layers layers = new Layers(Instant.EPOCH);
             layers.setModificationTimes(root);
 
-            assertThat(layers.of(root).getEntries())
+            assertThat(layers.createLayer(root).getEntries())
                     .map(entry -> entry.getPermissions().toOctalString() + " " + entry.getExtractionPath())
                     .containsExactly("755 /usr/bin/davit", "644 /usr/lib/davit.jar");
         }

@@ -30,10 +30,10 @@ final class TestImages {
                 digests.add(Digests.computeDigest(out -> out.write(content))
                         .getDigest()
                         .toString());
-                add(archive, new TarArchiveEntry(names.getLast()), content);
+                addEntry(archive, new TarArchiveEntry(names.getLast()), content);
             }
             ObjectMapper json = new ObjectMapper();
-            add(
+            addEntry(
                     archive,
                     new TarArchiveEntry("config.json"),
                     json.writeValueAsBytes(Map.of(
@@ -41,7 +41,7 @@ final class TestImages {
                             "architecture", architecture.toString(),
                             "config", Map.of("Env", List.of("PATH=/missing:/bin")),
                             "rootfs", Map.of("diff_ids", digests))));
-            add(
+            addEntry(
                     archive,
                     new TarArchiveEntry("manifest.json"),
                     json.writeValueAsBytes(List.of(Map.of("Config", "config.json", "Layers", names))));
@@ -55,19 +55,20 @@ final class TestImages {
             for (String line : lines.lines().toList()) {
                 String[] words = line.split(" ", 3);
                 if (words[1].equals("=")) {
-                    add(layer, new TarArchiveEntry(words[0]), words[2].getBytes(StandardCharsets.UTF_8));
+                    addEntry(layer, new TarArchiveEntry(words[0]), words[2].getBytes(StandardCharsets.UTF_8));
                 } else {
                     TarArchiveEntry link = new TarArchiveEntry(
                             words[0], words[1].equals("->") ? TarConstants.LF_SYMLINK : TarConstants.LF_LINK);
                     link.setLinkName(words[2]);
-                    add(layer, link, new byte[0]);
+                    addEntry(layer, link, new byte[0]);
                 }
             }
         }
         return bytes.toByteArray();
     }
 
-    private static void add(TarArchiveOutputStream archive, TarArchiveEntry entry, byte[] content) throws IOException {
+    private static void addEntry(TarArchiveOutputStream archive, TarArchiveEntry entry, byte[] content)
+            throws IOException {
         entry.setSize(content.length);
         archive.putArchiveEntry(entry);
         archive.write(content);

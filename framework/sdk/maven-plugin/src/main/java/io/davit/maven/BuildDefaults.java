@@ -38,11 +38,11 @@ public final class BuildDefaults extends AbstractMavenLifecycleParticipant {
             davit.addExecution(generate);
         }
         if (new File(project.getBasedir(), "src/main/image/jvm.options").isFile()) {
-            imagePlugins().forEach(defaults -> add(defaults, project));
+            imagePlugins().forEach(defaults -> addPlugin(defaults, project));
         }
     }
 
-    private static void add(Plugin defaults, MavenProject project) {
+    private static void addPlugin(Plugin defaults, MavenProject project) {
         Plugin declared = project.getPlugin(defaults.getKey());
         if (declared == null) {
             project.getBuild().addPlugin(defaults);

@@ -134,14 +134,14 @@ public final class GenerateMojo extends AbstractMojo {
     private Map<String, String> settings(File classes, ProjectClassPath classPath) {
         Map<String, String> settings = new HashMap<>();
         settings.put("classes", classes.getPath());
-        settings.put("libraries", classPath.ofGroup(project.getGroupId()));
+        settings.put("libraries", classPath.classPathOfGroup(project.getGroupId()));
         settings.put("sources", String.join(File.pathSeparator, project.getCompileSourceRoots()));
         settings.put("definitions", definitions.getPath());
         settings.put("chart", chart.getPath());
         settings.put("additions", chartFiles.getPath());
         settings.put(
                 "crdSources",
-                Stream.concat(crdSources.stream(), JavaGeneratorSources.of(project))
+                Stream.concat(crdSources.stream(), JavaGeneratorSources.find(project))
                         .map(File::getPath)
                         .collect(Collectors.joining(File.pathSeparator)));
         settings.put("manifestValues", manifestValues.getPath());

@@ -37,7 +37,7 @@ final class Generator {
         ClassLoader before = thread.getContextClassLoader();
         // Suppresses SLF4J's warning for projects without a logging provider.
         System.setProperty("slf4j.internal.verbosity", "ERROR");
-        URL[] urls = classPath.stream().map(Generator::url).toArray(URL[]::new);
+        URL[] urls = classPath.stream().map(Generator::toUrl).toArray(URL[]::new);
         try (URLClassLoader loader = new URLClassLoader(urls, ClassLoader.getPlatformClassLoader())) {
             thread.setContextClassLoader(loader);
             return (List<String>) Class.forName(CLASS_NAME, true, loader)
@@ -65,7 +65,7 @@ final class Generator {
         };
     }
 
-    private static URL url(File file) {
+    private static URL toUrl(File file) {
         try {
             return file.toURI().toURL();
         } catch (MalformedURLException e) {

@@ -12,7 +12,7 @@ final class JavaGeneratorSources {
 
     private JavaGeneratorSources() {}
 
-    static Stream<File> of(MavenProject project) {
+    static Stream<File> find(MavenProject project) {
         Plugin plugin = project.getPlugin("io.fabric8:java-generator-maven-plugin");
         if (plugin == null) {
             return Stream.empty();
@@ -21,20 +21,20 @@ final class JavaGeneratorSources {
         return plugin.getExecutions().stream()
                 .map(PluginExecution::getConfiguration)
                 .filter(Xpp3Dom.class::isInstance)
-                .flatMap(configuration -> paths((Xpp3Dom) configuration))
+                .flatMap(configuration -> sourcePaths((Xpp3Dom) configuration))
                 .map(path -> project.getBasedir().toPath().resolve(path).toFile())
                 .filter(File::exists);
     }
 
-    private static Stream<String> paths(Xpp3Dom configuration) {
+    private static Stream<String> sourcePaths(Xpp3Dom configuration) {
         Stream<String> downloads = configuration.getChild("urls") == null
                 ? Stream.empty()
-                : Stream.concat(value(configuration, "downloadTarget"), Stream.of("target/manifests"))
+                : Stream.concat(childValue(configuration, "downloadTarget"), Stream.of("target/manifests"))
                         .limit(1);
-        return Stream.concat(value(configuration, "source"), downloads);
+        return Stream.concat(childValue(configuration, "source"), downloads);
     }
 
-    private static Stream<String> value(Xpp3Dom configuration, String name) {
+    private static Stream<String> childValue(Xpp3Dom configuration, String name) {
         return Stream.ofNullable(configuration.getChild(name)).flatMap(child -> Stream.ofNullable(child.getValue()));
     }
 }

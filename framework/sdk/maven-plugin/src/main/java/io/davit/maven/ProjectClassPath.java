@@ -32,12 +32,12 @@ final class ProjectClassPath {
         Map<String, File> files = new LinkedHashMap<>();
         Stream.concat(projectArtifacts.stream(), generatorArtifacts.stream())
                 .filter(ProjectClassPath::isClasses)
-                .forEach(each -> files.putIfAbsent(name(each), each.getFile()));
+                .forEach(each -> files.putIfAbsent(artifactKey(each), each.getFile()));
         return Stream.concat(Stream.of(classes), files.values().stream()).toList();
     }
 
     /** Returns the project's dependencies with the given group ID, as a class path. */
-    String ofGroup(String group) {
+    String classPathOfGroup(String group) {
         return projectArtifacts.stream()
                 .filter(each -> isClasses(each) && each.getGroupId().equals(group))
                 .map(each -> each.getFile().getPath())
@@ -48,7 +48,7 @@ final class ProjectClassPath {
         return artifact.getFile() != null && artifact.getArtifactHandler().isAddedToClasspath();
     }
 
-    private static String name(Artifact artifact) {
+    private static String artifactKey(Artifact artifact) {
         String name = ArtifactUtils.versionlessKey(artifact);
         return artifact.hasClassifier() ? name + ":" + artifact.getClassifier() : name;
     }

@@ -62,7 +62,7 @@ class GenerateMojoTest {
         mojo.bundleFiles = folder.resolve("src/main/bundle").toFile();
         mojo.image = "ships";
         mojo.setLog(new RecordingLog());
-        write("int crew");
+        compileKind("int crew");
     }
 
     @Test
@@ -96,7 +96,7 @@ class GenerateMojoTest {
         return libraries;
     }
 
-    private void write(String spec) throws IOException {
+    private void compileKind(String spec) throws IOException {
         compile("Ship", """
                 import io.fabric8.kubernetes.api.model.Namespaced;
                 import io.fabric8.kubernetes.client.CustomResource;
@@ -202,7 +202,7 @@ class GenerateMojoTest {
         mojo.updateBaseline = true;
         mojo.execute();
         mojo.updateBaseline = false;
-        write("int sailors");
+        compileKind("int sailors");
         String change =
                 "ships.example.com v1 spec.crew was removed, so its stored values are pruned; keep it, or add a version";
 

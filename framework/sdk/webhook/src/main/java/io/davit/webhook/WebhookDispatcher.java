@@ -46,21 +46,27 @@ public final class WebhookDispatcher implements Function<WebhookRequest, Webhook
             MeterRegistry registry) {
         this.meters = new WebhookMeters(registry);
         webhooks.forEach(webhook -> {
-            add(WebhookPaths.CHECK + webhook.name(), webhook.name(), body -> handle(reviews.check(webhook, body)));
-            add(WebhookPaths.DEFAULTS + webhook.name(), webhook.name(), body -> handle(reviews.mutate(webhook, body)));
+            register(WebhookPaths.CHECK + webhook.name(), webhook.name(), body -> handle(reviews.check(webhook, body)));
+            register(
+                    WebhookPaths.DEFAULTS + webhook.name(),
+                    webhook.name(),
+                    body -> handle(reviews.mutate(webhook, body)));
         });
-        endpoints.forEach(
-                endpoint -> add(WebhookPaths.of(endpoint), endpoint.name(), body -> handle(endpoint.answer(body))));
-        add(WebhookPaths.CONVERT, "convert", body -> new HandlerResult(Verdict.CONVERTED, conversions.handle(body)));
-        add(WebhookPaths.PROBE, "trial", body -> handle(reviews.reject(body, Registration.PROBE_DENIAL_MESSAGE)));
+        endpoints.forEach(endpoint ->
+                register(WebhookPaths.pathFor(endpoint), endpoint.name(), body -> handle(endpoint.answer(body))));
+        register(
+                WebhookPaths.CONVERT,
+                "convert",
+                body -> new HandlerResult(Verdict.CONVERTED, conversions.handle(body)));
+        register(WebhookPaths.PROBE, "trial", body -> handle(reviews.reject(body, Registration.PROBE_DENIAL_MESSAGE)));
     }
 
-    private void add(String path, String name, Handler work) {
+    private void register(String path, String name, Handler work) {
         webhooks.put(path, new Webhook(name, work));
     }
 
     private static HandlerResult handle(AdmissionReviews.Answer result) {
-        return new HandlerResult(result.allowed() ? Verdict.ALLOWED : Verdict.REFUSED, result.body());
+        return new HandlerResult(result.allowed() ? Verdict.ALLOWED : Verdict.DENIED, result.body());
     }
 
     /** Returns an error response for any failure, so that the {@code failurePolicy} applies. */
@@ -90,7 +96,7 @@ public final class WebhookDispatcher implements Function<WebhookRequest, Webhook
                                     webhook.name(),
                                     e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage()));
         } finally {
-            meters.add(webhook.name(), verdict, System.nanoTime() - startTime);
+            meters.recordLatency(webhook.name(), verdict, System.nanoTime() - startTime);
         }
     }
 }

@@ -24,7 +24,7 @@ final class WebhookMeters {
     /** The outcome of a request. */
     enum Verdict {
         ALLOWED("allowed"),
-        REFUSED("refused"),
+        DENIED("refused"),
         CONVERTED("converted"),
         FAILED("failed");
 
@@ -42,7 +42,7 @@ final class WebhookMeters {
     /**
      * @param webhook its name, {@code convert} for a conversion, or {@code trial} for the connectivity check at startup
      */
-    void add(String webhook, Verdict verdict, long nanos) {
+    void recordLatency(String webhook, Verdict verdict, long nanos) {
         timers.computeIfAbsent(webhook + " " + verdict.label, any -> timer(webhook, verdict))
                 .record(nanos, TimeUnit.NANOSECONDS);
     }

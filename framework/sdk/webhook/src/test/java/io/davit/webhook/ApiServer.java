@@ -70,7 +70,7 @@ public final class ApiServer implements AutoCloseable {
         }
     }
 
-    public void install(Class<?>... kinds) {
+    public void installCrds(Class<?>... kinds) {
         CrdGenerator.of(List.of(kinds)).forEach(definition -> {
             client.resource(definition).serverSideApply();
             client.resource(definition)

@@ -88,29 +88,29 @@ class LockOutTest {
         server.close();
     }
 
-    private Registration registration(int port) {
-        return registration(port, Set.of());
+    private Registration newRegistration(int port) {
+        return newRegistration(port, Set.of());
     }
 
-    private Registration registration(int port, Set<String> converted) {
+    private Registration newRegistration(int port, Set<String> converted) {
         return new Registration(
                 client,
                 server.json().mapper(),
                 "policies",
                 "guard",
                 new WebhookLocation.Beside("127.0.0.1", port),
-                WebhookEntries.of(policies.getFirst(), NamespaceScope.of(Set.of(), List.of("guard"))),
+                WebhookEntries.create(policies.getFirst(), NamespaceScope.of(Set.of(), List.of("guard"))),
                 converted);
     }
 
     /** The policies in a namespace of their own, {@code guard}. */
     private Webhooks start() {
-        Webhooks webhooks = webhooks(Duration.ofSeconds(30), this::registration);
+        Webhooks webhooks = newWebhooks(Duration.ofSeconds(30), this::newRegistration);
         webhooks.start();
         return webhooks;
     }
 
-    private Webhooks webhooks(Duration startTimeout, IntFunction<Registration> registration) {
+    private Webhooks newWebhooks(Duration startTimeout, IntFunction<Registration> registration) {
         return new Webhooks(
                 new Webhooks.Settings(true, "127.0.0.1", 0, startTimeout, Duration.ofMillis(50), Duration.ZERO),
                 () -> new InMemoryCertificates(
@@ -177,7 +177,7 @@ class LockOutTest {
     /** 1. Registered before anybody answers, and left when nobody does any more. */
     @Test
     void staysRegisteredOnlyWhileAReplicaServes() {
-        assertThatThrownBy(() -> registration(1)
+        assertThatThrownBy(() -> newRegistration(1)
                         .ensureRegistered(ServerIdentity.create("policies", LOOPBACK, Clock.systemUTC())
                                 .authorities()))
                 .hasMessageStartingWith("the connectivity check failed: ")
@@ -199,7 +199,7 @@ class LockOutTest {
     /** 1. Told of some webhooks, but never of all, since one definition is missing. */
     @Test
     void aFailedStartLeavesNoRegistration() {
-        Webhooks webhooks = webhooks(Duration.ZERO, port -> registration(port, Set.of("ships.example.com")));
+        Webhooks webhooks = newWebhooks(Duration.ZERO, port -> newRegistration(port, Set.of("ships.example.com")));
         webhooks.start();
         var left = client.admissionRegistration().v1().validatingWebhookConfigurations();
         left.withName("policies")
@@ -218,7 +218,7 @@ class LockOutTest {
     }
 
     @Test
-    void aRestartWaitsLikeTheFirstStart() {
+    void enforcesAsSoonAsARestartReturns() {
         Webhooks webhooks = start();
         webhooks.stop();
         assertThat(run("shop", "nginx")).isNotNull();
@@ -278,18 +278,18 @@ class LockOutTest {
                 .v1()
                 .validatingWebhookConfigurations()
                 .withName("policies");
-        String right = bundle(configuration.get().getWebhooks());
+        String right = caBundle(configuration.get().getWebhooks());
         configuration.edit(changed -> {
             changed.getWebhooks().getFirst().getClientConfig().setCaBundle("bm9uZQ==");
             return changed;
         });
         configuration.waitUntilCondition(
-                repaired -> repaired != null && bundle(repaired.getWebhooks()).equals(right), 20, TimeUnit.SECONDS);
+                repaired -> repaired != null && caBundle(repaired.getWebhooks()).equals(right), 20, TimeUnit.SECONDS);
         assertThat(run("shop", "nginx:1.29")).isNotNull();
         webhooks.stop();
     }
 
-    private static String bundle(List<ValidatingWebhook> webhooks) {
+    private static String caBundle(List<ValidatingWebhook> webhooks) {
         return webhooks.isEmpty() ? "" : webhooks.getFirst().getClientConfig().getCaBundle();
     }
 
@@ -304,7 +304,7 @@ class LockOutTest {
     }
 
     @Test
-    void reportsAnErrorImmediately() {
+    void reportsAStackOverflowInACheck() {
         Webhooks webhooks = start();
         assertThatThrownBy(() -> run("shop", "deep"))
                 .hasMessageContaining("image-policy.pods.core failed: java.lang.StackOverflowError: too deep");

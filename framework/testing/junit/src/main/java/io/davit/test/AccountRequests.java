@@ -52,7 +52,7 @@ final class AccountRequests {
 
     /** Records the caller of a request that is about to be sent. */
     void recordCaller(Action.OnResource action, Caller caller) {
-        callers.put(object(inDefaultNamespace(action)), caller);
+        callers.put(withoutVerb(inDefaultNamespace(action)), caller);
     }
 
     /** Records an allowed request, and returns false if no known permission covers it. */
@@ -91,11 +91,11 @@ final class AccountRequests {
     /** Returns the application code that sent the request, or null if only the framework did. */
     @Nullable
     Caller callerOf(Action.OnResource action) {
-        return callers.get(object(action));
+        return callers.get(withoutVerb(action));
     }
 
     /** One request may need several verbs. */
-    private static Action object(Action.OnResource action) {
+    private static Action withoutVerb(Action.OnResource action) {
         return new Action.OnResource(
                 "", action.group(), action.resource(), action.subresource(), action.namespace(), action.name());
     }

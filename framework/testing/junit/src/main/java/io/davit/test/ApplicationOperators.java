@@ -48,18 +48,18 @@ record ApplicationOperators(
         return operators.clusters().stream()
                 .flatMap(connected -> connected.operators().stream())
                 .filter(operator -> resource.hasKind(operator.plan().resource()))
-                .flatMap(operator -> operator.explanations().of(key).stream())
+                .flatMap(operator -> operator.explanations().find(key).stream())
                 .findFirst();
     }
 
     @Override
-    public void advance(Duration by) {
-        operators.advance(by);
+    public void advanceClock(Duration by) {
+        operators.advanceClock(by);
     }
 
     @Override
-    public List<String> rejections() {
-        return rights == null ? List.of() : rights.rejections();
+    public List<String> describeDeniedRequests() {
+        return rights == null ? List.of() : rights.describeDeniedRequests();
     }
 
     @Override

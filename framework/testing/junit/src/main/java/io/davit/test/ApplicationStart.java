@@ -26,14 +26,14 @@ final class ApplicationStart {
         try {
             SpringExtension.getApplicationContext(context);
         } catch (RuntimeException e) {
-            IllegalStateException failure = failure(testClass, e);
+            IllegalStateException failure = toStartFailure(testClass, e);
             failures.put(testClass, failure);
             throw failure;
         }
     }
 
-    static IllegalStateException failure(Class<?> test, RuntimeException thrown) {
-        Throwable cause = cause(thrown);
+    static IllegalStateException toStartFailure(Class<?> test, RuntimeException thrown) {
+        Throwable cause = unwrapSpringExceptions(thrown);
         String message = summarize(cause);
         String root = summarize(rootCause(cause));
         return new IllegalStateException(
@@ -47,7 +47,7 @@ final class ApplicationStart {
     }
 
     /** Returns the first cause that is not one of Spring's wrapper exceptions. */
-    private static Throwable cause(Throwable thrown) {
+    private static Throwable unwrapSpringExceptions(Throwable thrown) {
         Throwable inner = thrown.getCause();
         while (inner != null && isSpringException(inner)) {
             inner = inner.getCause();

@@ -24,7 +24,7 @@ final class DeniedRequests {
      * @throws MissingPermissionsError if any request of these operators was denied since the last call
      */
     static void assertNone(RunningOperators operators) {
-        List<String> rejections = operators.rejections();
+        List<String> rejections = operators.describeDeniedRequests();
         if (!rejections.isEmpty()) {
             throw new MissingPermissionsError(rejections);
         }
@@ -59,7 +59,7 @@ final class DeniedRequests {
         }
         List<String> sentences = new ArrayList<>();
         verbs.forEach((scope, scopeVerbs) -> sentences.add(remedy.get()
-                .of(new DeniedRequest(
+                .adviceFor(new DeniedRequest(
                         scopeVerbs,
                         scope.group(),
                         scope.resource(),

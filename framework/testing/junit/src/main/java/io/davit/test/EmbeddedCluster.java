@@ -52,7 +52,7 @@ final class EmbeddedCluster extends SharedCluster {
     }
 
     @Override
-    boolean record(String user, AccountRequests requests) {
+    boolean tryRecordRequests(String user, AccountRequests requests) {
         accounts.put(user, requests);
         return true;
     }
@@ -99,7 +99,7 @@ final class EmbeddedCluster extends SharedCluster {
 
     /** Removes the keys from the store: the namespace controller would list every kind, which costs as much as a whole test. */
     @Override
-    void discard(String namespace) {
+    void discardNamespace(String namespace) {
         Store store = davit.store();
         // Remove the namespace first, so that no new objects are admitted to it.
         remove(store, "/registry/namespaces/" + namespace);

@@ -24,7 +24,7 @@ final class ExistingCluster extends SharedCluster {
     ExistingCluster(Path kubeconfig, TestSettings settings) {
         super(settings);
         this.config = KubeconfigFiles.read(List.of(kubeconfig))
-                .context(null, "", Clock.systemUTC())
+                .resolveContext(null, "", Clock.systemUTC())
                 .config(unused -> {});
         try {
             this.runsPods = !client().nodes().list(LIMIT_ONE).getItems().isEmpty();
@@ -48,6 +48,6 @@ final class ExistingCluster extends SharedCluster {
 
     @Override
     public void close() {
-        crds().remove(client());
+        crds().uninstall(client());
     }
 }

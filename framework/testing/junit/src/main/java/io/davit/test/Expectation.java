@@ -21,7 +21,7 @@ interface Expectation {
     Optional<String> describeMismatch(@Nullable GenericKubernetesResource object);
 
     static Expectation ready(ObjectAccess objects) {
-        return existing(object -> ObjectRef.of(object).isCustom()
+        return existsAnd(object -> ObjectRef.of(object).isCustom()
                 ? ReadyCondition.of(object)
                         .map(ready -> ready.isTrue() ? Optional.<String>empty() : Optional.of(ready.toString()))
                         .orElseGet(() -> Optional.of("it has no Ready condition for generation "
@@ -30,7 +30,7 @@ interface Expectation {
     }
 
     static Expectation notReady(String reason) {
-        return existing(object -> {
+        return existsAnd(object -> {
             Optional<ReadyCondition> ready = ReadyCondition.of(object);
             return ready.filter(it -> !it.isTrue() && it.reason().equals(reason))
                             .isPresent()
@@ -40,7 +40,7 @@ interface Expectation {
     }
 
     static <T extends HasMetadata> Expectation matching(Class<T> kind, Predicate<T> holds, ObjectAccess objects) {
-        return existing(object -> {
+        return existsAnd(object -> {
             try {
                 return holds.test(objects.convert(object, kind))
                         ? Optional.empty()
@@ -68,7 +68,7 @@ interface Expectation {
                         + object.getMetadata().getFinalizers();
     }
 
-    private static Expectation existing(Function<GenericKubernetesResource, Optional<String>> unmet) {
-        return object -> object == null ? Optional.of("it does not exist") : unmet.apply(object);
+    private static Expectation existsAnd(Function<GenericKubernetesResource, Optional<String>> mismatch) {
+        return object -> object == null ? Optional.of("it does not exist") : mismatch.apply(object);
     }
 }

@@ -8,7 +8,7 @@ final class ExplanationFormat {
 
     private ExplanationFormat() {}
 
-    static String of(Explanation last) {
+    static String format(Explanation last) {
         StringJoiner lines = new StringJoiner("\n  ");
         lines.add("The last reconcile of %s ran because %s:".formatted(last.resource(), last.trigger()));
         last.actions()

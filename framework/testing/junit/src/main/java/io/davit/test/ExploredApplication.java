@@ -32,7 +32,7 @@ record ExploredApplication(
     static ExploredApplication of(Class<?> test, ConfigurableApplicationContext testContext) {
         testContext.getBean(Operators.class).stop();
         try {
-            return paused(test, testContext);
+            return pause(test, testContext);
         } catch (RuntimeException e) {
             testContext.getBean(OperatorAccount.class).revokeClusterWide();
             testContext.getBean(Operators.class).start();
@@ -40,7 +40,7 @@ record ExploredApplication(
         }
     }
 
-    private static ExploredApplication paused(Class<?> test, ConfigurableApplicationContext testContext) {
+    private static ExploredApplication pause(Class<?> test, ConfigurableApplicationContext testContext) {
         // The runs have other namespaces.
         testContext.getBean(OperatorAccount.class).grantClusterWide();
         ProvidedBeans externalBeans = ProvidedBeans.of(test, testContext.getBeanFactory());

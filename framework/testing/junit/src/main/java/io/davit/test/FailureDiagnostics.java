@@ -35,9 +35,9 @@ final class FailureDiagnostics {
         StringJoiner joiner = new StringJoiner("\n", "\n", "").setEmptyValue("");
         try {
             GenericKubernetesResource object = objects.resource(objectRef).get();
-            joiner.add(object == null ? describeOtherObjects(objectRef) : yaml(object));
+            joiner.add(object == null ? describeOtherObjects(objectRef) : toYaml(object));
             List<ObjectRef> explained =
-                    run.operators().explain(objectRef).isPresent() ? List.of(objectRef) : resources();
+                    run.operators().explain(objectRef).isPresent() ? List.of(objectRef) : appliedResources();
             explanations(explained).forEach(joiner::add);
             describeNotReady(objectRef, explained).ifPresent(joiner::add);
             describeEvents(objectRef.namespace()).ifPresent(joiner::add);
@@ -69,7 +69,7 @@ final class FailureDiagnostics {
 
     /** Describes the operators' last actions, for the message that they are still busy. */
     String describeOperators() {
-        return explanations(resources()).map(account -> "\n" + account).collect(Collectors.joining());
+        return explanations(appliedResources()).map(account -> "\n" + account).collect(Collectors.joining());
     }
 
     /** Returns the first of the test's resources that is in a write loop. */
@@ -87,11 +87,11 @@ final class FailureDiagnostics {
                 run.operators().problem().map(problem -> "The operators have not started: " + problem).stream(),
                 resources.stream()
                         .flatMap(resource -> run.operators().explain(resource).stream())
-                        .map(ExplanationFormat::of));
+                        .map(ExplanationFormat::format));
     }
 
     /** The operators' resources that the test applied last. */
-    private List<ObjectRef> resources() {
+    private List<ObjectRef> appliedResources() {
         return run.applied().all().reversed().stream()
                 .filter(each -> run.operators().explain(each).isPresent())
                 .limit(MAX_EXPLANATIONS)
@@ -115,7 +115,7 @@ final class FailureDiagnostics {
                 ? objects.client().v1().events().inAnyNamespace()
                 : objects.client().v1().events().inNamespace(namespace);
         String last = all.list().getItems().stream()
-                .sorted(Comparator.comparing(FailureDiagnostics::time).reversed())
+                .sorted(Comparator.comparing(FailureDiagnostics::eventTime).reversed())
                 .limit(MAX_EVENTS)
                 .map(each -> "\n  %s %s %s %s: %s"
                         .formatted(
@@ -128,12 +128,12 @@ final class FailureDiagnostics {
         return last.isEmpty() ? Optional.empty() : Optional.of("Last Events:" + last);
     }
 
-    private static String time(Event event) {
+    private static String eventTime(Event event) {
         return Objects.requireNonNullElse(
                 event.getLastTimestamp(), event.getMetadata().getCreationTimestamp());
     }
 
-    private String yaml(GenericKubernetesResource object) {
+    private String toYaml(GenericKubernetesResource object) {
         object.getMetadata().setManagedFields(null);
         if (object.getKind().equals("Secret")) {
             object.getAdditionalProperties().computeIfPresent("data", (name, data) -> ((Map<?, ?>) data).keySet());

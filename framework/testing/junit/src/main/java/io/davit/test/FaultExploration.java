@@ -39,15 +39,15 @@ final class FaultExploration {
     private static final String ONLY_PROPERTY = "davit.faults.only";
 
     private final List<String> selected;
-    private final List<OptionalFault> included;
+    private final List<OptionalFault> includedFaults;
     private final List<OptionalFault> onlyFaults;
-    private final List<String> ignored;
-    private final List<String> disposable;
+    private final List<String> ignoredFields;
+    private final List<String> disposableObjects;
     private final boolean attemptsWrites;
     private final Deque<PlannedFault> faults = new ArrayDeque<>();
     private @Nullable Baseline firstBaseline;
     private @Nullable Baseline secondBaseline;
-    private @Nullable ExpectedEnding expected;
+    private @Nullable ExpectedEnding expectedState;
     private @Nullable PlannedFault currentFault;
     private boolean shouldContinue = true;
     private boolean keepsProcesses;
@@ -70,11 +70,11 @@ final class FaultExploration {
     FaultExploration(ExploreFaults annotation) {
         String seed = System.getProperty(SEED_PROPERTY);
         this.onlyFaults = parseFaults(System.getProperty(ONLY_PROPERTY, ""));
-        this.included = List.of(annotation.include());
-        this.ignored = List.of(annotation.ignore());
-        this.disposable = List.of(annotation.disposable());
+        this.includedFaults = List.of(annotation.include());
+        this.ignoredFields = List.of(annotation.ignore());
+        this.disposableObjects = List.of(annotation.disposable());
         this.attemptsWrites = annotation.atWrites() && annotation.value().length == 0;
-        if (!annotation.atWrites() && included.isEmpty() && annotation.value().length == 0) {
+        if (!annotation.atWrites() && includedFaults.isEmpty() && annotation.value().length == 0) {
             throw new IllegalArgumentException("@ExploreFaults(atWrites = false) has no fault to try: set include");
         }
         this.selected = seed != null ? List.of(seed) : onlyFaults.isEmpty() ? List.of(annotation.value()) : List.of();
@@ -98,7 +98,7 @@ final class FaultExploration {
 
     /** Returns whether the last run passed and another one remains. */
     boolean hasNext() {
-        return shouldContinue && (expected == null || !faults.isEmpty());
+        return shouldContinue && (expectedState == null || !faults.isEmpty());
     }
 
     /** Begins the next run, and returns its name. */
@@ -121,7 +121,7 @@ final class FaultExploration {
             return thrown;
         }
         if (run.hasInheritedProcess()) {
-            return repeat(thrown);
+            return abortAndRepeat(thrown);
         }
         if (thrown instanceof TestAbortedException) {
             shouldContinue = true;
@@ -150,17 +150,17 @@ final class FaultExploration {
     void verifyFinalState(FaultRun run) {
         if (firstBaseline == null) {
             firstBaseline = Baseline.of(run);
-            run.advance(CLOCK_OFFSET);
-        } else if (expected == null) {
+            run.advanceClock(CLOCK_OFFSET);
+        } else if (expectedState == null) {
             secondBaseline = Baseline.of(run);
             recordBaseline(firstBaseline, secondBaseline);
         } else {
             try {
-                compare(run, expected);
+                compareFinalState(run, expectedState);
                 rejectDestructiveSteps(run, firstBaseline, Objects.requireNonNull(secondBaseline));
             } catch (AssertionError | TestAbortedException e) {
                 if (run.hasInheritedProcess()) {
-                    throw repeat(e);
+                    throw abortAndRepeat(e);
                 }
                 throw e;
             }
@@ -175,7 +175,7 @@ final class FaultExploration {
         return planned != null && planned.fault().needsOwnProcess();
     }
 
-    private TestAbortedException repeat(Throwable cause) {
+    private TestAbortedException abortAndRepeat(Throwable cause) {
         faults.addFirst(Objects.requireNonNull(currentFault));
         keepsProcesses &= cause instanceof TestAbortedException;
         shouldContinue = true;
@@ -184,18 +184,18 @@ final class FaultExploration {
     }
 
     private void recordBaseline(Baseline one, Baseline other) {
-        ExpectedEnding both = new ExpectedEnding(one.finalState(), other.finalState(), ignored);
+        ExpectedEnding both = new ExpectedEnding(one.finalState(), other.finalState(), ignoredFields);
         List<String> differences = both.differences(other.finalState());
         if (!differences.isEmpty()) {
             throw new AssertionError(
                     "Two runs without a fault end in different states, so there is no baseline to compare faulty runs with:"
                             + indent(differences));
         }
-        expected = both;
+        expectedState = both;
         List<PlannedFault> atWrites = PlannedFault.all(one.writes(), other.writes());
         List<PlannedFault> all = new ArrayList<>(atWrites);
         Stream.of(OptionalFault.values())
-                .forEach(kind -> all.addAll(other.optionalFaults().of(kind)));
+                .forEach(kind -> all.addAll(other.optionalFaults().plan(kind)));
         for (String each : selected) {
             faults.add(all.stream()
                     .filter(fault ->
@@ -209,14 +209,14 @@ final class FaultExploration {
             return;
         }
         if (!onlyFaults.isEmpty()) {
-            onlyFaults.forEach(kind -> faults.addAll(other.optionalFaults().of(kind)));
+            onlyFaults.forEach(kind -> faults.addAll(other.optionalFaults().plan(kind)));
             return;
         }
         if (attemptsWrites) {
             faults.addAll(atWrites);
         }
-        for (OptionalFault kind : included) {
-            List<PlannedFault> optional = other.optionalFaults().of(kind);
+        for (OptionalFault kind : includedFaults) {
+            List<PlannedFault> optional = other.optionalFaults().plan(kind);
             if (optional.isEmpty()) {
                 throw new AssertionError("@ExploreFaults includes %s, which cannot happen here: %s"
                         .formatted(kind, OptionalFaults.unavailableReason(kind)));
@@ -225,7 +225,7 @@ final class FaultExploration {
         }
     }
 
-    private void compare(FaultRun run, ExpectedEnding desired) {
+    private void compareFinalState(FaultRun run, ExpectedEnding desired) {
         if (desired.differences(run.provisionalState()).isEmpty() && run.plan().isDone()) {
             return;
         }
@@ -243,7 +243,7 @@ final class FaultExploration {
 
     private void rejectDestructiveSteps(FaultRun run, Baseline one, Baseline other) {
         List<DestructiveStep> steps = run.history().beyond(one.history(), other.history()).stream()
-                .filter(step -> !step.isExempt(disposable, ignored))
+                .filter(step -> !step.isExempt(disposableObjects, ignoredFields))
                 .toList();
         if (!steps.isEmpty()) {
             throw new AssertionError(
@@ -258,7 +258,7 @@ final class FaultExploration {
     }
 
     private static boolean convergesInTime(FaultRun run, ExpectedEnding desired) {
-        run.advance(TIMEOUT);
+        run.advanceClock(TIMEOUT);
         try {
             return desired.differences(run.finalState()).isEmpty();
         } catch (AssertionError e) {

@@ -63,7 +63,7 @@ final class FaultExtension implements TestTemplateInvocationContextProvider {
             if (!exploration.hasNext()) {
                 return false;
             }
-            action.accept(new Invocation(exploration.next(), new RunOfTest(exploration, application)));
+            action.accept(new Invocation(exploration.next(), new FaultRunExtension(exploration, application)));
             return true;
         }
     }
@@ -81,7 +81,7 @@ final class FaultExtension implements TestTemplateInvocationContextProvider {
         }
     }
 
-    private record RunOfTest(FaultExploration exploration, ExploredApplication application)
+    private record FaultRunExtension(FaultExploration exploration, ExploredApplication application)
             implements BeforeEachCallback, InvocationInterceptor {
 
         /** JUnit's extension store closes the run when the test ends. */

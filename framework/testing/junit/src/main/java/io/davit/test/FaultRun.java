@@ -44,7 +44,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     private final ProcessEnvironment environment;
     private final Ending initialState;
     private final RunRecorder recorder;
-    private final boolean inherited;
+    private final boolean inheritedProcess;
     private final long deadline;
     private final Queue<Duration> clockJumps = new ArrayDeque<>(CLOCK_JUMPS);
     private final List<OperatorProcess> crashedProcesses = new ArrayList<>();
@@ -61,7 +61,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         this.plan = plan;
         OperatorProcess left = application.processes().takeReusable();
         this.currentProcess = left;
-        this.inherited = left != null;
+        this.inheritedProcess = left != null;
         this.namespace = left != null ? left.namespace() : TestNamespace.nameFor(application.testClass());
         this.run = application.run(this);
         this.objects = new ObjectReadCache(SharedCluster.get(), run.objects());
@@ -100,7 +100,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
 
     /** Returns whether the run reused the process of an earlier run, which may have leftover state. */
     boolean hasInheritedProcess() {
-        return inherited;
+        return inheritedProcess;
     }
 
     /** Keeps the process for the next run, if the cluster can empty a namespace immediately. */
@@ -113,7 +113,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
 
     @Override
     public GenericKubernetesResource apply(ObjectRef object, Supplier<GenericKubernetesResource> request) {
-        GenericKubernetesResource applied = change("apply", object, () -> {
+        GenericKubernetesResource applied = performTestChange("apply", object, () -> {
             GenericKubernetesResource stored = request.get();
             recorder.recordApply(
                     Objects.requireNonNull(run.objects().serialization().convertValue(stored, JsonNode.class)));
@@ -125,10 +125,10 @@ final class FaultRun implements RunningOperators, AutoCloseable {
 
     @Override
     public void delete(ObjectRef object, Supplier<List<StatusDetails>> request) {
-        change("delete", object, request);
+        performTestChange("delete", object, request);
     }
 
-    private <T> T change(String verb, ObjectRef object, Supplier<T> request) {
+    private <T> T performTestChange(String verb, ObjectRef object, Supplier<T> request) {
         // An apply names the run's namespace even if the kind is cluster-scoped.
         String location =
                 Objects.requireNonNullElse(object.namespace(), namespace).replace(namespace, Write.HOME);
@@ -206,8 +206,9 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     }
 
     private Ending currentState() {
-        List<Item> items =
-                writtenObjects().flatMap(objectRef -> item(objectRef).stream()).toList();
+        List<Item> items = writtenObjects()
+                .flatMap(objectRef -> readItem(objectRef).stream())
+                .toList();
         return Ending.of(items, namespace).with(externalState().without(initialState));
     }
 
@@ -261,13 +262,13 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     }
 
     @Override
-    public void advance(Duration by) {
+    public void advanceClock(Duration by) {
         application.clock().advance(by);
     }
 
     @Override
-    public List<String> rejections() {
-        return application.permissions().rejections();
+    public List<String> describeDeniedRequests() {
+        return application.permissions().describeDeniedRequests();
     }
 
     @Override
@@ -280,7 +281,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         }
         Duration leap = clockJumps.poll();
         if (leap != null) {
-            advance(leap);
+            advanceClock(leap);
         }
         return leap != null || !application.dependsOnlyOnOperators();
     }
@@ -297,8 +298,8 @@ final class FaultRun implements RunningOperators, AutoCloseable {
             application.testContext().getBean(TestNamespace.class).recordDenial(new TestCleanup(run, namespace).run());
             if (keepsProcess && becomesIdle()) {
                 // An in-flight write may have arrived after the namespace was discarded.
-                SharedCluster.get().discard(namespace);
-                handOver();
+                SharedCluster.get().discardNamespace(namespace);
+                releaseProcess();
             }
         } finally {
             endRun();
@@ -314,7 +315,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         }
     }
 
-    private synchronized void handOver() {
+    private synchronized void releaseProcess() {
         if (currentProcess != null) {
             application.processes().release(currentProcess);
             currentProcess = null;
@@ -392,7 +393,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
                         write.name().replace(Write.HOME, namespace)));
     }
 
-    private Optional<Item> item(ObjectRef objectRef) {
+    private Optional<Item> readItem(ObjectRef objectRef) {
         boolean inOtherNamespace =
                 objectRef.namespace() != null && !objectRef.namespace().equals(namespace);
         return objects.get(objectRef)

@@ -172,8 +172,8 @@ final class LiveCluster implements TestCluster {
         ObjectRef objectRef = objectRef(kind, name);
         GenericKubernetesResource existing =
                 Objects.requireNonNull(objects.resource(objectRef).get());
-        Object status =
-                SimulatedStatus.of(ObjectRef.of(existing).isCustom() ? existing : objects.convert(existing, kind));
+        Object status = SimulatedStatus.statusFor(
+                ObjectRef.of(existing).isCustom() ? existing : objects.convert(existing, kind));
         return objects.convert(
                 objects.resource(objectRef)
                         .subresource("status")
@@ -213,7 +213,7 @@ final class LiveCluster implements TestCluster {
 
     @Override
     public void advance(Duration by) {
-        run.operators().advance(by);
+        run.operators().advanceClock(by);
     }
 
     private <T extends HasMetadata> ObjectRef objectRef(Class<T> kind, String name) {

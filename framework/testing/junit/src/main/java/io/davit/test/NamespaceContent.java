@@ -20,7 +20,7 @@ record NamespaceContent(KubernetesClient client, String namespace) {
                             Stream.of("v1"),
                             client.getApiGroups().getGroups().stream()
                                     .map(group -> group.getPreferredVersion().getGroupVersion()))
-                    .anyMatch(apiVersion -> objects(apiVersion)
+                    .anyMatch(apiVersion -> listObjects(apiVersion)
                             .anyMatch(object -> !object.getFinalizers().isEmpty()
                                     || new ObjectRef(apiVersion, "", namespace, "").isCustom()));
         } catch (KubernetesClientException e) {
@@ -28,7 +28,7 @@ record NamespaceContent(KubernetesClient client, String namespace) {
         }
     }
 
-    private Stream<GenericKubernetesResource> objects(String apiVersion) {
+    private Stream<GenericKubernetesResource> listObjects(String apiVersion) {
         return Stream.ofNullable(client.getApiResources(apiVersion))
                 .flatMap(served -> served.getResources().stream())
                 .filter(NamespaceContent::isDeletedWithNamespace)

@@ -38,10 +38,10 @@ record ObservedRequests(
 
     @Override
     public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
-        action(request).ifPresent(action -> caller().ifPresent(by -> requests.recordCaller(action, by)));
+        toAction(request).ifPresent(action -> findCaller().ifPresent(by -> requests.recordCaller(action, by)));
     }
 
-    private Optional<Caller> caller() {
+    private Optional<Caller> findCaller() {
         return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
                 .walk(frames -> frames.filter(frame -> isApplicationClass.test(frame.getDeclaringClass()))
                         .findFirst()
@@ -53,7 +53,7 @@ record ObservedRequests(
 
     @Override
     public void after(HttpRequest request, HttpResponse<?> response, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
-        action(request).ifPresent(action -> {
+        toAction(request).ifPresent(action -> {
             if (recordsDecisions) {
                 recordResponse(action, response.code());
             }
@@ -96,7 +96,7 @@ record ObservedRequests(
         }
     }
 
-    private Optional<Action.OnResource> action(HttpRequest request) {
+    private Optional<Action.OnResource> toAction(HttpRequest request) {
         URI uri = request.uri();
         String path = uri.getPath().startsWith(basePath) ? uri.getPath().substring(basePath.length()) : uri.getPath();
         return RequestInfo.of(request.method(), path, Query.parse(uri.getRawQuery()))

@@ -34,14 +34,14 @@ record OperatedKinds(
         for (String name : beans.getBeanDefinitionNames()) {
             Class<?> type = beans.getType(name, false);
             if (type != null) {
-                kinds.add(ClassUtils.getUserClass(type));
+                kinds.addKindsOf(ClassUtils.getUserClass(type));
             }
         }
         kinds.secondary().removeAll(kinds.primary());
         return kinds;
     }
 
-    private void add(Class<?> bean) {
+    private void addKindsOf(Class<?> bean) {
         if (bean.isAnnotationPresent(Operator.class)) {
             OperatorPlan plan = OperatorPlan.of(bean);
             primary.add(plan.resource());

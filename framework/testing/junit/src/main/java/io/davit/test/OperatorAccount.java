@@ -51,7 +51,7 @@ final class OperatorAccount implements DisposableBean {
     private final String name;
     private final List<Permission> permissions;
     private final boolean unrestricted;
-    private final List<HasMetadata> created = new ArrayList<>();
+    private final List<HasMetadata> createdObjects = new ArrayList<>();
     private @Nullable HasMetadata clusterWideBinding;
 
     /**
@@ -72,7 +72,7 @@ final class OperatorAccount implements DisposableBean {
     }
 
     /** Returns the user name of the service account with this name. */
-    static String user(String name) {
+    static String username(String name) {
         return "system:serviceaccount:" + NAMESPACE + ":" + name;
     }
 
@@ -96,15 +96,15 @@ final class OperatorAccount implements DisposableBean {
                 .build());
         if (unrestricted) {
             create(clusterRoleBinding(name + "-everything", UNRESTRICTED_ROLE));
-        } else if (has(PermissionScope.CLUSTER)) {
+        } else if (hasPermissionsIn(PermissionScope.CLUSTER)) {
             String role = name + "-cluster";
-            create(role(role, PermissionScope.CLUSTER));
+            create(clusterRole(role, PermissionScope.CLUSTER));
             create(clusterRoleBinding(role, role));
         }
-        return withTokenOnly(token(), config);
+        return withTokenOnly(requestToken(), config);
     }
 
-    private String token() {
+    private String requestToken() {
         return adminClient
                 .serviceAccounts()
                 .inNamespace(NAMESPACE)
@@ -140,8 +140,8 @@ final class OperatorAccount implements DisposableBean {
 
     /** Grants the permissions in the watched namespace, once it exists. */
     void grantInNamespace() {
-        if (has(PermissionScope.WATCHED)) {
-            create(role(name, PermissionScope.WATCHED));
+        if (hasPermissionsIn(PermissionScope.WATCHED)) {
+            create(clusterRole(name, PermissionScope.WATCHED));
             adminClient
                     .resource(new RoleBindingBuilder()
                             .withMetadata(metadata(name))
@@ -157,11 +157,11 @@ final class OperatorAccount implements DisposableBean {
                 .flatMap(scope -> permissions.stream()
                         .filter(permission -> permission.scope() == scope)
                         .limit(1))
-                .forEach(this::await);
+                .forEach(this::awaitPermission);
     }
 
     /** Some clusters apply a new role with a delay, and deny the first requests. */
-    private void await(Permission permission) {
+    private void awaitPermission(Permission permission) {
         long end = System.nanoTime() + TIMEOUT.toNanos();
         while (!isGranted(permission)) {
             if (System.nanoTime() > end) {
@@ -185,7 +185,7 @@ final class OperatorAccount implements DisposableBean {
                 .subjectAccessReview()
                 .create(new SubjectAccessReviewBuilder()
                         .withNewSpec()
-                        .withUser(user(name))
+                        .withUser(username(name))
                         .withNewResourceAttributes()
                         .withNamespace(name)
                         .withVerb(permission.verbs().getFirst())
@@ -205,7 +205,7 @@ final class OperatorAccount implements DisposableBean {
 
     /** Grants the permissions in all namespaces, so that they outlive the watched namespace and its RoleBinding. */
     void grantClusterWide() {
-        if (has(PermissionScope.WATCHED) && clusterWideBinding == null) {
+        if (hasPermissionsIn(PermissionScope.WATCHED) && clusterWideBinding == null) {
             HasMetadata binding = clusterRoleBinding(name, name);
             create(binding);
             clusterWideBinding = binding;
@@ -217,16 +217,16 @@ final class OperatorAccount implements DisposableBean {
         HasMetadata binding = clusterWideBinding;
         if (binding != null) {
             adminClient.resource(binding).delete();
-            created.remove(binding);
+            createdObjects.remove(binding);
             clusterWideBinding = null;
         }
     }
 
-    private boolean has(PermissionScope scope) {
+    private boolean hasPermissionsIn(PermissionScope scope) {
         return permissions.stream().anyMatch(permission -> permission.scope() == scope);
     }
 
-    private HasMetadata role(String role, PermissionScope scope) {
+    private HasMetadata clusterRole(String role, PermissionScope scope) {
         return new ClusterRoleBuilder()
                 .withMetadata(metadata(role))
                 .withRules(permissions.stream()
@@ -266,13 +266,13 @@ final class OperatorAccount implements DisposableBean {
 
     private void create(HasMetadata object) {
         adminClient.resource(object).create();
-        created.add(object);
+        createdObjects.add(object);
     }
 
     /** Called after the operators have stopped. */
     @Override
     public void destroy() {
-        created.reversed().forEach(object -> adminClient.resource(object).delete());
-        created.clear();
+        createdObjects.reversed().forEach(object -> adminClient.resource(object).delete());
+        createdObjects.clear();
     }
 }

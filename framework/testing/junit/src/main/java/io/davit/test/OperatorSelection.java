@@ -15,22 +15,22 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 /**
  * Removes all operator and webhook beans except the selected ones. Controller beans are removed only if one is selected.
  *
- * @param selected empty for all
+ * @param selectedClasses empty for all
  */
-record OperatorSelection(List<Class<?>> selected) implements BeanFactoryPostProcessor {
+record OperatorSelection(List<Class<?>> selectedClasses) implements BeanFactoryPostProcessor {
 
     @Override
     public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
-        if (selected.isEmpty()) {
+        if (selectedClasses.isEmpty()) {
             return;
         }
-        List<Class<?>> missing = new ArrayList<>(selected);
+        List<Class<?>> missing = new ArrayList<>(selectedClasses);
         List<String> others = new ArrayList<>();
-        boolean choosesControllers = selected.stream().anyMatch(OperatorSelection::isController);
+        boolean choosesControllers = selectedClasses.stream().anyMatch(OperatorSelection::isController);
         for (String name : beans.getBeanDefinitionNames()) {
             Class<?> type = beans.getType(name, false);
             if (type != null && (isOperator(type) || (choosesControllers && isController(type)))) {
-                if (selected.stream().anyMatch(each -> each.isAssignableFrom(type))) {
+                if (selectedClasses.stream().anyMatch(each -> each.isAssignableFrom(type))) {
                     missing.removeIf(each -> each.isAssignableFrom(type));
                 } else {
                     others.add(name);

@@ -59,7 +59,7 @@ record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators) impl
         clock.setFallback(true);
         beans.registerBeanDefinition("davitTestClock", clock);
         if (process != null) {
-            properties.put(TestWebhooks.ENABLED, false); // the context of the test class serves them
+            properties.put(TestWebhooks.ENABLED_PROPERTY, false); // the context of the test class serves them
             process.classFiles().register(beans);
             context.addBeanFactoryPostProcessor(process);
             context.addBeanFactoryPostProcessor(any ->
@@ -114,7 +114,7 @@ record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators) impl
                 "davitTestObserver",
                 new RootBeanDefinition(
                         Interceptor.class,
-                        () -> observer(cluster, namespace, application.getBean(TestedPermissions.class))));
+                        () -> requestObserver(cluster, namespace, application.getBean(TestedPermissions.class))));
         beans.registerBeanDefinition(
                 "davitTestAccount",
                 new RootBeanDefinition(
@@ -122,14 +122,14 @@ record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators) impl
                         () -> new OperatorAccount(
                                 cluster.client(),
                                 namespace,
-                                application.getBean(TestedPermissions.class).forAccount(),
+                                application.getBean(TestedPermissions.class).serviceAccountPermissions(),
                                 cluster.permissions().isRecording())));
     }
 
-    private Interceptor observer(SharedCluster cluster, String namespace, TestedPermissions permissions) {
-        boolean recorded = cluster.record(OperatorAccount.user(namespace), permissions.requests());
+    private Interceptor requestObserver(SharedCluster cluster, String namespace, TestedPermissions permissions) {
+        boolean recorded = cluster.tryRecordRequests(OperatorAccount.username(namespace), permissions.requests());
         String base = URI.create(cluster.config().getMasterUrl()).getPath();
-        return permissions.observer(
+        return permissions.requestObserver(
                 testClass, base.endsWith("/") ? base.substring(0, base.length() - 1) : base, !recorded);
     }
 

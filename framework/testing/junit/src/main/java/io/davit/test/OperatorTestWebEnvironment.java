@@ -15,13 +15,14 @@ final class OperatorTestWebEnvironment implements EnvironmentPostProcessor {
 
     static final String MARKER = "io.davit.test.OperatorTest";
 
-    private static final String SECURITY = "org.springframework.security.config.web.server.ServerHttpSecurity";
+    private static final String SPRING_SECURITY_CLASS =
+            "org.springframework.security.config.web.server.ServerHttpSecurity";
 
     @Override
     public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
         if (environment.containsProperty(MARKER)
                 && application.getWebApplicationType() == WebApplicationType.REACTIVE
-                && !ClassUtils.isPresent(SECURITY, application.getClassLoader())) {
+                && !ClassUtils.isPresent(SPRING_SECURITY_CLASS, application.getClassLoader())) {
             application.setWebApplicationType(WebApplicationType.NONE);
         }
     }

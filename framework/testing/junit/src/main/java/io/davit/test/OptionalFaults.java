@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  */
 record OptionalFaults(FaultPlan run, boolean endsWithDependents) {
 
-    List<PlannedFault> of(OptionalFault kind) {
+    List<PlannedFault> plan(OptionalFault kind) {
         return switch (kind) {
             case UNREADABLE_NEIGHBOR -> unreadableNeighborFaults();
             case RESTORED_DEPENDENTS -> restoreFaults();

@@ -45,18 +45,19 @@ final class PermissionReport {
     /** Called after the last test. */
     synchronized void finish() {
         if (recording) {
-            update();
+            updateFile();
         } else {
-            log();
+            logUnused();
         }
     }
 
     /** Logs the unused permissions, one line per class. */
-    private void log() {
+    private void logUnused() {
         Map<String, List<String>> unused = new LinkedHashMap<>();
-        unused().forEach(permission -> unused.computeIfAbsent(
-                        String.join("; ", permission.reasons()), any -> new ArrayList<>())
-                .add(describe(permission)));
+        unusedPermissions()
+                .forEach(permission -> unused.computeIfAbsent(
+                                String.join("; ", permission.reasons()), any -> new ArrayList<>())
+                        .add(describe(permission)));
         unused.forEach((reason, permissions) ->
                 LOG.info("{}: no test needed permission to {}", reason, String.join(", or to ", permissions)));
     }
@@ -67,10 +68,12 @@ final class PermissionReport {
     }
 
     /** Updates the permissions file that authors commit. */
-    private void update() {
+    private void updateFile() {
         RecordedPermissions before = PermissionsFile.read(file);
-        RecordedPermissions after =
-                before.update(collect(TestedPermissions::declared), unused(), collect(TestedPermissions::ungranted));
+        RecordedPermissions after = before.update(
+                collectPermissions(TestedPermissions::declared),
+                unusedPermissions(),
+                collectPermissions(TestedPermissions::ungranted));
         if (!after.equals(before)) {
             PermissionsFile.write(file, after);
             LOG.info("Updated {} with the permissions that the tests recorded", file);
@@ -78,7 +81,7 @@ final class PermissionReport {
     }
 
     /** Returns the {@code @RbacRule} permissions that no test class used. */
-    private List<Permission> unused() {
+    private List<Permission> unusedPermissions() {
         Map<Permission, Set<String>> used = new LinkedHashMap<>();
         for (TestedPermissions each : tested) {
             List<Permission> unused = each.unused();
@@ -100,7 +103,7 @@ final class PermissionReport {
                 .toList();
     }
 
-    private List<Permission> collect(Function<TestedPermissions, Collection<Permission>> extractor) {
+    private List<Permission> collectPermissions(Function<TestedPermissions, Collection<Permission>> extractor) {
         return tested.stream().flatMap(each -> extractor.apply(each).stream()).toList();
     }
 }

@@ -67,7 +67,7 @@ final class PreparedProcess implements BeanFactoryPostProcessor {
         try {
             return context.join();
         } catch (CompletionException e) {
-            throw ApplicationStart.failure(
+            throw ApplicationStart.toStartFailure(
                     test, new IllegalStateException(Objects.requireNonNullElse(e.getCause(), e)));
         }
     }

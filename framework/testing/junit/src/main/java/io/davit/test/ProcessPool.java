@@ -13,8 +13,8 @@ final class ProcessPool implements AutoCloseable {
 
     private final MergedContextConfiguration application;
     private final ClassMetadataCache classFiles;
-    private final Queue<PreparedProcess> prepared = new ArrayDeque<>();
-    private @Nullable OperatorProcess reusable;
+    private final Queue<PreparedProcess> preparedProcesses = new ArrayDeque<>();
+    private @Nullable OperatorProcess reusableProcess;
     private boolean closed;
 
     ProcessPool(MergedContextConfiguration application) {
@@ -24,21 +24,22 @@ final class ProcessPool implements AutoCloseable {
 
     /** Keeps a running process for the next run. */
     synchronized void release(OperatorProcess process) {
-        reusable = process;
+        reusableProcess = process;
     }
 
     /** The process that the last run has left, or null. */
     synchronized @Nullable OperatorProcess takeReusable() {
-        OperatorProcess process = reusable;
-        reusable = null;
+        OperatorProcess process = reusableProcess;
+        reusableProcess = null;
         return process;
     }
 
     synchronized PreparedProcess takeNew() {
-        PreparedProcess next =
-                prepared.isEmpty() ? PreparedProcess.prepare(application, classFiles) : prepared.remove();
-        while (!closed && prepared.size() < PREPARED_PROCESSES) {
-            prepared.add(PreparedProcess.prepare(application, classFiles));
+        PreparedProcess next = preparedProcesses.isEmpty()
+                ? PreparedProcess.prepare(application, classFiles)
+                : preparedProcesses.remove();
+        while (!closed && preparedProcesses.size() < PREPARED_PROCESSES) {
+            preparedProcesses.add(PreparedProcess.prepare(application, classFiles));
         }
         return next;
     }
@@ -47,7 +48,7 @@ final class ProcessPool implements AutoCloseable {
     public synchronized void close() {
         closed = true;
         Optional.ofNullable(takeReusable()).ifPresent(OperatorProcess::close);
-        prepared.forEach(PreparedProcess::discard);
-        prepared.clear();
+        preparedProcesses.forEach(PreparedProcess::discard);
+        preparedProcesses.clear();
     }
 }

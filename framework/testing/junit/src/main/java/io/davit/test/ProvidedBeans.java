@@ -27,14 +27,16 @@ record ProvidedBeans(Map<String, Object> byName) implements BeanFactoryPostProce
     static ProvidedBeans of(Class<?> test, ConfigurableListableBeanFactory beans) {
         Map<String, Object> byName = new LinkedHashMap<>();
         Stream.concat(
-                        BeanOverrideHandler.forTestClass(test).stream().flatMap(each -> names(each, beans)),
+                        BeanOverrideHandler.forTestClass(test).stream()
+                                .flatMap(each -> overriddenBeanNames(each, beans)),
                         Arrays.stream(beans.getBeanDefinitionNames())
                                 .filter(name -> isDeclaredByTest(test, name, beans)))
                 .forEach(name -> byName.put(name, beans.getBean(name)));
         return new ProvidedBeans(byName);
     }
 
-    private static Stream<String> names(BeanOverrideHandler override, ConfigurableListableBeanFactory beans) {
+    private static Stream<String> overriddenBeanNames(
+            BeanOverrideHandler override, ConfigurableListableBeanFactory beans) {
         String beanName = override.getBeanName();
         if (beanName != null) {
             return Stream.of(beanName);

@@ -24,7 +24,9 @@ record ReadyCondition(boolean isTrue, String reason, String message) {
                 .filter(each -> observedGeneration(object, each) >= generation)
                 .findFirst()
                 .map(each -> new ReadyCondition(
-                        "True".equals(each.get("status")), text(each.get("reason")), text(each.get("message"))));
+                        "True".equals(each.get("status")),
+                        toStringOrEmpty(each.get("reason")),
+                        toStringOrEmpty(each.get("message"))));
     }
 
     Condition asCondition() {
@@ -57,7 +59,7 @@ record ReadyCondition(boolean isTrue, String reason, String message) {
                 + (message.isEmpty() ? "" : ": " + message);
     }
 
-    private static String text(@Nullable Object value) {
+    private static String toStringOrEmpty(@Nullable Object value) {
         return value == null ? "" : value.toString();
     }
 }

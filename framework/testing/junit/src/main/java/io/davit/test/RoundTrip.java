@@ -56,7 +56,7 @@ public final class RoundTrip {
         }
         storageVersion = (Class<? extends CustomResource<?, ?>>) versions[0];
         otherVersion = (Class<? extends CustomResource<?, ?>>) versions[1];
-        conversions.add(conversion, (Class) storageVersion, (Class) otherVersion);
+        conversions.register(conversion, (Class) storageVersion, (Class) otherVersion);
     }
 
     public static RoundTrip of(Conversion<?, ?> conversion) {

@@ -48,7 +48,7 @@ final class RunRecorder implements RunObserver {
             return;
         }
         if (write.verb().equals("delete")) {
-            history.deleted(write.kind(), name(write.namespace(), write.name()));
+            history.deleted(write.kind(), itemName(write.namespace(), write.name()));
             return;
         }
         JsonNode object;
@@ -58,7 +58,7 @@ final class RunRecorder implements RunObserver {
             return; // the client has requested another encoding
         }
         String prefix = object.at("/metadata/generateName").asText();
-        history.written(item(object), prefix.isEmpty() ? "" : name(write.namespace(), prefix));
+        history.written(toItem(object), prefix.isEmpty() ? "" : itemName(write.namespace(), prefix));
     }
 
     @Override
@@ -78,7 +78,7 @@ final class RunRecorder implements RunObserver {
     }
 
     void recordApply(JsonNode object) {
-        history.applied(item(object));
+        history.applied(toItem(object));
     }
 
     /** Returns the history up to this final state. */
@@ -99,8 +99,8 @@ final class RunRecorder implements RunObserver {
         }
     }
 
-    private Item item(JsonNode object) {
-        String name = name(
+    private Item toItem(JsonNode object) {
+        String name = itemName(
                 object.at("/metadata/namespace").textValue(),
                 object.at("/metadata/name").asText());
         return Ending.of(List.of(ClusterObject.of(name, object)), namespace)
@@ -108,7 +108,7 @@ final class RunRecorder implements RunObserver {
                 .getFirst();
     }
 
-    private String name(@Nullable String location, String name) {
+    private String itemName(@Nullable String location, String name) {
         boolean home = location == null || location.equals(namespace) || location.equals(Write.HOME);
         return (home ? name : location + "/" + name).replace(namespace, Write.HOME);
     }

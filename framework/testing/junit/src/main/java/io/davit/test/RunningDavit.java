@@ -38,10 +38,10 @@ import java.util.function.UnaryOperator;
 public final class RunningDavit implements AutoCloseable {
 
     private static final String ADMINISTRATOR = "admin";
-    private static final int TIMEOUT = 60_000;
+    private static final int TIMEOUT_MILLIS = 60_000;
 
     /** The timeout in milliseconds, which allows for the initial handshakes of a hundred watches on a busy machine. */
-    private static final int CONNECTION_TIMEOUT = 60_000;
+    private static final int CONNECTION_TIMEOUT_MILLIS = 60_000;
 
     private final Store store = MemoryStore.create();
     private final Map<String, String> tokens = new HashMap<>();
@@ -52,8 +52,8 @@ public final class RunningDavit implements AutoCloseable {
     private RunningDavit(
             Map<String, List<String>> users, boolean controllers, Clock clock, UnaryOperator<DavitServerOptions> more) {
         List<StaticToken> all = new ArrayList<>();
-        all.add(token(ADMINISTRATOR, List.of("system:masters")));
-        users.forEach((name, groups) -> all.add(token(name, groups)));
+        all.add(createToken(ADMINISTRATOR, List.of("system:masters")));
+        users.forEach((name, groups) -> all.add(createToken(name, groups)));
         Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
         // Applies etcd's limits, so that whatever an operator stores here fits into any cluster.
         DavitServerOptions options = DavitServerOptions.of(store, keyring)
@@ -81,7 +81,7 @@ public final class RunningDavit implements AutoCloseable {
         return new RunningDavit(Map.of(), controllers, clock, more);
     }
 
-    private StaticToken token(String name, List<String> groups) {
+    private StaticToken createToken(String name, List<String> groups) {
         String token = UUID.randomUUID().toString();
         tokens.put(name, token);
         return new StaticToken(token, new Caller(name, "", groups, Map.of()));
@@ -108,13 +108,13 @@ public final class RunningDavit implements AutoCloseable {
     /** Returns the user's client configuration, with timeouts that suit busy machines. */
     public Config config(String user) {
         return new ConfigBuilder(Config.empty())
-                .withConnectionTimeout(TIMEOUT)
-                .withRequestTimeout(TIMEOUT)
+                .withConnectionTimeout(TIMEOUT_MILLIS)
+                .withRequestTimeout(TIMEOUT_MILLIS)
                 .withMasterUrl(url().toString())
                 .withCaCertData(caData())
                 .withOauthToken(tokenOf(user))
                 .withNamespace("default")
-                .withConnectionTimeout(CONNECTION_TIMEOUT)
+                .withConnectionTimeout(CONNECTION_TIMEOUT_MILLIS)
                 .build();
     }
 

@@ -28,7 +28,7 @@ interface RunningOperators {
     /** Returns the explanation of the resource's last reconciliation, or empty if there was none. */
     Optional<Explanation> explain(ObjectRef resource);
 
-    void advance(Duration by);
+    void advanceClock(Duration by);
 
     /** Runs an apply of the test. A fault may be injected around it. */
     default GenericKubernetesResource apply(ObjectRef object, Supplier<GenericKubernetesResource> request) {
@@ -46,7 +46,7 @@ interface RunningOperators {
     }
 
     /** Returns a message for each request denied since the last call, with the rule that would allow it. */
-    default List<String> rejections() {
+    default List<String> describeDeniedRequests() {
         return List.of();
     }
 

@@ -45,7 +45,7 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
         if (settings.webhooks() == null) {
             LOG.warn(
                     "Admission and conversion webhooks are disabled, because {} is set to none",
-                    TestSettings.WEBHOOK_ADDRESS);
+                    TestSettings.WEBHOOK_ADDRESS_PROPERTY);
         }
         if (settings.kubeconfig() != null) {
             return new ExistingCluster(settings.kubeconfig(), settings);
@@ -62,7 +62,7 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
                     new ConfigBuilder(config()).withOnlyHttpWatches(true).build();
             existing = Connections.connect(config, new KubernetesJson())
                     .withKubernetesSerialization(
-                            new KubernetesSerialization(KotlinClasses.register(new ObjectMapper()), true))
+                            new KubernetesSerialization(KotlinClasses.registerJacksonModule(new ObjectMapper()), true))
                     .build();
             client = existing;
         }
@@ -81,7 +81,7 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
     }
 
     /** Records every request of a user. Returns false if the cluster cannot, so that clients have to observe them. */
-    boolean record(String user, AccountRequests requests) {
+    boolean tryRecordRequests(String user, AccountRequests requests) {
         return false;
     }
 
@@ -124,7 +124,7 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
     }
 
     /** Deletes a namespace whose operators are about to end, and does not wait for it. */
-    void discard(String namespace) {
+    void discardNamespace(String namespace) {
         client().namespaces().withName(namespace).delete();
     }
 

@@ -48,7 +48,7 @@ final class SimulatedKubelet implements ResourceEventHandler<Pod>, AutoCloseable
         if (!unfinished.contains(pod.getStatus().getPhase())) {
             return;
         }
-        Object status = completes ? Map.of("phase", "Succeeded") : SimulatedStatus.of(pod);
+        Object status = completes ? Map.of("phase", "Succeeded") : SimulatedStatus.statusFor(pod);
         try {
             objects.resource(ObjectRef.of(pod))
                     .subresource("status")

@@ -48,17 +48,20 @@ final class SimulatedStatus {
     }
 
     /** @throws IllegalArgumentException for kinds that are ready as soon as they exist */
-    static Object of(HasMetadata object) {
+    static Object statusFor(HasMetadata object) {
         long generation = object.getMetadata().getGeneration() == null
                 ? 0
                 : object.getMetadata().getGeneration();
         return switch (object) {
-            case Deployment it -> deployment(generation, orOne(it.getSpec().getReplicas()));
-            case StatefulSet it -> statefulSet(generation, orOne(it.getSpec().getReplicas()));
-            case ReplicaSet it -> replicaSet(generation, orOne(it.getSpec().getReplicas()));
-            case DaemonSet it -> daemonSet(generation);
-            case Job it -> job(orOne(it.getSpec().getCompletions()));
-            case Pod it -> pod(it);
+            case Deployment it ->
+                deploymentStatus(generation, defaultToOne(it.getSpec().getReplicas()));
+            case StatefulSet it ->
+                statefulSetStatus(generation, defaultToOne(it.getSpec().getReplicas()));
+            case ReplicaSet it ->
+                replicaSetStatus(generation, defaultToOne(it.getSpec().getReplicas()));
+            case DaemonSet it -> daemonSetStatus(generation);
+            case Job it -> jobStatus(defaultToOne(it.getSpec().getCompletions()));
+            case Pod it -> podStatus(it);
             case PersistentVolumeClaim it ->
                 new PersistentVolumeClaimStatusBuilder()
                         .withPhase("Bound")
@@ -78,14 +81,14 @@ final class SimulatedStatus {
                                 "status", "True",
                                 "reason", "Pretended",
                                 "message", "",
-                                "lastTransitionTime", now())));
+                                "lastTransitionTime", currentTimestamp())));
             default ->
                 throw new IllegalArgumentException(
                         "a " + object.getKind() + " is ready as soon as it exists; there is nothing to pretend");
         };
     }
 
-    private static Object deployment(long generation, int replicas) {
+    private static Object deploymentStatus(long generation, int replicas) {
         return new DeploymentStatusBuilder()
                 .withObservedGeneration(generation)
                 .withReplicas(replicas)
@@ -105,7 +108,7 @@ final class SimulatedStatus {
                 .build();
     }
 
-    private static Object statefulSet(long generation, int replicas) {
+    private static Object statefulSetStatus(long generation, int replicas) {
         return new StatefulSetStatusBuilder()
                 .withObservedGeneration(generation)
                 .withReplicas(replicas)
@@ -116,7 +119,7 @@ final class SimulatedStatus {
                 .build();
     }
 
-    private static Object replicaSet(long generation, int replicas) {
+    private static Object replicaSetStatus(long generation, int replicas) {
         return new ReplicaSetStatusBuilder()
                 .withObservedGeneration(generation)
                 .withReplicas(replicas)
@@ -127,7 +130,7 @@ final class SimulatedStatus {
     }
 
     /** Returns the status of a DaemonSet on a single-node cluster. */
-    private static Object daemonSet(long generation) {
+    private static Object daemonSetStatus(long generation) {
         return new DaemonSetStatusBuilder()
                 .withObservedGeneration(generation)
                 .withDesiredNumberScheduled(1)
@@ -139,10 +142,10 @@ final class SimulatedStatus {
                 .build();
     }
 
-    private static Object job(int completions) {
+    private static Object jobStatus(int completions) {
         return new JobStatusBuilder()
-                .withStartTime(now())
-                .withCompletionTime(now())
+                .withStartTime(currentTimestamp())
+                .withCompletionTime(currentTimestamp())
                 .withSucceeded(completions)
                 .addNewCondition()
                 .withType("SuccessCriteriaMet")
@@ -151,17 +154,17 @@ final class SimulatedStatus {
                 .addNewCondition()
                 .withType("Complete")
                 .withStatus("True")
-                .withLastTransitionTime(now())
+                .withLastTransitionTime(currentTimestamp())
                 .endCondition()
                 .build();
     }
 
-    private static Object pod(Pod pod) {
+    private static Object podStatus(Pod pod) {
         List<PodCondition> conditions = Stream.of("PodScheduled", "Initialized", "ContainersReady", "Ready")
                 .map(type -> new PodConditionBuilder()
                         .withType(type)
                         .withStatus("True")
-                        .withLastTransitionTime(now())
+                        .withLastTransitionTime(currentTimestamp())
                         .build())
                 .toList();
         List<ContainerStatus> containers = pod.getSpec().getContainers().stream()
@@ -173,23 +176,23 @@ final class SimulatedStatus {
                         .withStarted(true)
                         .withRestartCount(0)
                         .withNewState()
-                        .withNewRunning(now())
+                        .withNewRunning(currentTimestamp())
                         .endState()
                         .build())
                 .toList();
         return new PodStatusBuilder()
                 .withPhase("Running")
-                .withStartTime(now())
+                .withStartTime(currentTimestamp())
                 .withConditions(conditions)
                 .withContainerStatuses(containers)
                 .build();
     }
 
-    private static int orOne(@Nullable Integer count) {
+    private static int defaultToOne(@Nullable Integer count) {
         return count == null ? 1 : count;
     }
 
-    private static String now() {
+    private static String currentTimestamp() {
         return Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
     }
 }

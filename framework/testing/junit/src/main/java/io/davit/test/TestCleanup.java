@@ -33,14 +33,14 @@ final class TestCleanup {
     @Nullable
     MissingPermissionsError run() {
         List<ObjectRef> created = run.applied().created();
-        remove(created.stream().filter(ObjectRef::isCustom).toList());
-        remove(created.stream()
+        deleteObjects(created.stream().filter(ObjectRef::isCustom).toList());
+        deleteObjects(created.stream()
                 .filter(objectRef -> !objectRef.isCustom() && !namespace.equals(objectRef.namespace()))
                 .toList());
         if (run.collectsGarbage() && SharedCluster.get().awaitsDeletionOf(namespace)) {
-            remove(List.of(new ObjectRef("v1", "Namespace", null, namespace)));
+            deleteObjects(List.of(new ObjectRef("v1", "Namespace", null, namespace)));
         } else {
-            SharedCluster.get().discard(namespace);
+            SharedCluster.get().discardNamespace(namespace);
         }
         try {
             DeniedRequests.assertNone(run.operators());
@@ -50,7 +50,7 @@ final class TestCleanup {
         return rejection;
     }
 
-    private void remove(List<ObjectRef> refs) {
+    private void deleteObjects(List<ObjectRef> refs) {
         refs.forEach(objectRef -> run.objects().resource(objectRef).delete());
         for (ObjectRef objectRef : refs) {
             try {

@@ -22,7 +22,7 @@ final class TestCrds {
     private static final String FIELD_MANAGER = "davit-test";
 
     private final Map<String, CustomResourceDefinition> installed = new HashMap<>();
-    private final Set<String> created = new HashSet<>();
+    private final Set<String> createdNames = new HashSet<>();
 
     /**
      * Installs the CRDs of these kinds, or updates those from an earlier test run.
@@ -54,7 +54,7 @@ final class TestCrds {
         Resource<CustomResourceDefinition> definition = client.resource(desired);
         CustomResourceDefinition existing = definition.get();
         if (existing == null) {
-            created.add(name);
+            createdNames.add(name);
         } else if (!isInstalledByTests(existing)) {
             CustomResourceDefinition merged = definition
                     .dryRun()
@@ -75,11 +75,11 @@ final class TestCrds {
 
     /** Returns the installed kinds, as references without names. */
     synchronized List<ObjectRef> kinds() {
-        return installed.values().stream().map(TestCrds::kind).toList();
+        return installed.values().stream().map(TestCrds::toKindRef).toList();
     }
 
     /** Returns the CRD's kind in its storage version, which is readable without a conversion webhook. */
-    private static ObjectRef kind(CustomResourceDefinition definition) {
+    private static ObjectRef toKindRef(CustomResourceDefinition definition) {
         String version = definition.getSpec().getVersions().stream()
                 .filter(CustomResourceDefinitionVersion::getStorage)
                 .findFirst()
@@ -117,9 +117,9 @@ final class TestCrds {
     }
 
     /** Deletes the CRDs that the tests installed, except those that are now in use. */
-    synchronized void remove(KubernetesClient client) {
+    synchronized void uninstall(KubernetesClient client) {
         installed.forEach((name, definition) -> {
-            if (created.contains(name) && isUnused(kind(definition), client)) {
+            if (createdNames.contains(name) && isUnused(toKindRef(definition), client)) {
                 client.resource(definition).delete();
             } else if (definition.getSpec().getVersions().size() > 1 && !isForeign(name, client)) {
                 LOG.warn(
@@ -127,7 +127,7 @@ final class TestCrds {
                         name);
             }
         });
-        created.clear();
+        createdNames.clear();
         installed.clear();
     }
 

@@ -29,14 +29,14 @@ record TestSettings(
         Duration timeout,
         @Nullable WebhookAddress webhooks) {
 
-    static final String WEBHOOK_ADDRESS = "davit.test.webhook-address";
+    static final String WEBHOOK_ADDRESS_PROPERTY = "davit.test.webhook-address";
 
-    private static final String KUBECONFIG = "davit.test.kubeconfig";
-    private static final String K3S = "davit.test.k3s";
-    private static final String PERMISSIONS = "davit.permissions";
-    private static final String DEPRECATED_PERMISSIONS = "davit.rights";
-    private static final String NODES = "davit.test.nodes";
-    private static final String TIMEOUT = "davit.test.timeout";
+    private static final String KUBECONFIG_PROPERTY = "davit.test.kubeconfig";
+    private static final String K3S_PROPERTY = "davit.test.k3s";
+    private static final String PERMISSIONS_PROPERTY = "davit.permissions";
+    private static final String DEPRECATED_PERMISSIONS_PROPERTY = "davit.rights";
+    private static final String NODES_PROPERTY = "davit.test.nodes";
+    private static final String TIMEOUT_PROPERTY = "davit.test.timeout";
 
     static TestSettings load() {
         return from(System::getProperty, System::getenv);
@@ -44,7 +44,7 @@ record TestSettings(
 
     /** Returns the k3s image without validating the other settings. */
     static @Nullable String k3sImage() {
-        return setting(K3S, System::getProperty, System::getenv).orElse(null);
+        return readSetting(K3S_PROPERTY, System::getProperty, System::getenv).orElse(null);
     }
 
     /** Returns whether tests record the operators' permissions instead of enforcing them. */
@@ -54,8 +54,10 @@ record TestSettings(
 
     static boolean recordsPermissions(
             Function<String, @Nullable String> properties, Function<String, @Nullable String> environment) {
-        String name = setting(PERMISSIONS, properties, environment).isPresent() ? PERMISSIONS : DEPRECATED_PERMISSIONS;
-        Optional<String> mode = setting(name, properties, environment);
+        String name = readSetting(PERMISSIONS_PROPERTY, properties, environment).isPresent()
+                ? PERMISSIONS_PROPERTY
+                : DEPRECATED_PERMISSIONS_PROPERTY;
+        Optional<String> mode = readSetting(name, properties, environment);
         if (mode.isPresent() && !mode.get().equals("update")) {
             throw new IllegalArgumentException(
                     "%s is '%s': the only supported value is 'update'".formatted(name, mode.get()));
@@ -65,28 +67,30 @@ record TestSettings(
 
     static TestSettings from(
             Function<String, @Nullable String> properties, Function<String, @Nullable String> environment) {
-        Function<String, Optional<String>> setting = name -> setting(name, properties, environment);
-        Optional<Path> kubeconfig = setting.apply(KUBECONFIG).map(TestSettings::parseFile);
-        Optional<String> k3s = setting.apply(K3S);
+        Function<String, Optional<String>> setting = name -> readSetting(name, properties, environment);
+        Optional<Path> kubeconfig = setting.apply(KUBECONFIG_PROPERTY).map(TestSettings::parseFile);
+        Optional<String> k3s = setting.apply(K3S_PROPERTY);
         if (kubeconfig.isPresent() && k3s.isPresent()) {
             throw new IllegalArgumentException(
-                    KUBECONFIG + " and " + K3S + " are both set: tests run against one cluster");
+                    KUBECONFIG_PROPERTY + " and " + K3S_PROPERTY + " are both set: tests run against one cluster");
         }
         boolean real = kubeconfig.isPresent() || k3s.isPresent();
-        Duration timeout =
-                setting.apply(TIMEOUT).map(TestSettings::parseDuration).orElse(Duration.ofSeconds(real ? 120 : 10));
-        TestNodes nodes = setting.apply(NODES).map(TestSettings::nodes).orElse(TestNodes.NONE);
-        Optional<String> address = setting.apply(WEBHOOK_ADDRESS);
+        Duration timeout = setting.apply(TIMEOUT_PROPERTY)
+                .map(TestSettings::parseDuration)
+                .orElse(Duration.ofSeconds(real ? 120 : 10));
+        TestNodes nodes =
+                setting.apply(NODES_PROPERTY).map(TestSettings::parseNodes).orElse(TestNodes.NONE);
+        Optional<String> address = setting.apply(WEBHOOK_ADDRESS_PROPERTY);
         WebhookAddress defaultAddress = k3s.isPresent() ? WebhookAddress.DOCKER_HOST : WebhookAddress.LOOPBACK;
         return new TestSettings(
                 kubeconfig.orElse(null),
                 k3s.orElse(null),
                 nodes,
                 timeout,
-                address.isPresent() ? webhooks(address.get().strip()) : defaultAddress);
+                address.isPresent() ? parseWebhookAddress(address.get().strip()) : defaultAddress);
     }
 
-    private static Optional<String> setting(
+    private static Optional<String> readSetting(
             String name,
             Function<String, @Nullable String> properties,
             Function<String, @Nullable String> environment) {
@@ -100,24 +104,25 @@ record TestSettings(
         Path file = Path.of(value);
         if (!Files.isReadable(file) || Files.isDirectory(file)) {
             throw new IllegalArgumentException(
-                    "%s is '%s': no readable file at %s".formatted(KUBECONFIG, value, file.toAbsolutePath()));
+                    "%s is '%s': no readable file at %s".formatted(KUBECONFIG_PROPERTY, value, file.toAbsolutePath()));
         }
         return file;
     }
 
-    private static TestNodes nodes(String value) {
+    private static TestNodes parseNodes(String value) {
         try {
             return TestNodes.of(value.strip());
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("%s is '%s': %s".formatted(NODES, value, e.getMessage()), e);
+            throw new IllegalArgumentException("%s is '%s': %s".formatted(NODES_PROPERTY, value, e.getMessage()), e);
         }
     }
 
-    private static @Nullable WebhookAddress webhooks(String value) {
+    private static @Nullable WebhookAddress parseWebhookAddress(String value) {
         try {
             return value.equals("none") ? null : WebhookAddress.parse(value);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("%s is '%s': %s".formatted(WEBHOOK_ADDRESS, value, e.getMessage()), e);
+            throw new IllegalArgumentException(
+                    "%s is '%s': %s".formatted(WEBHOOK_ADDRESS_PROPERTY, value, e.getMessage()), e);
         }
     }
 
@@ -131,6 +136,6 @@ record TestSettings(
             // reported below
         }
         throw new IllegalArgumentException(
-                "%s is '%s': expected a duration such as 30s or 2m".formatted(TIMEOUT, value));
+                "%s is '%s': expected a duration such as 30s or 2m".formatted(TIMEOUT_PROPERTY, value));
     }
 }

@@ -20,7 +20,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 record TestWebhooks(SharedCluster cluster, String name, Map<String, Object> properties)
         implements BeanFactoryPostProcessor {
 
-    static final String ENABLED = "davit.webhook.enabled";
+    static final String ENABLED_PROPERTY = "davit.webhook.enabled";
 
     private static final Logger LOG = LoggerFactory.getLogger(TestWebhooks.class);
 
@@ -30,7 +30,7 @@ record TestWebhooks(SharedCluster cluster, String name, Map<String, Object> prop
     /** Call before the application's auto-configurations are evaluated. */
     void configure() {
         WebhookAddress address = cluster.settings().webhooks();
-        properties.put(ENABLED, address != null);
+        properties.put(ENABLED_PROPERTY, address != null);
         if (address == null) {
             return;
         }
@@ -76,7 +76,7 @@ record TestWebhooks(SharedCluster cluster, String name, Map<String, Object> prop
     static String remedy(String failure) {
         return failure.startsWith("the webhooks were not registered")
                 ? ". Set -D%s to the address at which the API server reaches this JVM, or to none to test without webhooks"
-                        .formatted(TestSettings.WEBHOOK_ADDRESS)
+                        .formatted(TestSettings.WEBHOOK_ADDRESS_PROPERTY)
                 : "";
     }
 }

@@ -36,7 +36,7 @@ final class TestedPermissions {
     private static final Set<String> CHECKED_IN_ADMISSION =
             Set.of("bind", "escalate", "impersonate", "approve", "sign", "attest");
 
-    private static final String WEBHOOKS = "io.davit.webhook.boot.WebhookAutoConfiguration";
+    private static final String WEBHOOK_CONFIGURATION_CLASS = "io.davit.webhook.boot.WebhookAutoConfiguration";
 
     /** Outside a pod, the application itself creates the objects that its chart would provide. */
     private static final List<Permission> WEBHOOK_REGISTRATION_PERMISSIONS = List.of(
@@ -61,18 +61,19 @@ final class TestedPermissions {
     private final List<Class<?>> classes;
     private final List<Permission> declared;
     private final List<Permission> granted;
-    private final Map<HeldRule, Permission> byRule = new HashMap<>();
+    private final Map<HeldRule, Permission> permissionsByRule = new HashMap<>();
     private final AccountRequests requests;
     private volatile boolean seesOnlyRequests;
 
     private TestedPermissions(String namespace, List<Class<?>> classes, RecordedPermissions permissions) {
         this.namespace = namespace;
         this.classes = classes;
-        this.declared = RunningOperatorPermissions.of(classes);
+        this.declared = RunningOperatorPermissions.collect(classes);
         this.granted = permissions.applyTo(declared);
-        granted.forEach(permission -> byRule.put(toHeldRule(permission), permission));
+        granted.forEach(permission -> permissionsByRule.put(toHeldRule(permission), permission));
         this.requests = new AccountRequests(
-                namespace, forAccount().stream().map(this::toHeldRule).toList());
+                namespace,
+                serviceAccountPermissions().stream().map(this::toHeldRule).toList());
     }
 
     /**
@@ -117,8 +118,9 @@ final class TestedPermissions {
     }
 
     /** Returns the granted permissions plus those that the chart's templates add for webhooks. */
-    List<Permission> forAccount() {
-        return granted.isEmpty() || !ClassUtils.isPresent(WEBHOOKS, TestedPermissions.class.getClassLoader())
+    List<Permission> serviceAccountPermissions() {
+        return granted.isEmpty()
+                        || !ClassUtils.isPresent(WEBHOOK_CONFIGURATION_CLASS, TestedPermissions.class.getClassLoader())
                 ? granted
                 : Stream.concat(granted.stream(), WEBHOOK_REGISTRATION_PERMISSIONS.stream())
                         .toList();
@@ -142,15 +144,15 @@ final class TestedPermissions {
      *
      * @param test the test class, whose own requests are recognized too
      * @param base the path prefix of the API server's URL
-     * @param decides whether this is the only source of authorization results
+     * @param recordsDecisions whether this is the only source of authorization results
      */
-    Interceptor observer(Class<?> test, String base, boolean decides) {
-        seesOnlyRequests = decides;
+    Interceptor requestObserver(Class<?> test, String base, boolean recordsDecisions) {
+        seesOnlyRequests = recordsDecisions;
         Set<CodeSource> homes = Stream.concat(Stream.of(test), classes.stream())
                 .flatMap(type -> codeSource(type).stream())
                 .collect(Collectors.toSet());
         return new ObservedRequests(
-                requests, base, type -> codeSource(type).filter(homes::contains).isPresent(), decides);
+                requests, base, type -> codeSource(type).filter(homes::contains).isPresent(), recordsDecisions);
     }
 
     private static Optional<CodeSource> codeSource(Class<?> type) {
@@ -158,14 +160,14 @@ final class TestedPermissions {
     }
 
     /** Returns a message for each request denied since the last call, with the rule that would allow it. */
-    List<String> rejections() {
+    List<String> describeDeniedRequests() {
         return DeniedRequests.describe(requests, () -> PermissionAdvice.forClasses(classes), namespace);
     }
 
     /** Returns the granted permissions that no request has used. */
     List<Permission> unused() {
         Map<Boolean, List<Permission>> byUnknown = requests.unusedPermissions().stream()
-                .flatMap(each -> Stream.ofNullable(byRule.get(each.held()))
+                .flatMap(each -> Stream.ofNullable(permissionsByRule.get(each.held()))
                         .map(permission -> permission.retainVerbs(each.verbs())))
                 .collect(Collectors.partitioningBy(permission -> seesOnlyRequests && isCheckedInAdmission(permission)));
         List<Permission> unknown = byUnknown.getOrDefault(true, List.of());

@@ -39,8 +39,8 @@ public final class Violations {
      * reports.
      */
     public static List<String> of(CustomResource<?, ?> resource) {
-        Schema schema = schema(resource.getClass());
-        ObjectNode object = json(resource);
+        Schema schema = schemaOf(resource.getClass());
+        ObjectNode object = toJson(resource);
         Defaulter.apply(object, schema);
         FieldErrors errors = new FieldErrors();
         errors.addAll(Validator.validate(object, schema));
@@ -49,14 +49,14 @@ public final class Violations {
             rules.check(FieldPath.root(), object, Budget.perObject(), errors);
         }
         return errors.isEmpty()
-                ? constraints().violations(resource)
+                ? newConstraintCheck().violations(resource)
                 : errors.causes().stream()
                         .map(cause -> cause.field() + ": " + cause.message())
                         .toList();
     }
 
-    private static Schema schema(Class<?> kind) {
-        return Schema.read(json(CrdGenerator.of(List.of(kind))
+    private static Schema schemaOf(Class<?> kind) {
+        return Schema.read(toJson(CrdGenerator.of(List.of(kind))
                 .getFirst()
                 .getSpec()
                 .getVersions()
@@ -66,7 +66,7 @@ public final class Violations {
     }
 
     /** Converts from the client's Jackson tree to the server's. */
-    private static ObjectNode json(Object value) {
+    private static ObjectNode toJson(Object value) {
         try {
             return Json.parseObject(MAPPER.writeValueAsBytes(value));
         } catch (JsonProcessingException e) {
@@ -75,7 +75,7 @@ public final class Violations {
     }
 
     /** Without a validator, the application's webhook checks no constraints. */
-    private static ConstraintCheck constraints() {
+    private static ConstraintCheck newConstraintCheck() {
         try {
             return new JakartaConstraints(
                     Validation.buildDefaultValidatorFactory().getValidator());

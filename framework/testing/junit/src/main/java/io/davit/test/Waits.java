@@ -56,7 +56,7 @@ final class Waits {
                                 .formatted(
                                         objectRef,
                                         fallback,
-                                        seconds(times),
+                                        formatTimeout(times),
                                         actualState,
                                         new FailureDiagnostics(run).describe(objectRef)));
                     }
@@ -99,7 +99,7 @@ final class Waits {
             DeniedRequests.assertNone(run.operators());
             if (System.nanoTime() - startTime > times * run.timeout().toNanos()) {
                 if (!run.operators().tryUnblock()) {
-                    throw new AssertionError("the operators are still busy after " + seconds(times)
+                    throw new AssertionError("the operators are still busy after " + formatTimeout(times)
                             + new FailureDiagnostics(run).describeOperators());
                 }
                 times++;
@@ -116,7 +116,7 @@ final class Waits {
         });
     }
 
-    private String seconds(int times) {
+    private String formatTimeout(int times) {
         return times * run.timeout().toMillis() / 1000.0 + " s";
     }
 }

@@ -59,9 +59,9 @@ class AdmissionWebhookTest {
     void allowsAndDenies() {
         registerValidating("");
 
-        assertThat(create("fine", Map.of()).getMetadata().getUid()).isNotEmpty();
+        assertThat(createConfigMap("fine", Map.of()).getMetadata().getUid()).isNotEmpty();
         assertThatExceptionOfType(KubernetesClientException.class)
-                .isThrownBy(() -> create("wrong", Map.of("deny", "not today")))
+                .isThrownBy(() -> createConfigMap("wrong", Map.of("deny", "not today")))
                 .satisfies(rejection -> {
                     assertThat(rejection.getStatus().getMessage())
                             .isEqualTo("admission webhook \"judge.example.com\" denied the request: not today");
@@ -82,7 +82,7 @@ class AdmissionWebhookTest {
         registerMutating("first", "IfNeeded");
         registerMutating("second", "Never");
 
-        ConfigMap created = create("counted", Map.of("count", "0"));
+        ConfigMap created = createConfigMap("counted", Map.of("count", "0"));
 
         assertThat(created.getData()).as("first, second, and first again").containsEntry("count", "3");
         assertThat(requests).hasSize(3);
@@ -106,7 +106,7 @@ class AdmissionWebhookTest {
         registerValidating("\"timeoutSeconds\":1,");
 
         assertThatExceptionOfType(KubernetesClientException.class)
-                .isThrownBy(() -> create("slow", Map.of("hang", "true")))
+                .isThrownBy(() -> createConfigMap("slow", Map.of("hang", "true")))
                 .withMessageContaining("failed calling webhook \"judge.example.com\": failed to call webhook: Post \"")
                 .withMessageContaining("context deadline exceeded");
     }
@@ -116,7 +116,7 @@ class AdmissionWebhookTest {
         webhook.close();
         registerValidating("\"failurePolicy\":\"Ignore\",");
 
-        assertThat(create("unasked", Map.of("deny", "never heard"))
+        assertThat(createConfigMap("unasked", Map.of("deny", "never heard"))
                         .getMetadata()
                         .getUid())
                 .isNotEmpty();
@@ -125,33 +125,34 @@ class AdmissionWebhookTest {
     @Test
     void trustsOnlyTheCaBundle() {
         Keyring others = Keyring.inMemory(HostNames.of(List.of("127.0.0.1")), Clock.systemUTC());
-        configure("Validating", "judge", WebhookServer.caBundle(others), "");
+        createConfiguration("Validating", "judge", WebhookServer.caBundle(others), "");
 
         assertThatExceptionOfType(KubernetesClientException.class)
-                .isThrownBy(() -> create("distrusted", Map.of()))
+                .isThrownBy(() -> createConfigMap("distrusted", Map.of()))
                 .withMessageContaining("certificate signed by unknown authority");
     }
 
     @Test
     void cannotBlockItsOwnDeletion() {
         webhook.close();
-        HasMetadata everything = configure("Validating", "judge", webhook.caBundle(), "");
-        assertThatExceptionOfType(KubernetesClientException.class).isThrownBy(() -> create("refused", Map.of()));
+        HasMetadata everything = createConfiguration("Validating", "judge", webhook.caBundle(), "");
+        assertThatExceptionOfType(KubernetesClientException.class)
+                .isThrownBy(() -> createConfigMap("refused", Map.of()));
 
         client.resource(everything).delete();
 
-        assertThat(create("taken", Map.of()).getMetadata().getUid()).isNotEmpty();
+        assertThat(createConfigMap("taken", Map.of()).getMetadata().getUid()).isNotEmpty();
     }
 
     private void registerValidating(String more) {
-        configure("Validating", "judge", webhook.caBundle(), more);
+        createConfiguration("Validating", "judge", webhook.caBundle(), more);
     }
 
     private void registerMutating(String name, String reinvocation) {
-        configure("Mutating", name, webhook.caBundle(), "\"reinvocationPolicy\":\"" + reinvocation + "\",");
+        createConfiguration("Mutating", name, webhook.caBundle(), "\"reinvocationPolicy\":\"" + reinvocation + "\",");
     }
 
-    private HasMetadata configure(String kind, String name, String bundle, String more) {
+    private HasMetadata createConfiguration(String kind, String name, String bundle, String more) {
         HasMetadata created = client.resource("""
                 {"apiVersion":"admissionregistration.k8s.io/v1","kind":"%sWebhookConfiguration","metadata":{"name":"%s"},
                  "webhooks":[{"name":"%s.example.com","admissionReviewVersions":["v1"],"sideEffects":"None",%s
@@ -163,7 +164,7 @@ class AdmissionWebhookTest {
         return created;
     }
 
-    private ConfigMap create(String name, Map<String, String> data) {
+    private ConfigMap createConfigMap(String name, Map<String, String> data) {
         return client.resource(configMap(name, data)).create();
     }
 

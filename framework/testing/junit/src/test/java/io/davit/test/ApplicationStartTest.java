@@ -8,10 +8,10 @@ import org.springframework.beans.factory.NoSuchBeanDefinitionException;
 
 class ApplicationStartTest {
 
-    private static final String START = "the application of ApplicationStartTest did not start: ";
+    private static final String MESSAGE_PREFIX = "the application of ApplicationStartTest did not start: ";
 
     private static IllegalStateException reportedFailure(Throwable cause) {
-        return ApplicationStart.failure(
+        return ApplicationStart.toStartFailure(
                 ApplicationStartTest.class,
                 new IllegalStateException(
                         "Failed to load ApplicationContext for [MergedContextConfiguration@1a2b …]", cause));
@@ -21,7 +21,7 @@ class ApplicationStartTest {
     void reportsTheCauseInOneLine() {
         IllegalArgumentException cause = new IllegalArgumentException("two mistakes:\n\n    one\n    two");
         assertThat(reportedFailure(new BeanCreationException("operators", "it failed", cause)))
-                .hasMessage(START + "two mistakes: one two")
+                .hasMessage(MESSAGE_PREFIX + "two mistakes: one two")
                 .hasCause(cause);
     }
 
@@ -29,14 +29,14 @@ class ApplicationStartTest {
     void includesTheRootCause() {
         assertThat(reportedFailure(
                         new IllegalStateException("the cluster cannot be used", new RuntimeException("refused"))))
-                .hasMessage(START + "the cluster cannot be used: refused");
+                .hasMessage(MESSAGE_PREFIX + "the cluster cannot be used: refused");
     }
 
     @Test
     void reportsMissingSpringDependencies() {
         assertThat(reportedFailure(
                         new BeanCreationException("schemas", "it failed", new NoSuchBeanDefinitionException("mysql"))))
-                .hasMessage(START + "No bean named 'mysql' available")
+                .hasMessage(MESSAGE_PREFIX + "No bean named 'mysql' available")
                 .hasNoCause();
     }
 }

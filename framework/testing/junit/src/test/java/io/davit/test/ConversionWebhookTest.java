@@ -76,14 +76,14 @@ class ConversionWebhookTest {
 
     @Test
     void convertsWhatIsReadListedWatchedAndWritten() throws InterruptedException {
-        createCrd(url(), caBundle());
+        createCrd(urlField(), caBundle());
         BlockingQueue<String> seen = new LinkedBlockingQueue<>();
-        try (var watch = routes("v2").watch(watcher(seen))) {
-            create("v1", "a", Map.of("hostPort", "h:1"));
-            create("v2", "b", Map.of("host", "g", "port", "2"));
+        try (var watch = routes("v2").watch(recordingWatcher(seen))) {
+            createRoute("v1", "a", Map.of("hostPort", "h:1"));
+            createRoute("v2", "b", Map.of("host", "g", "port", "2"));
 
-            assertThat(spec("v2", "a")).isEqualTo("{host=h, port=1}");
-            assertThat(spec("v1", "b")).isEqualTo("{hostPort=g:2}");
+            assertThat(routeSpec("v2", "a")).isEqualTo("{host=h, port=1}");
+            assertThat(routeSpec("v1", "b")).isEqualTo("{hostPort=g:2}");
             assertThat(routes("v2").list().getItems())
                     .extracting(each -> each.get("spec", "host"))
                     .containsExactly("h", "g");
@@ -92,7 +92,7 @@ class ConversionWebhookTest {
 
             routes("v2").withName("a").patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\":{\"port\":\"8\"}}");
             assertThat(seen.poll(10, TimeUnit.SECONDS)).isEqualTo("MODIFIED a {host=h, port=8}");
-            assertThat(spec("v1", "a")).isEqualTo("{hostPort=h:8}");
+            assertThat(routeSpec("v1", "a")).isEqualTo("{hostPort=h:8}");
         }
     }
 
@@ -107,15 +107,15 @@ class ConversionWebhookTest {
                  "ports":[{"name":"https","port":%d,"protocol":"TCP"}],
                  "endpoints":[{"addresses":["%s"],"conditions":{"ready":true}}]}""".formatted(webhook.port(), localAddress())).create();
         createCrd("\"service\":{\"namespace\":\"default\",\"name\":\"converter\",\"path\":\"/convert\"}", caBundle());
-        create("v2", "a", Map.of("host", "h", "port", "1"));
-        assertThat(spec("v1", "a")).isEqualTo("{hostPort=h:1}");
+        createRoute("v2", "a", Map.of("host", "h", "port", "1"));
+        assertThat(routeSpec("v1", "a")).isEqualTo("{hostPort=h:1}");
     }
 
     @Test
     void trustsOnlyTheCaBundle() {
         Keyring others = Keyring.inMemory(HostNames.of(List.of("127.0.0.1")), Clock.systemUTC());
-        createCrd(url(), WebhookServer.caBundle(others));
-        assertThatThrownBy(() -> create("v2", "a", Map.of("host", "h", "port", "1")))
+        createCrd(urlField(), WebhookServer.caBundle(others));
+        assertThatThrownBy(() -> createRoute("v2", "a", Map.of("host", "h", "port", "1")))
                 .isInstanceOfSatisfying(KubernetesClientException.class, rejection -> {
                     assertThat(rejection.getStatus().getMessage())
                             .startsWith(
@@ -130,14 +130,14 @@ class ConversionWebhookTest {
     @Test
     void endsAWatchWhenConversionFails() {
         createCrd("\"url\":\"https://127.0.0.1:1/convert\"", caBundle());
-        create("v1", "a", Map.of("hostPort", "h:1"));
+        createRoute("v1", "a", Map.of("hostPort", "h:1"));
         assertThat(client.raw("/apis/example.com/v2/namespaces/default/routes?watch=true"))
                 .contains("\"type\":\"ERROR\"")
                 .contains("conversion webhook for example.com/v1, Kind=Route failed");
-        assertThat(spec("v1", "a")).isEqualTo("{hostPort=h:1}");
+        assertThat(routeSpec("v1", "a")).isEqualTo("{hostPort=h:1}");
     }
 
-    private void createCrd(String whom, String bundle) {
+    private void createCrd(String endpoint, String bundle) {
         HasMetadata crd = client.resource("""
                 {"apiVersion":"apiextensions.k8s.io/v1","kind":"CustomResourceDefinition",
                  "metadata":{"name":"routes.example.com"},
@@ -148,7 +148,7 @@ class ConversionWebhookTest {
                     {"name":"v1","served":true,"storage":true,"schema":{"openAPIV3Schema":{"type":"object","properties":
                       {"spec":{"type":"object","properties":{"hostPort":{"type":"string"}}}}}}},
                     {"name":"v2","served":true,"storage":false,"schema":{"openAPIV3Schema":{"type":"object","properties":
-                      {"spec":{"type":"object","properties":{"host":{"type":"string"},"port":{"type":"string"}}}}}}}]}}""".formatted(whom, bundle)).create();
+                      {"spec":{"type":"object","properties":{"host":{"type":"string"},"port":{"type":"string"}}}}}}}]}}""".formatted(endpoint, bundle)).create();
         client.resource(crd)
                 .waitUntilCondition(
                         each -> each instanceof CustomResourceDefinition created
@@ -173,7 +173,7 @@ class ConversionWebhookTest {
         return address.get();
     }
 
-    private String url() {
+    private String urlField() {
         return "\"url\":\"" + webhook.url() + "\"";
     }
 
@@ -203,7 +203,7 @@ class ConversionWebhookTest {
         return allRoutes(version).inNamespace("default");
     }
 
-    private void create(String version, String name, Map<String, String> spec) {
+    private void createRoute(String version, String name, Map<String, String> spec) {
         GenericKubernetesResource route = new GenericKubernetesResource();
         route.setApiVersion("example.com/" + version);
         route.setKind("Route");
@@ -214,12 +214,12 @@ class ConversionWebhookTest {
         routes(version).resource(route).create();
     }
 
-    private String spec(String version, String name) {
+    private String routeSpec(String version, String name) {
         return new java.util.TreeMap<>(routes(version).withName(name).require().<Map<String, Object>>get("spec"))
                 .toString();
     }
 
-    private static Watcher<GenericKubernetesResource> watcher(BlockingQueue<String> seen) {
+    private static Watcher<GenericKubernetesResource> recordingWatcher(BlockingQueue<String> seen) {
         return new Watcher<>() {
             @Override
             public void eventReceived(Action action, GenericKubernetesResource route) {

@@ -44,9 +44,9 @@ import org.springframework.test.context.ContextConfiguration;
 @Tag("e2e")
 class ExistingClusterTest {
 
-    private static final String KUBECONFIG = "davit.test.kubeconfig";
-    private static final String TIMEOUT = "davit.test.timeout";
-    private static final String FORBIDDEN = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: forbidden}";
+    private static final String KUBECONFIG_PROPERTY = "davit.test.kubeconfig";
+    private static final String TIMEOUT_PROPERTY = "davit.test.timeout";
+    private static final String FORBIDDEN_CONFIG_MAP = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: forbidden}";
 
     private final RunningDavit davit = RunningDavit.start(Clock.systemUTC(), true, UnaryOperator.identity());
     private final KubernetesClient client = davit.client();
@@ -103,8 +103,8 @@ class ExistingClusterTest {
     @ContextConfiguration(classes = Application.class)
     static class Admitting {
         @Test
-        void isDenied(TestCluster cluster) {
-            assertThatThrownBy(() -> cluster.apply(FORBIDDEN)).hasMessageContaining("this name is reserved");
+        void theWebhookDeniesAReservedName(TestCluster cluster) {
+            assertThatThrownBy(() -> cluster.apply(FORBIDDEN_CONFIG_MAP)).hasMessageContaining("this name is reserved");
         }
     }
 
@@ -112,7 +112,7 @@ class ExistingClusterTest {
     @ContextConfiguration(classes = Application.class)
     static class Converting {
         @Test
-        void isConverted(TestCluster cluster) {
+        void theWebhookConvertsBetweenVersions(TestCluster cluster) {
             cluster.apply("apiVersion: given.davit.test/v2\nkind: Rope\nmetadata: {name: line}\nspec: {meters: 3}");
             assertThat(cluster.get(Rope.class, "line").getSpec().centimeters()).isEqualTo(300);
         }
@@ -129,12 +129,13 @@ class ExistingClusterTest {
                 contexts: [{name: given, context: {cluster: given, user: admin}}]
                 """.formatted(
                         config.getMasterUrl(), config.getCaCertData(), config.getOauthToken()));
-        System.setProperty(KUBECONFIG, kubeconfig.toString());
+        System.setProperty(KUBECONFIG_PROPERTY, kubeconfig.toString());
     }
 
     @AfterEach
     void stop() {
-        List.of(KUBECONFIG, TIMEOUT, TestSettings.WEBHOOK_ADDRESS).forEach(System::clearProperty);
+        List.of(KUBECONFIG_PROPERTY, TIMEOUT_PROPERTY, TestSettings.WEBHOOK_ADDRESS_PROPERTY)
+                .forEach(System::clearProperty);
         SharedCluster.stop();
         davit.close();
     }
@@ -152,7 +153,7 @@ class ExistingClusterTest {
     @Test
     void callsWebhooksAndUnregistersThem() {
         assertThat(failuresOf(Admitting.class, Map.of())).isEmpty();
-        assertThat(failuresOf(Converting.class, Map.of(TestSettings.WEBHOOK_ADDRESS, "localhost")))
+        assertThat(failuresOf(Converting.class, Map.of(TestSettings.WEBHOOK_ADDRESS_PROPERTY, "localhost")))
                 .isEmpty();
 
         var admission = client.admissionRegistration().v1();
@@ -179,7 +180,9 @@ class ExistingClusterTest {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             String address = "127.0.0.1:" + taken.getLocalPort();
 
-            assertThat(failuresOf(Admitting.class, Map.of(TestSettings.WEBHOOK_ADDRESS, address, TIMEOUT, "2s")))
+            assertThat(failuresOf(
+                            Admitting.class,
+                            Map.of(TestSettings.WEBHOOK_ADDRESS_PROPERTY, address, TIMEOUT_PROPERTY, "2s")))
                     .singleElement()
                     .asString()
                     .contains(
@@ -190,8 +193,8 @@ class ExistingClusterTest {
     }
 
     @Test
-    void disablesWebhooksOnRequest() {
-        assertThat(failuresOf(Admitting.class, Map.of(TestSettings.WEBHOOK_ADDRESS, "none")))
+    void disablesWebhooksIfTheAddressIsNone() {
+        assertThat(failuresOf(Admitting.class, Map.of(TestSettings.WEBHOOK_ADDRESS_PROPERTY, "none")))
                 .singleElement()
                 .asString()
                 .contains("Expecting code to raise a throwable");

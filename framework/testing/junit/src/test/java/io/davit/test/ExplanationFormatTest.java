@@ -13,15 +13,15 @@ import org.junit.jupiter.api.Test;
 
 class ExplanationFormatTest {
 
-    private static String of(List<Action> actions, List<Problem> problems) {
+    private static String format(List<Action> actions, List<Problem> problems) {
         Instant at = Instant.parse("2026-01-01T00:00:00Z");
-        return ExplanationFormat.of(new Explanation(
+        return ExplanationFormat.format(new Explanation(
                 "WebPage a/hello", "WebPage changed", at, Duration.ZERO, Map.of(), actions, problems, null));
     }
 
     @Test
     void listsActionsAndProblems() {
-        assertThat(of(
+        assertThat(format(
                         List.of(new Action("html", "changed", "ConfigMap a/hello", List.of("data.text"))),
                         List.of(new Problem(
                                 "login", Problem.Severity.WAITING, "Missing", "Secret a/ca does not exist"))))
@@ -33,6 +33,6 @@ class ExplanationFormatTest {
 
     @Test
     void reportsANoOpReconciliation() {
-        assertThat(of(List.of(), List.of())).endsWith("\n  no changes were needed");
+        assertThat(format(List.of(), List.of())).endsWith("\n  no changes were needed");
     }
 }

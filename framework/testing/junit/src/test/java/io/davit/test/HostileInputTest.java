@@ -34,7 +34,7 @@ class HostileInputTest {
     private static final String CRDS_PATH = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
     private static final String OBJECTS_PATH = "/apis/hostile.example.com/v1/namespaces/default/";
     private static final String JSON = "application/json";
-    private static final String APPLY = "application/apply-patch+yaml";
+    private static final String APPLY_PATCH = "application/apply-patch+yaml";
 
     @RegisterExtension
     static final DavitExtension davit = DavitExtension.builder().build();
@@ -52,7 +52,7 @@ class HostileInputTest {
     @Test
     void prunesOrReportsManyUnknownFields() throws Exception {
         createCrd("Unknown", "'spec':{'type':'object','properties':{'a':{'type':'string'}}}");
-        String body = object("Unknown", "{" + join(100_000, i -> "'f" + i + "':1") + "}");
+        String body = objectJson("Unknown", "{" + join(100_000, i -> "'f" + i + "':1") + "}");
 
         Reply dropped = sendConcurrently("POST", OBJECTS_PATH + "unknowns", JSON, body);
         assertThat(dropped.code()).as(dropped.message()).isEqualTo(201);
@@ -70,16 +70,17 @@ class HostileInputTest {
                 "'spec':{'type':'object','properties':{'l':{'type':'array','x-kubernetes-list-type':'map',"
                         + "'x-kubernetes-list-map-keys':['n'],'items':{'type':'object','required':['n'],"
                         + "'properties':{'n':{'type':'string'}}}}}}");
-        String many = object("Keyed", "{'l':[" + join(40_000, i -> "{'n':'element-of-a-long-list-" + i + "'}") + "]}");
-        String some = object("Keyed", "{'l':[" + join(3_000, i -> "{'n':'" + i + "'}") + "]}");
+        String many =
+                objectJson("Keyed", "{'l':[" + join(40_000, i -> "{'n':'element-of-a-long-list-" + i + "'}") + "]}");
+        String some = objectJson("Keyed", "{'l':[" + join(3_000, i -> "{'n':'" + i + "'}") + "]}");
 
-        Reply rejected = sendConcurrently("PATCH", OBJECTS_PATH + "keyeds/a?fieldManager=one", APPLY, many);
+        Reply rejected = sendConcurrently("PATCH", OBJECTS_PATH + "keyeds/a?fieldManager=one", APPLY_PATCH, many);
         assertThat(rejected.code()).isEqualTo(413);
         assertThat(rejected.message()).contains("Request entity too large").contains("limit is");
-        assertThat(sendConcurrently("PATCH", OBJECTS_PATH + "keyeds/a?fieldManager=one", APPLY, some)
+        assertThat(sendConcurrently("PATCH", OBJECTS_PATH + "keyeds/a?fieldManager=one", APPLY_PATCH, some)
                         .code())
                 .isEqualTo(201);
-        assertThat(sendConcurrently("PATCH", OBJECTS_PATH + "keyeds/a?fieldManager=two", APPLY, some)
+        assertThat(sendConcurrently("PATCH", OBJECTS_PATH + "keyeds/a?fieldManager=two", APPLY_PATCH, some)
                         .code())
                 .isEqualTo(200);
     }
@@ -91,7 +92,7 @@ class HostileInputTest {
                 "Colliding",
                 "'spec':{'type':'object','properties':{'s':{'type':'array','x-kubernetes-list-type':'set',"
                         + "'items':{'type':'string'}}}}");
-        String body = object(
+        String body = objectJson(
                 "Colliding",
                 "{'s':["
                         + join(
@@ -118,7 +119,7 @@ class HostileInputTest {
                 "POST",
                 OBJECTS_PATH + "alternatings",
                 JSON,
-                object("Alternating", "{'l':[" + join(5_000, i -> "1") + "]}"));
+                objectJson("Alternating", "{'l':[" + join(5_000, i -> "1") + "]}"));
 
         assertThat(reply.code()).isEqualTo(413);
         assertThat(reply.message()).startsWith("the object is too large to be validated");
@@ -135,14 +136,14 @@ class HostileInputTest {
                 "POST",
                 OBJECTS_PATH + "enumerateds",
                 JSON,
-                object("Enumerated", "{'l':[" + join(20_000, i -> "'value-19999'") + "]}"));
+                objectJson("Enumerated", "{'l':[" + join(20_000, i -> "'value-19999'") + "]}"));
         assertThat(fine.code()).isEqualTo(201);
 
         Reply reply = sendConcurrently(
                 "POST",
                 OBJECTS_PATH + "enumerateds",
                 JSON,
-                object("Enumerated", "{'l':[" + join(2_000, i -> "'none'") + "]}")
+                objectJson("Enumerated", "{'l':[" + join(2_000, i -> "'none'") + "]}")
                         .replace("'a'", "'b'"));
         assertThat(reply.code()).isEqualTo(422);
         assertThat(reply.message()).hasSizeLessThan(20_000_000).contains("Unsupported value: \"none\"");
@@ -159,7 +160,7 @@ class HostileInputTest {
                 "'spec':{'type':'object','x-kubernetes-preserve-unknown-fields':true}",
                 ",'additionalPrinterColumns':[" + columns + "]");
         String nested = "{'a':1,'b':".repeat(60) + "1" + "}".repeat(60);
-        assertThat(sendConcurrently("POST", OBJECTS_PATH + "everywheres", JSON, object("Everywhere", nested))
+        assertThat(sendConcurrently("POST", OBJECTS_PATH + "everywheres", JSON, objectJson("Everywhere", nested))
                         .code())
                 .isEqualTo(201);
 
@@ -201,7 +202,10 @@ class HostileInputTest {
     void rejectsAmplifyingPatches() throws Exception {
         createCrd("Growing", "'spec':{'type':'object','x-kubernetes-preserve-unknown-fields':true}");
         assertThat(sendConcurrently(
-                                "POST", OBJECTS_PATH + "growings", JSON, object("Growing", "{'a':{'x':'yyyyyyyyyy'}}"))
+                                "POST",
+                                OBJECTS_PATH + "growings",
+                                JSON,
+                                objectJson("Growing", "{'a':{'x':'yyyyyyyyyy'}}"))
                         .code())
                 .isEqualTo(201);
         String patch = "[" + join(40, i -> "{'op':'copy','from':'/spec','path':'/spec/c" + i + "'}") + "]";
@@ -233,7 +237,10 @@ class HostileInputTest {
         createCrd("Patterned", "'spec':{'type':'object','properties':{'s':{'type':'string','pattern':'^(a+)+$'}}}");
 
         Reply reply = sendConcurrently(
-                "POST", OBJECTS_PATH + "patterneds", JSON, object("Patterned", "{'s':'" + "a".repeat(500_000) + "!'}"));
+                "POST",
+                OBJECTS_PATH + "patterneds",
+                JSON,
+                objectJson("Patterned", "{'s':'" + "a".repeat(500_000) + "!'}"));
 
         assertThat(reply.code()).isEqualTo(422);
         assertThat(reply.message()).endsWith("spec.s in body should match '^(a+)+$'");
@@ -297,7 +304,7 @@ class HostileInputTest {
         return kind.toLowerCase(java.util.Locale.ROOT) + "s";
     }
 
-    private static String object(String kind, String spec) {
+    private static String objectJson(String kind, String spec) {
         return "{'apiVersion':'hostile.example.com/v1','kind':'" + kind + "','metadata':{'name':'a'},'spec':" + spec
                 + "}";
     }

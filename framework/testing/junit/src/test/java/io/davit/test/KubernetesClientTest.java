@@ -3,7 +3,7 @@ package io.davit.test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.davit.apiserver.threads.Workers;
+import io.davit.apiserver.threads.WorkerPools;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.ConfigMapList;
@@ -149,7 +149,7 @@ class KubernetesClientTest {
         client.configMaps().inNamespace(namespace).list();
         long busyUntil = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(500);
         for (int i = 0; i < 4 + Runtime.getRuntime().availableProcessors(); i++) {
-            Workers.SHORT_TASKS.execute(() -> LockSupport.parkNanos(busyUntil - System.nanoTime()));
+            WorkerPools.SHORT_TASKS.execute(() -> LockSupport.parkNanos(busyUntil - System.nanoTime()));
         }
         try (Watch watch = client.configMaps().inNamespace(namespace).watch(new Watcher<ConfigMap>() {
             @Override

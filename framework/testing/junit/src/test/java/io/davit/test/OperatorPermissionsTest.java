@@ -49,7 +49,7 @@ class OperatorPermissionsTest {
             this.client = client;
         }
 
-        void lookElsewhere() {
+        void readOtherNamespace() {
             assertThatThrownBy(() -> client.services()
                             .inNamespace("default")
                             .withName("web")
@@ -59,7 +59,7 @@ class OperatorPermissionsTest {
                             rejection -> assertThat(rejection.getCode()).isEqualTo(403));
         }
 
-        void look() {
+        void sendRequests() {
             client.services().withName("web").get();
             try {
                 client.endpoints().withName("web").get();
@@ -76,15 +76,18 @@ class OperatorPermissionsTest {
 
     @Test
     void namesTheMissingPermission(@Autowired Curious curious, @Autowired TestRun run) {
-        curious.look();
+        curious.sendRequests();
 
-        assertThat(run.operators().rejections()).singleElement().asString().matches(DENIAL_PATTERN);
-        assertThat(run.operators().rejections()).isEmpty();
+        assertThat(run.operators().describeDeniedRequests())
+                .singleElement()
+                .asString()
+                .matches(DENIAL_PATTERN);
+        assertThat(run.operators().describeDeniedRequests()).isEmpty();
     }
 
     @Test
     void waitsFailOnTheFirstDeniedRequest(@Autowired Curious curious, TestCluster cluster) {
-        curious.look();
+        curious.sendRequests();
 
         assertThatThrownBy(() -> cluster.await(Secret.class, "nobody-makes-it"))
                 .isInstanceOf(AssertionError.class)
@@ -96,8 +99,8 @@ class OperatorPermissionsTest {
             @Autowired Curious curious, @Autowired TestRun run, @Autowired ConfigurableApplicationContext context) {
         ExploredApplication.of(OperatorPermissionsTest.class, context).close();
 
-        curious.lookElsewhere();
-        assertThat(run.operators().rejections())
+        curious.readOtherNamespace();
+        assertThat(run.operators().describeDeniedRequests())
                 .singleElement()
                 .asString()
                 .contains("may not get services outside of the watched namespaces");

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.TestInfo;
 /** On an API layer without operators: the test itself plays them. */
 class TestClusterTest {
 
-    static final String SETTINGS = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings}\n";
+    static final String CONFIG_MAP_YAML = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings}\n";
 
     static final KubernetesJson JSON = new KubernetesJson();
 
@@ -66,7 +66,7 @@ class TestClusterTest {
             }
 
             @Override
-            public void advance(Duration by) {}
+            public void advanceClock(Duration by) {}
         };
         TestRun run = new TestRun(
                 TestClusterTest.class,
@@ -82,10 +82,10 @@ class TestClusterTest {
 
     @Test
     void appliesYaml() {
-        ConfigMap applied = cluster.apply(SETTINGS + "data: {colour: blue, size: '1'}");
+        ConfigMap applied = cluster.apply(CONFIG_MAP_YAML + "data: {colour: blue, size: '1'}");
         assertThat(applied.getMetadata().getNamespace()).isEqualTo("appliesyaml");
 
-        cluster.apply(SETTINGS + "data: {colour: red}");
+        cluster.apply(CONFIG_MAP_YAML + "data: {colour: red}");
         assertThat(cluster.get(ConfigMap.class, "settings").getData()).isEqualTo(java.util.Map.of("colour", "red"));
     }
 
@@ -104,7 +104,7 @@ class TestClusterTest {
 
     @Test
     void appliesAChangedCopy() {
-        cluster.apply(SETTINGS + "data: {colour: blue, size: '1'}");
+        cluster.apply(CONFIG_MAP_YAML + "data: {colour: blue, size: '1'}");
         ConfigMap read = cluster.get(ConfigMap.class, "settings");
         ConfigMap changed =
                 cluster.apply(new ConfigMapBuilder(read).removeFromData("size").build());
@@ -113,7 +113,7 @@ class TestClusterTest {
 
     @Test
     void rejectsUnknownFields() {
-        assertThatThrownBy(() -> cluster.apply(SETTINGS + "dota: {colour: blue}"))
+        assertThatThrownBy(() -> cluster.apply(CONFIG_MAP_YAML + "dota: {colour: blue}"))
                 .isInstanceOf(KubernetesClientException.class)
                 .hasMessageContaining("dota");
         assertThatThrownBy(() -> cluster.apply("apiVersion: v1\nkind: ConfigMapp\nmetadata: {name: x}"))
@@ -135,8 +135,8 @@ class TestClusterTest {
 
     @Test
     void waitsForAChange() {
-        cluster.apply(SETTINGS);
-        Thread.startVirtualThread(() -> cluster.apply(SETTINGS + "data: {colour: red}"));
+        cluster.apply(CONFIG_MAP_YAML);
+        Thread.startVirtualThread(() -> cluster.apply(CONFIG_MAP_YAML + "data: {colour: red}"));
         ConfigMap changed = cluster.await(
                 ConfigMap.class, "settings", it -> "red".equals(it.getData().get("colour")));
         assertThat(changed.getData()).containsEntry("colour", "red");
@@ -144,7 +144,7 @@ class TestClusterTest {
 
     @Test
     void reportsWhyAWaitFailed() {
-        cluster.apply(SETTINGS);
+        cluster.apply(CONFIG_MAP_YAML);
         TestCluster impatient = cluster("reportswhyawaitfailed", Duration.ofMillis(300));
         assertThatThrownBy(() -> impatient.await(ConfigMap.class, "settings", it -> false))
                 .isInstanceOf(AssertionError.class)

@@ -15,19 +15,19 @@ import org.junit.jupiter.api.io.TempDir;
 
 class TestSettingsTest {
 
-    private static TestSettings of(Map<String, String> properties) {
+    private static TestSettings settings(Map<String, String> properties) {
         return TestSettings.from(properties::get, Map.<String, String>of()::get);
     }
 
     @Test
     void runsInThisJvmByDefault() {
-        assertThat(of(Map.of()))
+        assertThat(settings(Map.of()))
                 .isEqualTo(
                         new TestSettings(null, null, TestNodes.NONE, Duration.ofSeconds(10), WebhookAddress.LOOPBACK));
     }
 
     @Test
-    void readsTheEnvironmentToo(@TempDir Path directory) throws IOException {
+    void readsEnvironmentVariables(@TempDir Path directory) throws IOException {
         Path kubeconfig = Files.writeString(directory.resolve("config"), "");
         TestSettings settings = TestSettings.from(
                 name -> null, Map.of("DAVIT_TEST_KUBECONFIG", kubeconfig.toString(), "DAVIT_TEST_TIMEOUT", "2m")::get);
@@ -39,34 +39,36 @@ class TestSettingsTest {
     @Test
     void readsNodesAsACountOrAFile(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve("nodes.yaml"), "kind: Node");
-        assertThat(of(Map.of("davit.test.nodes", "3")).nodes()).isEqualTo(new TestNodes(3, ""));
-        assertThat(of(Map.of("davit.test.nodes", file.toString())).nodes()).isEqualTo(new TestNodes(0, "kind: Node"));
+        assertThat(settings(Map.of("davit.test.nodes", "3")).nodes()).isEqualTo(new TestNodes(3, ""));
+        assertThat(settings(Map.of("davit.test.nodes", file.toString())).nodes())
+                .isEqualTo(new TestNodes(0, "kind: Node"));
     }
 
     @Test
     void readsTheWebhookAddress() {
-        assertThat(webhooks("host.docker.internal")).isEqualTo(new WebhookAddress("host.docker.internal", 0));
-        assertThat(webhooks("[fd00::5]:9443")).isEqualTo(new WebhookAddress("fd00::5", 9443));
-        assertThat(webhooks("none")).isNull();
-        assertThat(of(Map.of("davit.test.k3s", "rancher/k3s")).webhooks()).isEqualTo(WebhookAddress.DOCKER_HOST);
+        assertThat(parseWebhookAddress("host.docker.internal"))
+                .isEqualTo(new WebhookAddress("host.docker.internal", 0));
+        assertThat(parseWebhookAddress("[fd00::5]:9443")).isEqualTo(new WebhookAddress("fd00::5", 9443));
+        assertThat(parseWebhookAddress("none")).isNull();
+        assertThat(settings(Map.of("davit.test.k3s", "rancher/k3s")).webhooks()).isEqualTo(WebhookAddress.DOCKER_HOST);
         for (String invalid : List.of("https://example.com", "example.com/path", "example.com:70000", "a b", ":1")) {
-            assertThatThrownBy(() -> webhooks(invalid))
+            assertThatThrownBy(() -> parseWebhookAddress(invalid))
                     .hasMessageStartingWith("davit.test.webhook-address is '%s': expected a host", invalid);
         }
     }
 
-    private static @Nullable WebhookAddress webhooks(String value) {
+    private static @Nullable WebhookAddress parseWebhookAddress(String value) {
         return TestSettings.from(name -> null, Map.of("DAVIT_TEST_WEBHOOK_ADDRESS", value)::get)
                 .webhooks();
     }
 
     @Test
     void rejectsInvalidSettings() {
-        assertThatThrownBy(() -> of(Map.of("davit.test.kubeconfig", "no/such/file")))
+        assertThatThrownBy(() -> settings(Map.of("davit.test.kubeconfig", "no/such/file")))
                 .hasMessageContaining("davit.test.kubeconfig is 'no/such/file': no readable file at /");
-        assertThatThrownBy(() -> of(Map.of("davit.test.timeout", "soon")))
+        assertThatThrownBy(() -> settings(Map.of("davit.test.timeout", "soon")))
                 .hasMessage("davit.test.timeout is 'soon': expected a duration such as 30s or 2m");
-        assertThatThrownBy(() -> of(Map.of("davit.test.nodes", "some")))
+        assertThatThrownBy(() -> settings(Map.of("davit.test.nodes", "some")))
                 .hasMessage("davit.test.nodes is 'some': expected a number such as 1, or a file with Node manifests");
     }
 

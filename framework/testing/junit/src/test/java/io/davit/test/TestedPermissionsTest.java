@@ -14,13 +14,13 @@ import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 class TestedPermissionsTest {
 
     private static final String TEST_NAMESPACE = "webpagestest-1f3a9c";
-    private static final String RBAC = "rbac.authorization.k8s.io";
-    private static final String CERTIFICATES = "certificates.k8s.io";
+    private static final String RBAC_GROUP = "rbac.authorization.k8s.io";
+    private static final String CERTIFICATES_GROUP = "certificates.k8s.io";
 
     private final TestedPermissions permissions =
             TestedPermissions.of(new DefaultListableBeanFactory(), TEST_NAMESPACE, RecordedPermissions.NONE);
 
-    private static Permission recorded(
+    private static Permission recordedPermission(
             PermissionScope scope, String group, String resource, List<String> names, String verb) {
         return new Permission(scope, group, resource, names, List.of(verb), Set.of("requests of tests"));
     }
@@ -29,17 +29,23 @@ class TestedPermissionsTest {
     void recordsBindPermissionForOneRoleOnly() {
         permissions
                 .requests()
-                .recordAllowed(new Action.OnResource("bind", RBAC, "clusterroles", "", TEST_NAMESPACE, "view"));
+                .recordAllowed(new Action.OnResource("bind", RBAC_GROUP, "clusterroles", "", TEST_NAMESPACE, "view"));
         permissions
                 .requests()
-                .recordAllowed(new Action.OnResource("sign", CERTIFICATES, "signers", "", "", "example.com/web"));
+                .recordAllowed(new Action.OnResource("sign", CERTIFICATES_GROUP, "signers", "", "", "example.com/web"));
         permissions.requests().recordAllowed(new Action.OnResource("get", "", "secrets", "", TEST_NAMESPACE, "login"));
 
         assertThat(permissions.ungranted())
                 .containsExactlyInAnyOrder(
-                        recorded(PermissionScope.WATCHED, RBAC, "clusterroles", List.of("view"), "bind"),
-                        recorded(PermissionScope.CLUSTER, CERTIFICATES, "signers", List.of("example.com/web"), "sign"),
-                        recorded(PermissionScope.WATCHED, "", "secrets", List.of(), "get"));
+                        recordedPermission(
+                                PermissionScope.WATCHED, RBAC_GROUP, "clusterroles", List.of("view"), "bind"),
+                        recordedPermission(
+                                PermissionScope.CLUSTER,
+                                CERTIFICATES_GROUP,
+                                "signers",
+                                List.of("example.com/web"),
+                                "sign"),
+                        recordedPermission(PermissionScope.WATCHED, "", "secrets", List.of(), "get"));
     }
 
     @Test
@@ -52,7 +58,7 @@ class TestedPermissionsTest {
 
         assertThat(permissions.ungranted())
                 .containsExactlyInAnyOrder(
-                        recorded(PermissionScope.WATCHED, "", "secrets", List.of(), "get"),
-                        recorded(PermissionScope.CLUSTER, "", "services", List.of(), "get"));
+                        recordedPermission(PermissionScope.WATCHED, "", "secrets", List.of(), "get"),
+                        recordedPermission(PermissionScope.CLUSTER, "", "services", List.of(), "get"));
     }
 }

@@ -25,7 +25,7 @@ import tools.jackson.databind.JsonNode;
 @ExtendWith(DavitExtension.class)
 class WatchFormatsTest {
 
-    private static final String METADATA = ";as=PartialObjectMetadata;v=v1;g=meta.k8s.io";
+    private static final String AS_PARTIAL_METADATA = ";as=PartialObjectMetadata;v=v1;g=meta.k8s.io";
     private static final int OBJECT_COUNT = 120;
 
     @Test
@@ -34,29 +34,29 @@ class WatchFormatsTest {
         HttpClient http = HttpClient.newBuilder()
                 .sslContext(ClientTls.trustingAnybody(null))
                 .build();
-        try (BufferedReader json = lines(watch(http, davit, "application/json"));
-                BufferedReader metadata = lines(watch(http, davit, "application/json" + METADATA));
+        try (BufferedReader json = lineReader(watch(http, davit, "application/json"));
+                BufferedReader metadata = lineReader(watch(http, davit, "application/json" + AS_PARTIAL_METADATA));
                 DataInputStream protobuf = new DataInputStream(watch(http, davit, Protobuf.MEDIA_TYPE));
                 DataInputStream binaryMetadata =
-                        new DataInputStream(watch(http, davit, Protobuf.MEDIA_TYPE + METADATA))) {
+                        new DataInputStream(watch(http, davit, Protobuf.MEDIA_TYPE + AS_PARTIAL_METADATA))) {
             for (int number = 0; number < OBJECT_COUNT; number++) {
-                create(client, number);
+                createConfigMap(client, number);
             }
 
             for (int number = 0; number < OBJECT_COUNT; number++) {
                 String line = json.readLine();
                 JsonNode whole = Json.parse(line).path("object");
-                assertThat(whole.at("/metadata/name").asString()).isEqualTo(name(number));
-                assertThat(whole.at("/data/value").asString()).isEqualTo(value(number));
+                assertThat(whole.at("/metadata/name").asString()).isEqualTo(configMapName(number));
+                assertThat(whole.at("/data/value").asString()).isEqualTo(configMapValue(number));
 
                 JsonNode partial = Json.parse(metadata.readLine()).path("object");
                 assertThat(partial.path("kind").asString()).isEqualTo("PartialObjectMetadata");
                 assertThat(partial.path("metadata")).isEqualTo(whole.path("metadata"));
 
-                assertThat(readFrame(protobuf)).contains("ConfigMap", name(number), value(number));
+                assertThat(readFrame(protobuf)).contains("ConfigMap", configMapName(number), configMapValue(number));
                 assertThat(readFrame(binaryMetadata))
-                        .contains("PartialObjectMetadata", name(number))
-                        .doesNotContain(value(number));
+                        .contains("PartialObjectMetadata", configMapName(number))
+                        .doesNotContain(configMapValue(number));
             }
         } finally {
             http.shutdownNow();
@@ -73,27 +73,27 @@ class WatchFormatsTest {
         return http.send(request, BodyHandlers.ofInputStream()).body();
     }
 
-    private static void create(KubernetesClient client, int number) {
+    private static void createConfigMap(KubernetesClient client, int number) {
         client.resource(new ConfigMapBuilder()
                         .withNewMetadata()
-                        .withName(name(number))
+                        .withName(configMapName(number))
                         .withNamespace("default")
                         .addToLabels("forms", "all")
                         .endMetadata()
-                        .addToData("value", value(number))
+                        .addToData("value", configMapValue(number))
                         .build())
                 .create();
     }
 
-    private static String name(int number) {
+    private static String configMapName(int number) {
         return "form-%03d".formatted(number);
     }
 
-    private static String value(int number) {
+    private static String configMapValue(int number) {
         return ("<" + number + ">").repeat(number % 30 == 7 ? 10_000 : 3);
     }
 
-    private static BufferedReader lines(InputStream stream) {
+    private static BufferedReader lineReader(InputStream stream) {
         return new BufferedReader(new InputStreamReader(stream, UTF_8));
     }
 

@@ -54,7 +54,8 @@ class WebSocketWatchTest {
         socket.abort();
     }
 
-    private record Collector(BlockingQueue<String> messages, StringBuilder part) implements WebSocket.Listener {
+    private record Collector(BlockingQueue<String> messages, StringBuilder partialMessage)
+            implements WebSocket.Listener {
 
         Collector(BlockingQueue<String> messages) {
             this(messages, new StringBuilder());
@@ -62,10 +63,10 @@ class WebSocketWatchTest {
 
         @Override
         public @Nullable CompletionStage<?> onText(WebSocket socket, CharSequence data, boolean last) {
-            part.append(data);
+            partialMessage.append(data);
             if (last) {
-                messages.add(part.toString());
-                part.setLength(0);
+                messages.add(partialMessage.toString());
+                partialMessage.setLength(0);
             }
             socket.request(1);
             return null;

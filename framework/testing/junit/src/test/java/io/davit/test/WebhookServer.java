@@ -40,7 +40,7 @@ final class WebhookServer implements AutoCloseable {
         this.handler = handler;
         try {
             server = HttpsServer.create(new InetSocketAddress(0), 0);
-            server.setHttpsConfigurator(new HttpsConfigurator(tls()));
+            server.setHttpsConfigurator(new HttpsConfigurator(sslContext()));
         } catch (IOException | GeneralSecurityException e) {
             throw new IllegalStateException("cannot serve a webhook", e);
         }
@@ -63,9 +63,9 @@ final class WebhookServer implements AutoCloseable {
         return caBundle(keyring);
     }
 
-    static String caBundle(Keyring of) {
+    static String caBundle(Keyring keyring) {
         return Base64.getEncoder()
-                .encodeToString(Pem.certificates(List.of(of.authority())).getBytes(StandardCharsets.US_ASCII));
+                .encodeToString(Pem.certificates(List.of(keyring.authority())).getBytes(StandardCharsets.US_ASCII));
     }
 
     @Override
@@ -74,7 +74,7 @@ final class WebhookServer implements AutoCloseable {
         threads.shutdownNow();
     }
 
-    private SSLContext tls() throws IOException, GeneralSecurityException {
+    private SSLContext sslContext() throws IOException, GeneralSecurityException {
         KeyStore keys = KeyStore.getInstance("PKCS12");
         keys.load(null, null);
         keys.setKeyEntry(

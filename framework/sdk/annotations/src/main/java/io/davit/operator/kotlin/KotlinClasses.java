@@ -24,7 +24,7 @@ public final class KotlinClasses {
     }
 
     /** Registers Jackson's Kotlin module if it is on the class path, and returns the mapper. */
-    public static ObjectMapper register(ObjectMapper mapper) {
+    public static ObjectMapper registerJacksonModule(ObjectMapper mapper) {
         if (areSupported()) {
             ServiceLoader.load(Module.class, KotlinClasses.class.getClassLoader()).stream()
                     .filter(provider -> provider.type().getName().equals(JACKSON_MODULE_CLASS))

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The asynchronous return types of methods with side effects. Reactor is optional, so its types are matched by name. */
 public final class AsyncResults {
-    private static final String MONO = "reactor.core.publisher.Mono";
+    private static final String MONO_CLASS = "reactor.core.publisher.Mono";
 
     private static final Set<String> DEFERRED_TYPES = Set.of(
             "java.util.concurrent.Flow$Publisher",
@@ -64,7 +64,9 @@ public final class AsyncResults {
     }
 
     private static Optional<Class<?>> findMonoType(Class<?> type) {
-        return supertypes(type).filter(each -> each.getName().equals(MONO)).findFirst();
+        return supertypes(type)
+                .filter(each -> each.getName().equals(MONO_CLASS))
+                .findFirst();
     }
 
     private static Stream<Class<?>> supertypes(Class<?> type) {

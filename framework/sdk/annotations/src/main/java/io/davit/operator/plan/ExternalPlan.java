@@ -80,7 +80,7 @@ public final class ExternalPlan {
     }
 
     /** Returns the methods whose work a cleanup undoes. */
-    public List<Step> undoneBy(Step cleanup) {
+    public List<Step> stepsUndoneBy(Step cleanup) {
         if (!cleanup.cleanup().value().isEmpty()) {
             return List.of(plan.step(cleanup.cleanup().value()));
         }

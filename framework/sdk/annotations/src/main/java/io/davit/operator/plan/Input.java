@@ -16,10 +16,10 @@ public sealed interface Input {
     record Identity() implements Input {}
 
     /** The state of the task with this name. */
-    record OfTask(String step) implements Input {}
+    record TaskStateInput(String step) implements Input {}
 
     /** The Event recorder. */
-    record Recorder() implements Input {}
+    record EventRecorderInput() implements Input {}
 
     /** The admission request. */
     record Asked() implements Input {}

@@ -76,12 +76,12 @@ public record OperatorPlan(
     }
 
     public boolean hasOrderedTeardown() {
-        return annotation(type).filter(Operator::orderedTeardown).isPresent();
+        return operatorAnnotation(type).filter(Operator::orderedTeardown).isPresent();
     }
 
     /** Returns whether a resource that leaves the selector is left as it is. */
     public boolean releasesUnselected() {
-        return annotation(type).filter(Operator::releaseUnselected).isPresent()
+        return operatorAnnotation(type).filter(Operator::releaseUnselected).isPresent()
                 || !formerFinalizers().isEmpty()
                 || !formerFieldManagers().isEmpty();
     }
@@ -126,10 +126,10 @@ public record OperatorPlan(
     }
 
     private Set<String> annotationValues(Function<Operator, String[]> attribute) {
-        return Set.copyOf(annotation(type).map(attribute).map(List::of).orElse(List.of()));
+        return Set.copyOf(operatorAnnotation(type).map(attribute).map(List::of).orElse(List.of()));
     }
 
-    static Optional<Operator> annotation(Class<?> type) {
+    static Optional<Operator> operatorAnnotation(Class<?> type) {
         return Optional.ofNullable(type.getAnnotation(Operator.class));
     }
 }

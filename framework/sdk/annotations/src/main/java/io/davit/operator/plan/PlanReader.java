@@ -37,7 +37,7 @@ final class PlanReader {
 
     private final Class<?> type;
     private final List<Method> methods;
-    private final Map<String, Method> sources = new LinkedHashMap<>();
+    private final Map<String, Method> injectableMethods = new LinkedHashMap<>();
     private final List<String> errors = new ArrayList<>();
 
     private final AnnotationPlaceholders placeholders;
@@ -53,7 +53,7 @@ final class PlanReader {
             throw new InvalidOperatorException(List.of(type.getSimpleName()
                     + ": no method declares a desired state; annotate one with @Desired, @External or @Reported"));
         }
-        Operator settings = OperatorPlan.annotation(type)
+        Operator settings = OperatorPlan.operatorAnnotation(type)
                 .map(each -> placeholders.resolve(each, type.getSimpleName()))
                 .orElse(null);
         methods.forEach(this::validateReadable);
@@ -62,13 +62,13 @@ final class PlanReader {
         validateUniqueNames();
         throwIfInvalid();
         methods.stream()
-                .filter(method -> role(method).hasInjectableResult())
-                .forEach(each -> sources.put(each.getName(), each));
+                .filter(method -> roleOf(method).hasInjectableResult())
+                .forEach(each -> injectableMethods.put(each.getName(), each));
         List<Step> steps = methods.stream().map(this::readStep).toList();
-        new StepValidator(type, resource, steps, errors).check();
-        String name = name(resource);
+        new StepValidator(type, resource, steps, errors).validate();
+        String name = operatorName(resource);
         throwIfInvalid();
-        List<Step> ordered = StepOrder.of(type, steps, errors);
+        List<Step> ordered = StepOrder.sort(type, steps, errors);
         throwIfInvalid();
         return new OperatorPlan(
                 type,
@@ -83,13 +83,13 @@ final class PlanReader {
     static List<Method> annotatedMethods(Class<?> type) {
         Map<String, Method> found = new TreeMap<>();
         for (Class<?> at = type; at != null && at != Object.class; at = at.getSuperclass()) {
-            add(at.getDeclaredMethods(), type, found);
+            collectAnnotated(at.getDeclaredMethods(), type, found);
         }
-        add(type.getMethods(), type, found); // the default methods of interfaces
+        collectAnnotated(type.getMethods(), type, found); // the default methods of interfaces
         return List.copyOf(found.values());
     }
 
-    private static void add(Method[] methods, Class<?> type, Map<String, Method> found) {
+    private static void collectAnnotated(Method[] methods, Class<?> type, Map<String, Method> found) {
         for (Method method : methods) {
             if (Role.of(method).isPresent() && !method.isSynthetic()) {
                 List<Class<?>> parameters = IntStream.range(0, method.getParameterCount())
@@ -105,9 +105,9 @@ final class PlanReader {
         if (Modifier.isPrivate(method.getModifiers()) || Modifier.isStatic(method.getModifiers())) {
             errors.add(qualifiedName(method) + " is private or static; make it a package-private instance method");
         }
-        if (Role.annotations(method).size() > 1) {
+        if (Role.annotationNames(method).size() > 1) {
             errors.add("%s is annotated with %s; write one method for each"
-                    .formatted(qualifiedName(method), String.join(" and ", Role.annotations(method))));
+                    .formatted(qualifiedName(method), String.join(" and ", Role.annotationNames(method))));
         }
         if (method.getParameterCount() == 0) {
             errors.add(qualifiedName(method) + " has no parameters; the first one is the resource");
@@ -150,7 +150,7 @@ final class PlanReader {
     /** Returns what other methods receive from a method. Objects are converted to the declared kinds. */
     private Shape resultShape(Method method) {
         ResolvableType declared = ResolvableType.forMethodReturnType(method, type);
-        if (role(method).hasSideEffects()) {
+        if (roleOf(method).hasSideEffects()) {
             return voidAsDone(Shape.of(AsyncResults.isAwaited(declared.toClass()) ? declared.getGeneric(0) : declared));
         }
         Shape returned = Shape.of(declared);
@@ -171,7 +171,7 @@ final class PlanReader {
                 : shape;
     }
 
-    private Shape shape(Method method, Parameter parameter) {
+    private Shape parameterShape(Method method, Parameter parameter) {
         int index = List.of(method.getParameters()).indexOf(parameter);
         return Shape.of(ResolvableType.forMethodParameter(method, index, type));
     }
@@ -192,7 +192,7 @@ final class PlanReader {
                 .filter(each -> each.annotationType().getPackageName().equals(Operator.class.getPackageName()))
                 .map(each -> placeholders.resolve(each, qualifiedName(method)))
                 .toList();
-        return new Step(method, role(method), resultShape(method), List.copyOf(inputs), annotations);
+        return new Step(method, roleOf(method), resultShape(method), List.copyOf(inputs), annotations);
     }
 
     private Input readInput(Method method, Parameter parameter) {
@@ -200,7 +200,7 @@ final class PlanReader {
             return new Input.Time();
         }
         if (parameter.getType() == Events.class) {
-            return new Input.Recorder();
+            return new Input.EventRecorderInput();
         }
         if (parameter.getType() == ExternalIdentity.class) {
             return new Input.Identity();
@@ -210,33 +210,33 @@ final class PlanReader {
             return new Input.Progress();
         }
         if (parameter.getType() == Admission.class) {
-            if (role(method) != Role.CHECK) {
+            if (roleOf(method) != Role.CHECK) {
                 errors.add(qualifiedName(method)
                         + " takes an Admission; only a @Check method receives admission requests");
-            } else if (!shape(method, parameter).type().isAssignableFrom(firstParameterType(method))) {
+            } else if (!parameterShape(method, parameter).type().isAssignableFrom(firstParameterType(method))) {
                 errors.add(kindMismatchMessage(qualifiedName(method), method));
             }
             return new Input.Asked();
         }
-        Shape desired = shape(method, parameter);
-        Method source = sources.get(parameter.getName());
+        Shape desired = parameterShape(method, parameter);
+        Method source = injectableMethods.get(parameter.getName());
         if (source == null) {
             errors.add("%s: no method named '%s' provides this parameter%s"
                     .formatted(
                             qualifiedName(method),
                             parameter.getName(),
-                            suggestion(method, parameter.getName(), desired)));
+                            suggestParameterName(method, parameter.getName(), desired)));
             return new Input.Time();
         }
         Shape shape = resultShape(source);
         if (parameter.getType() == TaskState.class) {
-            if (role(source) != Role.TASK || !voidAsDone(desired).type().isAssignableFrom(shape.type())) {
+            if (roleOf(source) != Role.TASK || !voidAsDone(desired).type().isAssignableFrom(shape.type())) {
                 errors.add("%s: '%s' is not a @Task method that returns %s"
                         .formatted(qualifiedName(method), parameter.getName(), desired));
-            } else if (role(method) == Role.READY || role(method) == Role.CLEANUP) {
+            } else if (roleOf(method) == Role.READY || roleOf(method) == Role.CLEANUP) {
                 errors.add("%s cannot take a TaskState; take the status instead".formatted(qualifiedName(method)));
             }
-            return new Input.OfTask(parameter.getName());
+            return new Input.TaskStateInput(parameter.getName());
         }
         if (!desired.type().isAssignableFrom(shape.type())) {
             errors.add("%s: '%s' is a %s, not a %s"
@@ -245,7 +245,7 @@ final class PlanReader {
                             parameter.getName(),
                             shape.type().getSimpleName(),
                             desired.type().getSimpleName()));
-        } else if (role(method) == Role.READY) {
+        } else if (roleOf(method) == Role.READY) {
             if (desired.cardinality() != Shape.Cardinality.ONE) {
                 errors.add("%s is called for each object; declare '%s' as %s"
                         .formatted(
@@ -275,11 +275,11 @@ final class PlanReader {
     private void validateProgress(Method method, Parameter parameter) {
         Class<?> type = resultShape(method).type();
         Class<?> returned = type == Done.class ? Void.class : type;
-        if (parameter.getType() == TaskContext.class && role(method) != Role.TASK) {
+        if (parameter.getType() == TaskContext.class && roleOf(method) != Role.TASK) {
             errors.add(qualifiedName(method) + " takes a TaskContext; annotate it with @Task");
-        } else if (role(method) != Role.EXTERNAL && role(method) != Role.TASK) {
+        } else if (roleOf(method) != Role.EXTERNAL && roleOf(method) != Role.TASK) {
             errors.add(qualifiedName(method) + " takes a Progress; only an @External method runs in the background");
-        } else if (shape(method, parameter).type() != returned) {
+        } else if (parameterShape(method, parameter).type() != returned) {
             errors.add("%s reports a different type than it returns; declare %s<%s>"
                     .formatted(qualifiedName(method), parameter.getType().getSimpleName(), returned.getSimpleName()));
         }
@@ -303,7 +303,7 @@ final class PlanReader {
                 && desired.cardinality() == Shape.Cardinality.ONE) {
             errors.add("%s: '%s' may be absent; declare it as %s"
                     .formatted(qualifiedName(method), parameter.getName(), shape));
-        } else if (role(method) == Role.CLEANUP && desired.cardinality() == Shape.Cardinality.ONE) {
+        } else if (roleOf(method) == Role.CLEANUP && desired.cardinality() == Shape.Cardinality.ONE) {
             errors.add("%s: '%s' may be missing during cleanup; declare it as %s"
                     .formatted(
                             qualifiedName(method),
@@ -312,8 +312,8 @@ final class PlanReader {
         }
     }
 
-    private String suggestion(Method method, String name, Shape desired) {
-        return sources.values().stream()
+    private String suggestParameterName(Method method, String name, Shape desired) {
+        return injectableMethods.values().stream()
                 .filter(source -> !source.equals(method))
                 .filter(source ->
                         desired.type().isAssignableFrom(resultShape(source).type()))
@@ -323,9 +323,9 @@ final class PlanReader {
                 .orElse("");
     }
 
-    private String name(Class<? extends HasMetadata> resource) {
+    private String operatorName(Class<? extends HasMetadata> resource) {
         Optional<String> configured =
-                OperatorPlan.annotation(type).map(Operator::name).filter(name -> !name.isEmpty());
+                OperatorPlan.operatorAnnotation(type).map(Operator::name).filter(name -> !name.isEmpty());
         if (configured.isEmpty() && !CustomResource.class.isAssignableFrom(resource)) {
             errors.add(
                     "%s: %s is not a custom resource; set @Operator(name = \"…\"), which is used to label the objects it creates"
@@ -360,7 +360,7 @@ final class PlanReader {
         }
     }
 
-    private static Role role(Method method) {
+    private static Role roleOf(Method method) {
         return Role.of(method).orElseThrow();
     }
 

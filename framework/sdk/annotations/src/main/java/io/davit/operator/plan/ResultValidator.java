@@ -87,7 +87,7 @@ final class ResultValidator {
 
     private void validatePartial(Step step) {
         List<Class<?>> inputs = step.inputNames()
-                .flatMap(this::step)
+                .flatMap(this::stepsNamed)
                 .filter(source -> source.role() == Role.RELATED)
                 .<Class<?>>map(source -> source.resultShape().type())
                 .toList();
@@ -108,7 +108,7 @@ final class ResultValidator {
     void validateReadiness(Step step) {
         boolean ofObjects = step.inputs().size() == 2
                 && step.inputNames()
-                        .flatMap(this::step)
+                        .flatMap(this::stepsNamed)
                         .anyMatch(source ->
                                 source.role().hasObjects() || (source.role() == Role.TASK && !source.isVoid()));
         if (!ofObjects || step.method().getReturnType() != boolean.class) {
@@ -118,7 +118,7 @@ final class ResultValidator {
         }
     }
 
-    void restarts(Step step) {
+    void validateRestartOnChange(Step step) {
         Parameter[] parameters = step.method().getParameters();
         for (int i = 0; i < parameters.length; i++) {
             if (!parameters[i].isAnnotationPresent(RestartOnChange.class)) {
@@ -164,7 +164,7 @@ final class ResultValidator {
                 : outer;
     }
 
-    private Stream<Step> step(String name) {
+    private Stream<Step> stepsNamed(String name) {
         return steps.stream().filter(step -> step.name().equals(name));
     }
 

@@ -36,7 +36,7 @@ public enum Role {
     }
 
     /** Returns the method's annotations that assign a role, such as {@code @Desired}. */
-    static List<String> annotations(Method method) {
+    static List<String> annotationNames(Method method) {
         return Arrays.stream(values())
                 .filter(role -> method.isAnnotationPresent(role.annotation))
                 .map(role -> "@" + role.annotation.getSimpleName())

@@ -19,7 +19,7 @@ import org.springframework.core.ResolvableType;
  */
 public record Shape(Cardinality cardinality, Class<?> type) {
 
-    private static final Set<Class<?>> WRAPPERS =
+    private static final Set<Class<?>> WRAPPER_TYPES =
             Set.of(Ref.class, Progress.class, TaskContext.class, TaskState.class, Admission.class);
 
     /** The cardinality: exactly one, zero or one, or any number. */
@@ -45,7 +45,7 @@ public record Shape(Cardinality cardinality, Class<?> type) {
         if (container == List.class || container == Selection.class) {
             return new Shape(Cardinality.LIST, of(argument).type());
         }
-        return WRAPPERS.contains(container)
+        return WRAPPER_TYPES.contains(container)
                 ? new Shape(Cardinality.ONE, argument.toClass())
                 : new Shape(Cardinality.ONE, container);
     }

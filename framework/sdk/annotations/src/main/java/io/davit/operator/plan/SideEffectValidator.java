@@ -15,7 +15,7 @@ import org.springframework.util.StringUtils;
 record SideEffectValidator(Class<?> type, Class<?> resource, List<Step> steps, List<String> errors) {
     private static final Pattern TASK_NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_]{0,49}");
 
-    void check(Step step) {
+    void validate(Step step) {
         switch (step.role()) {
             case EXTERNAL -> validateExternal(step);
             case TASK -> validateTask(step);

@@ -113,7 +113,7 @@ public record Step(Method method, Role role, Shape resultShape, List<Input> inpu
     public Stream<String> inputNames() {
         return inputs.stream().flatMap(input -> switch (input) {
             case Input.Result explicitName -> Stream.of(explicitName.step());
-            case Input.OfTask explicitName -> Stream.of(explicitName.step());
+            case Input.TaskStateInput explicitName -> Stream.of(explicitName.step());
             default -> Stream.empty();
         });
     }

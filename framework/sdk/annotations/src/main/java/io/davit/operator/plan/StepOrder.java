@@ -14,7 +14,7 @@ final class StepOrder {
 
     private StepOrder() {}
 
-    static List<Step> of(Class<?> type, List<Step> steps, List<String> errors) {
+    static List<Step> sort(Class<?> type, List<Step> steps, List<String> errors) {
         Map<String, Step> open = new LinkedHashMap<>();
         steps.stream()
                 .sorted(Comparator.comparing(Step::role).thenComparing(Step::name))

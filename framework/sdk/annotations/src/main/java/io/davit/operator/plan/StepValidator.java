@@ -37,8 +37,8 @@ final class StepValidator {
         this.resultValidator = new ResultValidator(type, steps, errors);
     }
 
-    void check() {
-        steps.forEach(this::check);
+    void validate() {
+        steps.forEach(this::validate);
         validateUniqueParts();
         steps.forEach(source -> requireAtMostOne(
                 Role.READY,
@@ -52,7 +52,7 @@ final class StepValidator {
         requireAtMostOne(Role.REPORTED, step -> step.resultShape().type() != Condition.class, "the status");
     }
 
-    private void check(Step step) {
+    private void validate(Step step) {
         switch (step.role()) {
             case DEFAULTS -> {
                 requireOnlyResourceParameter(step);
@@ -73,9 +73,9 @@ final class StepValidator {
             }
             case EXTERNAL, TASK, CLEANUP -> {}
         }
-        new SideEffectValidator(type, resource, steps, errors).check(step);
+        new SideEffectValidator(type, resource, steps, errors).validate(step);
         IntStream.range(0, step.method().getParameterCount()).forEach(index -> validateReadiness(step, index));
-        resultValidator.restarts(step);
+        resultValidator.validateRestartOnChange(step);
     }
 
     private void requireOnlyResourceParameter(Step step) {

@@ -47,7 +47,7 @@ class MessagesTest {
     @Version("v1")
     static class WebPage extends CustomResource<String, String> implements Namespaced {}
 
-    static class Misspelt {
+    static class MisspelledParameter {
         static class WebPages {
             @Desired
             ConfigMap html(WebPage page) {
@@ -61,7 +61,7 @@ class MessagesTest {
         }
     }
 
-    static class Twice {
+    static class DuplicateKind {
         static class WebPages {
             @Desired
             Deployment server(WebPage page) {
@@ -75,7 +75,7 @@ class MessagesTest {
         }
     }
 
-    static class Absent {
+    static class OptionalUsedAsRequired {
         static class WebPages {
             @Desired
             Optional<Ingress> door(WebPage page) {
@@ -89,7 +89,7 @@ class MessagesTest {
         }
     }
 
-    static class Circle {
+    static class DependencyCycle {
         static class WebPages {
             @Desired
             ConfigMap a(WebPage page, Secret b) {
@@ -110,7 +110,7 @@ class MessagesTest {
         }
     }
 
-    static class Slow {
+    static class ProgressInDesired {
         static class WebPages {
             @Desired
             ConfigMap html(WebPage page, Progress<ConfigMap> progress) {
@@ -119,7 +119,7 @@ class MessagesTest {
         }
     }
 
-    static class Unsteady {
+    static class WrongProgressType {
         static class WebPages {
             @External(keep = true)
             URI upload(WebPage page, Progress<String> progress) {
@@ -128,7 +128,7 @@ class MessagesTest {
         }
     }
 
-    static class Foreign {
+    static class WrongAdmissionType {
         static class WebPages {
             @Check
             void owner(WebPage page, Admission<Secret> admission) {}
@@ -202,26 +202,26 @@ class MessagesTest {
                         OfAnyKind.class,
                         "OfAnyKind.login takes a HasMetadata first, which is not a kind; take a class with @Group and @Version"),
                 Arguments.of(
-                        Misspelt.WebPages.class,
+                        MisspelledParameter.WebPages.class,
                         "WebPages.server: no method named 'htm' provides this parameter; did you mean 'html'?"),
                 Arguments.of(
-                        Twice.WebPages.class,
+                        DuplicateKind.WebPages.class,
                         "WebPages.server and .worker both return a Deployment; distinguish them with @Desired(\"worker\")"),
                 Arguments.of(
-                        Absent.WebPages.class,
+                        OptionalUsedAsRequired.WebPages.class,
                         "WebPages.status: 'door' may be absent; declare it as Optional<Ingress>"),
-                Arguments.of(Circle.WebPages.class, "WebPages.a and .b form a dependency cycle"),
+                Arguments.of(DependencyCycle.WebPages.class, "WebPages.a and .b form a dependency cycle"),
                 Arguments.of(
                         Schemas.class,
                         "Schemas.database manages an external resource; add a @Cleanup method or set keep = true"),
                 Arguments.of(
-                        Slow.WebPages.class,
+                        ProgressInDesired.WebPages.class,
                         "WebPages.html takes a Progress; only an @External method runs in the background"),
                 Arguments.of(
-                        Unsteady.WebPages.class,
+                        WrongProgressType.WebPages.class,
                         "WebPages.upload reports a different type than it returns; declare Progress<URI>"),
                 Arguments.of(
-                        Foreign.WebPages.class,
+                        WrongAdmissionType.WebPages.class,
                         "WebPages.owner takes a WebPage; declare Admission<WebPage> as its second parameter"));
     }
 

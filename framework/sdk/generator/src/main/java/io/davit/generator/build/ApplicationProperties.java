@@ -52,7 +52,7 @@ final class ApplicationProperties {
     private void read(Path file) {
         if (!file.toString().endsWith(".properties")) {
             YamlDocuments.parse(file.toString(), TextFileDirectory.readText(file))
-                    .forEach(this::add);
+                    .forEach(this::addDocument);
             return;
         }
         try {
@@ -60,14 +60,14 @@ final class ApplicationProperties {
                     Files.readString(file, StandardCharsets.ISO_8859_1).split("(?m)^[#!]---\\s*$")) {
                 Properties document = new Properties();
                 document.load(new StringReader(text));
-                add(document);
+                addDocument(document);
             }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + file, e);
         }
     }
 
-    private void add(Object document) {
+    private void addDocument(Object document) {
         Map<String, String> flat = new HashMap<>();
         flatten("", document, flat);
         if (flat.getOrDefault("spring.config.activate.onprofile", "default").matches("default|![-\\w]+")

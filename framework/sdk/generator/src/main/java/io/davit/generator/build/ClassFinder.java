@@ -33,12 +33,12 @@ final class ClassFinder {
             "Lio/fabric8/kubernetes/model/annotation/Group;");
 
     private final ClassLoader loader;
-    private final boolean optional;
+    private final boolean skipsUnloadableClasses;
     private final List<Class<?>> classes = new ArrayList<>();
 
-    private ClassFinder(ClassLoader loader, boolean optional) {
+    private ClassFinder(ClassLoader loader, boolean skipsUnloadableClasses) {
         this.loader = loader;
-        this.optional = optional;
+        this.skipsUnloadableClasses = skipsUnloadableClasses;
     }
 
     /**
@@ -73,7 +73,7 @@ final class ClassFinder {
             for (Path file : files.filter(each -> each.toString().endsWith(CLASS_SUFFIX))
                     .sorted()
                     .toList()) {
-                add(folder.relativize(file).toString().replace('\\', '/'), Files.readAllBytes(file));
+                addIfRelevant(folder.relativize(file).toString().replace('\\', '/'), Files.readAllBytes(file));
             }
         }
     }
@@ -84,13 +84,13 @@ final class ClassFinder {
                     .filter(each -> each.getName().endsWith(CLASS_SUFFIX))
                     .toList()) {
                 try (InputStream in = jar.getInputStream(entry)) {
-                    add(entry.getName(), in.readAllBytes());
+                    addIfRelevant(entry.getName(), in.readAllBytes());
                 }
             }
         }
     }
 
-    private void add(String file, byte[] content) {
+    private void addIfRelevant(String file, byte[] content) {
         String text = new String(content, StandardCharsets.ISO_8859_1);
         if (file.endsWith("-info.class")
                 || file.startsWith("META-INF/")
@@ -101,7 +101,7 @@ final class ClassFinder {
         try {
             classes.add(Class.forName(name, false, loader));
         } catch (ClassNotFoundException | LinkageError e) {
-            if (!optional) {
+            if (!skipsUnloadableClasses) {
                 throw new IllegalArgumentException(
                         "%s cannot be loaded: %s; are all of its dependencies on the class path?".formatted(name, e),
                         e);

@@ -19,13 +19,15 @@ final class CrdFiles {
 
     private CrdFiles() {}
 
-    static Map<String, String> of(Collection<CustomResourceDefinition> definitions, CrdSources sources) {
+    static Map<String, String> render(Collection<CustomResourceDefinition> definitions, CrdSources sources) {
         Map<String, String> files = new TreeMap<>();
         for (CustomResourceDefinition definition : definitions) {
             String name = definition.getMetadata().getName();
             files.put(
                     name + FILE_SUFFIX,
-                    sources.find(name).map(SourceCrd::text).orElseGet(() -> GENERATED_HEADER + Yaml.of(definition)));
+                    sources.find(name)
+                            .map(SourceCrd::text)
+                            .orElseGet(() -> GENERATED_HEADER + Yaml.serialize(definition)));
         }
         return files;
     }

@@ -55,7 +55,7 @@ final class CrdSources {
     }
 
     /** Returns the source of a kind's CRD, or nothing if the CRD is to be generated. */
-    Optional<SourceCrd> of(Class<?> kind) {
+    Optional<SourceCrd> findForKind(Class<?> kind) {
         List<SourceCrd> matching =
                 sourceCrds.stream().filter(each -> each.defines(kind)).toList();
         if (matching.stream().map(SourceCrd::text).distinct().count() > 1) {
@@ -80,7 +80,7 @@ final class CrdSources {
         return source;
     }
 
-    /** Returns the source that {@link #of} has found for a CRD name. */
+    /** Returns the source that {@link #findForKind} has found for a CRD name. */
     Optional<SourceCrd> find(String name) {
         return Optional.ofNullable(usedCrds.get(name));
     }

@@ -75,15 +75,15 @@ public final class Generation {
         CrdSources sources = new CrdSources(generatorSettings.crdSources(), projectClasses, warnings);
         Descriptions descriptions = new Descriptions(generatorSettings.sources());
         List<CustomResourceDefinition> definitions =
-                CrdGenerator.of(OwnKinds.of(classes), sources::of, descriptions, warnings);
-        List<Permission> permissions = new ArrayList<>(permissions(generatorSettings, classes, warnings));
+                CrdGenerator.of(ProjectKinds.select(classes), sources::findForKind, descriptions, warnings);
+        List<Permission> permissions = new ArrayList<>(collectPermissions(generatorSettings, classes, warnings));
         WebhookClasses webhooks = WebhookClasses.scan(classes, loader);
         boolean isLibrary = permissions.isEmpty() && !webhooks.hasWebhooks();
         List<CustomResourceDefinition> migrated = definitions.stream()
                 .filter(each -> !isLibrary && each.getSpec().getVersions().size() > 1)
                 .toList();
-        migrated.stream().flatMap(StorageMigrationPermissions::of).forEach(permissions::add);
-        Map<String, String> files = CrdFiles.of(definitions, sources);
+        migrated.stream().flatMap(StorageMigrationPermissions::requiredFor).forEach(permissions::add);
+        Map<String, String> files = CrdFiles.render(definitions, sources);
         if (generatorSettings.crdDirectory() != null) {
             new TextFileDirectory(generatorSettings.crdDirectory()).write(files, CrdFiles::isGenerated);
             writeResources(generatorSettings.crdDirectory(), descriptions, migrated);
@@ -99,7 +99,7 @@ public final class Generation {
                         ChartFolder.write(generatorSettings.chart(), chart);
                     }
                     new RenderedFormats(generatorSettings, chart, warnings)
-                            .write(() -> WebhookClasses.entries(classes, loader));
+                            .write(() -> WebhookClasses.webhookEntries(classes, loader));
                 });
         return findBreakingChanges(generatorSettings, classes, definitions, files);
     }
@@ -123,13 +123,13 @@ public final class Generation {
                 .write(files, (name, text) -> name.equals(MULTI_VERSION_CRDS_FILE) || name.equals(Descriptions.FILE));
     }
 
-    private static List<Permission> permissions(
+    private static List<Permission> collectPermissions(
             GeneratorSettings settings, List<Class<?>> classes, Consumer<String> warnings) {
         RecordedPermissions permissions = settings.permissions() == null
                 ? RecordedPermissions.NONE
                 : PermissionsFile.read(settings.permissions());
         permissions
-                .withheld()
+                .withheldPermissions()
                 .forEach(permission -> warnings.accept(
                         "the chart does not grant %s on %s, which %s declares, because it is withheld in %s"
                                 .formatted(
@@ -164,7 +164,7 @@ public final class Generation {
             }
         });
         if (errors.isEmpty()) {
-            errors.addAll(WebhookClasses.errors(classes, loader));
+            errors.addAll(WebhookClasses.findErrors(classes, loader));
         }
         if (!errors.isEmpty()) {
             throw new IllegalArgumentException(String.join("\n", errors));
@@ -182,8 +182,9 @@ public final class Generation {
             return Optional.empty();
         }
         Map<String, String> chart = webhooks.hasWebhooks()
-                ? ChartWebhooks.of(settings.application(), definitions, permissions, webhooks.convertedCrds())
-                : Chart.of(settings.application(), definitions, permissions);
+                ? ChartWebhooks.generateChart(
+                        settings.application(), definitions, permissions, webhooks.convertedCrds())
+                : Chart.generate(settings.application(), definitions, permissions);
         try {
             List<Path> roots = Stream.concat(settings.classes().stream(), settings.sources().stream())
                     .toList();

@@ -73,27 +73,27 @@ record GeneratorSettings(
             "kubeVersion");
 
     static GeneratorSettings of(Map<String, String> settings, ClassLoader loader) {
-        rejectUnknown(settings);
+        rejectUnknownKeys(settings);
         String name = settings.getOrDefault("name", "operator");
         boolean probes = WebServer.isPresent(
                 loader,
-                Stream.concat(paths(settings, "classes").stream(), paths(settings, "sources").stream())
+                Stream.concat(parsePaths(settings, "classes").stream(), parsePaths(settings, "sources").stream())
                         .toList());
         return new GeneratorSettings(
-                paths(settings, "classes"),
-                paths(settings, "libraries"),
-                paths(settings, "sources"),
-                paths(settings, "crdSources"),
-                path(settings, "definitions"),
-                path(settings, "chart"),
-                path(settings, "additions"),
-                path(settings, "manifests"),
+                parsePaths(settings, "classes"),
+                parsePaths(settings, "libraries"),
+                parsePaths(settings, "sources"),
+                parsePaths(settings, "crdSources"),
+                parsePath(settings, "definitions"),
+                parsePath(settings, "chart"),
+                parsePath(settings, "additions"),
+                parsePath(settings, "manifests"),
                 settings.get("namespace"),
-                path(settings, "manifestValues"),
-                path(settings, "bundle"),
-                path(settings, "bundleFiles"),
-                path(settings, "rights"),
-                path(settings, "baseline"),
+                parsePath(settings, "manifestValues"),
+                parsePath(settings, "bundle"),
+                parsePath(settings, "bundleFiles"),
+                parsePath(settings, "rights"),
+                parsePath(settings, "baseline"),
                 Boolean.parseBoolean(settings.get("update")),
                 new Application(
                         name,
@@ -107,7 +107,7 @@ record GeneratorSettings(
                                 : KubeVersion.OLDEST));
     }
 
-    private static void rejectUnknown(Map<String, String> settings) {
+    private static void rejectUnknownKeys(Map<String, String> settings) {
         Set<String> unknown = new TreeSet<>(settings.keySet());
         unknown.removeAll(KEYS);
         if (!unknown.isEmpty()) {
@@ -116,14 +116,14 @@ record GeneratorSettings(
         }
     }
 
-    private static List<Path> paths(Map<String, String> settings, String name) {
+    private static List<Path> parsePaths(Map<String, String> settings, String name) {
         return Arrays.stream(settings.getOrDefault(name, "").split(File.pathSeparator))
                 .filter(path -> !path.isEmpty())
                 .map(Path::of)
                 .toList();
     }
 
-    private static @Nullable Path path(Map<String, String> settings, String name) {
+    private static @Nullable Path parsePath(Map<String, String> settings, String name) {
         String value = settings.get(name);
         return value == null ? null : Path.of(value);
     }

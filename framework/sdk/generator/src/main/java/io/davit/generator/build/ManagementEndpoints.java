@@ -17,18 +17,18 @@ record ManagementEndpoints(String port, String healthPath, String prometheusPath
         }
         properties.set(PORT_PROPERTY, port); // as the chart does
         String root = properties.get("server.port", "8080").equals(port)
-                ? path(properties, "server.servlet.context-path", "")
-                        + path(properties, "spring.mvc.servlet.path", "")
-                        + path(properties, "spring.webflux.base-path", "")
-                : path(properties, "management.server.base-path", "");
-        String base = root + path(properties, "management.endpoints.web.base-path", "actuator");
+                ? readPathProperty(properties, "server.servlet.context-path", "")
+                        + readPathProperty(properties, "spring.mvc.servlet.path", "")
+                        + readPathProperty(properties, "spring.webflux.base-path", "")
+                : readPathProperty(properties, "management.server.base-path", "");
+        String base = root + readPathProperty(properties, "management.endpoints.web.base-path", "actuator");
         return new ManagementEndpoints(
                 port,
-                base + path(properties, "management.endpoints.web.path-mapping.health", "health"),
-                base + path(properties, "management.endpoints.web.path-mapping.prometheus", "prometheus"));
+                base + readPathProperty(properties, "management.endpoints.web.path-mapping.health", "health"),
+                base + readPathProperty(properties, "management.endpoints.web.path-mapping.prometheus", "prometheus"));
     }
 
-    private static String path(ApplicationProperties properties, String name, String fallback) {
+    private static String readPathProperty(ApplicationProperties properties, String name, String fallback) {
         String value = properties.get(name, fallback);
         if (!value.matches("[-\\w./~]*")) {
             throw new IllegalArgumentException(

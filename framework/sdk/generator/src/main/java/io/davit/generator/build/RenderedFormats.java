@@ -43,13 +43,13 @@ final class RenderedFormats {
                 "the plain manifests",
                 "skipManifests",
                 !values.isEmpty() || settings.namespace() != null,
-                () -> PlainManifests.of(new ChartRenderer(chart), settings.namespace(), values));
+                () -> PlainManifests.render(new ChartRenderer(chart), settings.namespace(), values));
         write(
                 settings.bundle(),
                 "the OLM bundle",
                 "skipBundle",
                 !projectFiles.keySet().stream().allMatch(BundleExamples::isExample),
-                () -> OlmBundle.of(new ChartRenderer(chart), values, webhooks.get(), projectFiles));
+                () -> OlmBundle.generate(new ChartRenderer(chart), values, webhooks.get(), projectFiles));
     }
 
     private void write(

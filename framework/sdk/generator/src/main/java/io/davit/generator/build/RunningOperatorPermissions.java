@@ -33,7 +33,7 @@ public final class RunningOperatorPermissions {
      * @param running the operators and reconcilers; other classes in the same directories and JARs may add permissions
      *     with {@code @RbacRule}
      */
-    public static List<Permission> of(Collection<? extends Class<?>> running) {
+    public static List<Permission> collect(Collection<? extends Class<?>> running) {
         Set<Class<?>> classes = new LinkedHashSet<>(running);
         running.stream()
                 .flatMap(type ->
@@ -45,7 +45,7 @@ public final class RunningOperatorPermissions {
 
     private static boolean isOperator(Class<?> type) {
         return type.isAnnotationPresent(Operator.class)
-                || Reconcilers.resourceOf(type).isPresent()
+                || Reconcilers.primaryResourceType(type).isPresent()
                 || isControllerComponent(type);
     }
 

@@ -56,9 +56,9 @@ record TextFileDirectory(Path path) {
     /**
      * Updates the files. Unchanged files are not rewritten, so that later build steps see no change.
      *
-     * @param ours selects, by path and content, the files to delete if they are not among the new ones
+     * @param isGenerated selects, by path and content, the files to delete if they are not among the new ones
      */
-    void write(Map<String, String> texts, BiPredicate<String, String> ours) {
+    void write(Map<String, String> texts, BiPredicate<String, String> isGenerated) {
         Map<String, String> existing = read();
         try {
             for (Map.Entry<String, String> text : texts.entrySet()) {
@@ -69,7 +69,7 @@ record TextFileDirectory(Path path) {
                 }
             }
             for (Map.Entry<String, String> left : existing.entrySet()) {
-                if (ours.test(left.getKey(), left.getValue())) {
+                if (isGenerated.test(left.getKey(), left.getValue())) {
                     Files.delete(path.resolve(left.getKey()));
                 }
             }

@@ -44,14 +44,14 @@ record WebhookClasses(boolean hasWebhooks, Set<String> convertedCrds) {
      * Returns an error for each {@code @Webhook} class and each check that takes an {@code Admission} if {@code
      * davit-webhook} is missing, because they would never be called.
      */
-    static List<String> errors(Collection<Class<?>> classes, ClassLoader loader) {
+    static List<String> findErrors(Collection<Class<?>> classes, ClassLoader loader) {
         return loader.getResource(LIBRARY_CLASS) == null
                 ? classes.stream().flatMap(WebhookClasses::unregisteredWebhooks).toList()
                 : List.of();
     }
 
     /** Returns the admission webhooks as {@code davit-webhook} would register them. That library is optional. */
-    static List<?> entries(Collection<Class<?>> classes, ClassLoader loader) {
+    static List<?> webhookEntries(Collection<Class<?>> classes, ClassLoader loader) {
         if (loader.getResource(LIBRARY_CLASS) == null) {
             return List.of();
         }

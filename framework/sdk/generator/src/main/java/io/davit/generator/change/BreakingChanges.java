@@ -37,14 +37,14 @@ public final class BreakingChanges {
             CustomResourceDefinition before, @org.jspecify.annotations.Nullable CustomResourceDefinition after) {
         String name = before.getMetadata().getName();
         if (after == null) {
-            add(
+            addChange(
                     name,
                     "was removed, so its resources are no longer reconciled",
                     "keep the class until no cluster has any");
             return;
         }
         if (!Objects.equals(before.getSpec().getScope(), after.getSpec().getScope())) {
-            add(
+            addChange(
                     name,
                     "changes its scope to %s, which the API server rejects"
                             .formatted(after.getSpec().getScope()),
@@ -54,7 +54,7 @@ public final class BreakingChanges {
                 .getNames()
                 .getKind()
                 .equals(after.getSpec().getNames().getKind())) {
-            add(
+            addChange(
                     name,
                     "changes its kind to %s, which the API server rejects"
                             .formatted(after.getSpec().getNames().getKind()),
@@ -66,7 +66,7 @@ public final class BreakingChanges {
                 .map(CustomResourceDefinitionVersion::getName)
                 .filter(storage -> before.getSpec().getVersions().stream()
                         .noneMatch(version -> version.getName().equals(storage)))
-                .forEach(storage -> add(
+                .forEach(storage -> addChange(
                         name + " " + storage,
                         "is new and already the storage version, so a rollback would leave the objects unreadable",
                         "release it with @Version(storage = false) first"));
@@ -78,7 +78,7 @@ public final class BreakingChanges {
                 .filter(version -> version.getName().equals(before.getName()))
                 .findFirst();
         if (same.isEmpty() && Boolean.TRUE.equals(before.getStorage())) {
-            add(
+            addChange(
                     location,
                     "was removed, but objects are stored in this version",
                     "keep it with @Version(storage = false) until every cluster has migrated them");
@@ -87,10 +87,11 @@ public final class BreakingChanges {
         if (Boolean.TRUE.equals(before.getServed())
                 && same.filter(version -> Boolean.TRUE.equals(version.getServed()))
                         .isEmpty()) {
-            add(location, "is no longer served", "set @Version(deprecated = true), and remove it a release later");
+            addChange(
+                    location, "is no longer served", "set @Version(deprecated = true), and remove it a release later");
         }
         same.ifPresent(after -> {
-            new SchemaComparison(location, changes).compare(schema(before), schema(after));
+            new SchemaComparison(location, changes).compare(schemaOf(before), schemaOf(after));
             compareSubresources(location, before, after);
         });
     }
@@ -98,7 +99,7 @@ public final class BreakingChanges {
     private void compareSubresources(
             String location, CustomResourceDefinitionVersion before, CustomResourceDefinitionVersion after) {
         if (hasScale(before) && !hasScale(after)) {
-            add(
+            addChange(
                     location,
                     "loses its scale subresource, which breaks autoscalers",
                     "keep @SpecReplicas and @StatusReplicas");
@@ -107,7 +108,7 @@ public final class BreakingChanges {
                 .map(SelectableField::getJsonPath)
                 .filter(path -> after.getSelectableFields().stream()
                         .noneMatch(field -> field.getJsonPath().equals(path)))
-                .forEach(path -> add(
+                .forEach(path -> addChange(
                         location + " " + path.substring(1),
                         "is no longer a selectable field",
                         "keep @SelectableField"));
@@ -117,13 +118,13 @@ public final class BreakingChanges {
         return version.getSubresources() != null && version.getSubresources().getScale() != null;
     }
 
-    private static JSONSchemaProps schema(CustomResourceDefinitionVersion version) {
+    private static JSONSchemaProps schemaOf(CustomResourceDefinitionVersion version) {
         return version.getSchema() == null || version.getSchema().getOpenAPIV3Schema() == null
                 ? new JSONSchemaProps()
                 : version.getSchema().getOpenAPIV3Schema();
     }
 
-    private void add(String location, String problem, String remedy) {
+    private void addChange(String location, String problem, String remedy) {
         changes.add(new BreakingChange(location, problem, remedy));
     }
 }

@@ -54,7 +54,7 @@ public final class OperatorBaseline {
                 .map(plan ->
                         new Released(plan.name(), HasMetadata.getFullResourceName(plan.resource()), dependents(plan)))
                 .toList();
-        return HEADER + Yaml.of(JSON.<JsonNode>valueToTree(new Release(released)));
+        return HEADER + Yaml.serialize(JSON.<JsonNode>valueToTree(new Release(released)));
     }
 
     /** Returns the changes since the release that the text records, if they replace or orphan its objects. */

@@ -41,10 +41,10 @@ final class SchemaComparison {
     }
 
     private void compare(String path, JSONSchemaProps before, JSONSchemaProps after) {
-        String from = type(before);
-        String to = type(after);
+        String from = typeName(before);
+        String to = typeName(after);
         if (!to.equals("any") && !isWider(from, to)) {
-            add(path, "changes from %s to %s".formatted(from, to), RENAME_REMEDY);
+            addChange(path, "changes from %s to %s".formatted(from, to), RENAME_REMEDY);
             return;
         }
         compareFields(path, before, after);
@@ -58,7 +58,7 @@ final class SchemaComparison {
         }
     }
 
-    private static String type(JSONSchemaProps schema) {
+    private static String typeName(JSONSchemaProps schema) {
         return Boolean.TRUE.equals(schema.getXKubernetesIntOrString())
                 ? "int-or-string"
                 : Objects.requireNonNullElse(schema.getType(), "any");
@@ -75,19 +75,19 @@ final class SchemaComparison {
             if (existing.containsKey(name)) {
                 compare(field, schema, existing.get(name));
             } else if (!preservesUnknownFields(after) && after.getAdditionalProperties() == null && !isStatus(field)) {
-                add(field, "was removed, so its stored values are pruned", KEEP_REMEDY);
+                addChange(field, "was removed, so its stored values are pruned", KEEP_REMEDY);
             }
         });
         after.getRequired().stream()
                 .filter(name -> !before.getRequired().contains(name))
                 .filter(name ->
                         !existing.containsKey(name) || existing.get(name).getDefault() == null)
-                .forEach(name -> add(
+                .forEach(name -> addChange(
                         path + "." + name,
                         "is now required, so objects without it can no longer be updated",
                         "give it a @Default"));
         if (preservesUnknownFields(before) && !preservesUnknownFields(after)) {
-            add(path, "no longer preserves unknown fields", KEEP_REMEDY);
+            addChange(path, "no longer preserves unknown fields", KEEP_REMEDY);
         }
     }
 
@@ -112,7 +112,7 @@ final class SchemaComparison {
                     before.getAdditionalProperties().getSchema(),
                     after.getAdditionalProperties().getSchema());
         } else if (!preservesUnknownFields(after)) {
-            add(path, "no longer accepts arbitrary keys", RENAME_REMEDY);
+            addChange(path, "no longer accepts arbitrary keys", RENAME_REMEDY);
         }
     }
 
@@ -130,13 +130,13 @@ final class SchemaComparison {
         patterns(after)
                 .filter(pattern -> !TypeLimits.isImpliedByType(pattern))
                 .filter(pattern -> patterns(before).noneMatch(pattern::equals))
-                .forEach(pattern -> add(path, "must now match %s".formatted(pattern), FIX_OBJECTS_REMEDY));
+                .forEach(pattern -> addChange(path, "must now match %s".formatted(pattern), FIX_OBJECTS_REMEDY));
         after.getXKubernetesValidations().stream()
                 .filter(rule -> before.getXKubernetesValidations().stream()
                         .noneMatch(other -> other.getRule().equals(rule.getRule())))
-                .forEach(rule -> add(path, "has a new rule: " + formatValues(rule), FIX_OBJECTS_REMEDY));
+                .forEach(rule -> addChange(path, "has a new rule: " + formatValues(rule), FIX_OBJECTS_REMEDY));
         if (Boolean.TRUE.equals(before.getNullable()) && !Boolean.TRUE.equals(after.getNullable())) {
-            add(path, "no longer accepts null", FIX_OBJECTS_REMEDY);
+            addChange(path, "no longer accepts null", FIX_OBJECTS_REMEDY);
         }
         compareListType(path, before, after);
     }
@@ -148,13 +148,13 @@ final class SchemaComparison {
 
     private void compareValues(String path, List<JsonNode> before, List<JsonNode> after) {
         if (before.isEmpty() && !after.isEmpty()) {
-            add(path, "now accepts only %s".formatted(formatValues(after)), FIX_OBJECTS_REMEDY);
+            addChange(path, "now accepts only %s".formatted(formatValues(after)), FIX_OBJECTS_REMEDY);
             return;
         }
         List<JsonNode> removed = new ArrayList<>(before);
         removed.removeAll(after);
         if (!removed.isEmpty() && !after.isEmpty()) {
-            add(path, "no longer accepts " + formatValues(removed), KEEP_REMEDY);
+            addChange(path, "no longer accepts " + formatValues(removed), KEEP_REMEDY);
         }
     }
 
@@ -168,7 +168,7 @@ final class SchemaComparison {
 
     private void compareMinimum(String path, String description, @Nullable Number before, @Nullable Number after) {
         if (after != null && (before == null || after.doubleValue() > before.doubleValue())) {
-            add(
+            addChange(
                     path,
                     "now requires a %s of at least %s".formatted(description, formatValues(after)),
                     FIX_OBJECTS_REMEDY);
@@ -177,7 +177,7 @@ final class SchemaComparison {
 
     private void compareMaximum(String path, String description, @Nullable Number before, @Nullable Number after) {
         if (after != null && (before == null || after.doubleValue() < before.doubleValue())) {
-            add(
+            addChange(
                     path,
                     "now requires a %s of at most %s".formatted(description, formatValues(after)),
                     FIX_OBJECTS_REMEDY);
@@ -193,7 +193,7 @@ final class SchemaComparison {
         String format = after.getFormat();
         boolean unnamed = before == null && "integer".equals(after.getType());
         if (format != null && !unnamed && !isWider(Objects.requireNonNullElse(before, ""), format)) {
-            add(path, "now requires the format %s".formatted(format), FIX_OBJECTS_REMEDY);
+            addChange(path, "now requires the format %s".formatted(format), FIX_OBJECTS_REMEDY);
         }
     }
 
@@ -210,11 +210,11 @@ final class SchemaComparison {
             String description = type.equals("map")
                     ? "element with the same " + String.join(" and ", after.getXKubernetesListMapKeys())
                     : "element";
-            add(path, "now rejects a duplicate %s".formatted(description), FIX_OBJECTS_REMEDY);
+            addChange(path, "now rejects a duplicate %s".formatted(description), FIX_OBJECTS_REMEDY);
         }
     }
 
-    private void add(String path, String problem, String remedy) {
+    private void addChange(String path, String problem, String remedy) {
         changes.add(new BreakingChange(path.isEmpty() ? version : version + " " + path.substring(1), problem, remedy));
     }
 }

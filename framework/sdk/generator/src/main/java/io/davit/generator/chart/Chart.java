@@ -49,13 +49,15 @@ public final class Chart {
     private Chart() {}
 
     /** Returns the file contents by path within the chart. */
-    public static SortedMap<String, String> of(
+    public static SortedMap<String, String> generate(
             Application application,
             Collection<CustomResourceDefinition> definitions,
             Collection<Permission> permissions) {
         SortedMap<String, String> files = new TreeMap<>();
         TEMPLATES.forEach(path -> files.put(path, readResource(path)));
-        files.put("Chart.yaml", Yaml.of(chartMetadata(application.withMinKubeVersion(KubeVersion.of(definitions)))));
+        files.put(
+                "Chart.yaml",
+                Yaml.serialize(chartMetadata(application.withMinKubeVersion(KubeVersion.of(definitions)))));
         files.put(
                 "values.yaml",
                 readResource("values.yaml")
@@ -63,25 +65,26 @@ public final class Chart {
                         .replace("${probes}", String.valueOf(application.servesProbes()))
                         .replace("${metrics}", String.valueOf(application.servesMetrics())));
         files.put("files/rbac/aggregated.yaml", aggregatedRoles(definitions));
-        files.put("files/rbac/cluster.yaml", RoleRules.of(permissions, PermissionScope.CLUSTER));
-        files.put("files/rbac/watched.yaml", RoleRules.of(permissions, PermissionScope.WATCHED));
-        String ownNamespaceRules = RoleRules.of(permissions, PermissionScope.OWN);
+        files.put("files/rbac/cluster.yaml", RoleRules.render(permissions, PermissionScope.CLUSTER));
+        files.put("files/rbac/watched.yaml", RoleRules.render(permissions, PermissionScope.WATCHED));
+        String ownNamespaceRules = RoleRules.render(permissions, PermissionScope.OWN);
         if (!ownNamespaceRules.isEmpty()) {
             files.put("files/rbac/own.yaml", ownNamespaceRules);
             files.put("templates/rbac-own.yaml", readResource("templates/rbac-own.yaml"));
         }
         definitions.forEach(definition -> files.put(
-                "files/crds/" + definition.getMetadata().getName() + ".yaml", Yaml.of(withKeepPolicy(definition))));
+                "files/crds/" + definition.getMetadata().getName() + ".yaml",
+                Yaml.serialize(withKeepPolicy(definition))));
         return files;
     }
 
     private static Map<String, String> chartMetadata(Application application) {
         Map<String, String> chart = new LinkedHashMap<>();
         chart.put("apiVersion", "v2");
-        chart.put("name", ChartNames.name(application.name()));
+        chart.put("name", ChartNames.toChartName(application.name()));
         chart.put("version", ChartNames.toSemanticVersion(application.version()));
         chart.put("appVersion", application.version());
-        chart.put("kubeVersion", application.kubeVersion().constraint());
+        chart.put("kubeVersion", application.kubeVersion().toHelmConstraint());
         if (!application.description().isBlank()) {
             chart.put(
                     "description",

@@ -12,7 +12,7 @@ final class ChartNames {
     private ChartNames() {}
 
     /** Returns a name of lowercase letters, digits and dashes. */
-    static String name(String rawName) {
+    static String toChartName(String rawName) {
         String name =
                 rawName.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-|-$", "");
         return name.isEmpty() ? "operator" : name;
@@ -25,10 +25,10 @@ final class ChartNames {
     static String toSemanticVersion(String rawName) {
         Matcher parts = VERSION.matcher(rawName);
         if (!parts.matches()) {
-            return "0.0.0" + suffix(rawName);
+            return "0.0.0" + toVersionSuffix(rawName);
         }
         return parseNumber(parts.group(1)) + "." + parseNumber(parts.group(2)) + "." + parseNumber(parts.group(3))
-                + suffix(parts.group(4));
+                + toVersionSuffix(parts.group(4));
     }
 
     private static int parseNumber(@org.jspecify.annotations.Nullable String digits) {
@@ -36,7 +36,7 @@ final class ChartNames {
     }
 
     /** SemVer forbids leading zeros in dot-separated numeric identifiers, so the suffix is written without dots. */
-    private static String suffix(String rawName) {
+    private static String toVersionSuffix(String rawName) {
         String letters = rawName.replaceAll("[^0-9A-Za-z]+", "-").replaceAll("^-|-$", "");
         return letters.isEmpty() ? "" : letters.matches("0\\d+") ? "-r" + letters : "-" + letters;
     }

@@ -25,13 +25,13 @@ public final class ChartValues {
                     "chart: additional values require both %s and %s, a JSON object with the schema of each value by its name"
                             .formatted(EXTRA_VALUES, EXTRA_SCHEMA));
         }
-        add(files, values, schema);
+        appendValuesAndSchemas(files, values, schema);
     }
 
     /**
      * @param schemas a JSON object that maps each value's name to its schema
      */
-    static void add(Map<String, String> files, String values, String schemas) {
+    static void appendValuesAndSchemas(Map<String, String> files, String values, String schemas) {
         String schema = files.getOrDefault("values.schema.json", "");
         if (!schema.contains(PROPERTIES)) {
             throw new IllegalArgumentException(

@@ -19,7 +19,7 @@ public final class ChartWebhooks {
      *
      * @param converted the names of the CRDs that have a conversion webhook
      */
-    public static SortedMap<String, String> of(
+    public static SortedMap<String, String> generateChart(
             Application application,
             Collection<CustomResourceDefinition> definitions,
             Collection<Permission> permissions,
@@ -27,13 +27,14 @@ public final class ChartWebhooks {
         List<CustomResourceDefinition> convertedCrds = definitions.stream()
                 .map(each -> converted.contains(each.getMetadata().getName()) ? withWebhookConversion(each) : each)
                 .toList();
-        SortedMap<String, String> files =
-                Chart.of(application.withMinKubeVersion(KubeVersion.WEBHOOKS), convertedCrds, permissions);
+        SortedMap<String, String> files = Chart.generate(
+                application.withMinKubeVersion(KubeVersion.MIN_FOR_WEBHOOKS), convertedCrds, permissions);
         files.put("templates/webhooks.yaml", Chart.readResource("templates/webhooks.yaml"));
         files.put(
                 "files/webhooks/converted.yaml",
-                Yaml.of(converted.stream().sorted().toList()));
-        ChartValues.add(files, Chart.readResource("webhooks.values.yaml"), Chart.readResource("webhooks.schema.json"));
+                Yaml.serialize(converted.stream().sorted().toList()));
+        ChartValues.appendValuesAndSchemas(
+                files, Chart.readResource("webhooks.values.yaml"), Chart.readResource("webhooks.schema.json"));
         return files;
     }
 

@@ -17,12 +17,12 @@ public record KubeVersion(int minor) {
     public static final KubeVersion OLDEST = new KubeVersion(22);
 
     /** The oldest version for webhooks, which are registered with match conditions. */
-    static final KubeVersion WEBHOOKS = new KubeVersion(28);
+    static final KubeVersion MIN_FOR_WEBHOOKS = new KubeVersion(28);
 
-    private static final KubeVersion SELECTABLE_FIELDS = new KubeVersion(30);
+    private static final KubeVersion MIN_FOR_SELECTABLE_FIELDS = new KubeVersion(30);
 
     /** Older servers drop or reject these fields of a validation rule. */
-    private static final Map<String, Integer> RULE_FIELDS =
+    private static final Map<String, Integer> MIN_MINOR_BY_RULE_FIELD =
             Map.of("rule", 25, "messageExpression", 27, "reason", 28, "fieldPath", 28, "optionalOldSelf", 30);
 
     /** @param text such as {@code 1.30} */
@@ -43,13 +43,13 @@ public record KubeVersion(int minor) {
         JsonNode tree = new ObjectMapper().valueToTree(crds);
         for (JsonNode crd : tree) {
             if (crd.at("/spec/versions").valueStream().anyMatch(version -> version.has("selectableFields"))) {
-                required = required.max(SELECTABLE_FIELDS);
+                required = required.max(MIN_FOR_SELECTABLE_FIELDS);
             }
         }
         return tree.findValues("x-kubernetes-validations").stream()
                 .flatMap(JsonNode::valueStream)
                 .flatMap(JsonNode::propertyStream)
-                .map(field -> new KubeVersion(RULE_FIELDS.getOrDefault(field.getKey(), 0)))
+                .map(field -> new KubeVersion(MIN_MINOR_BY_RULE_FIELD.getOrDefault(field.getKey(), 0)))
                 .reduce(required, KubeVersion::max);
     }
 
@@ -61,7 +61,7 @@ public record KubeVersion(int minor) {
      * Returns the constraint with {@code -0}, because Helm treats a vendor suffix, as in {@code v1.30.2-eks-123}, as a
      * pre-release.
      */
-    String constraint() {
+    String toHelmConstraint() {
         return ">=1." + minor + ".0-0";
     }
 }

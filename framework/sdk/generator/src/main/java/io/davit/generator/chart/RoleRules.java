@@ -12,7 +12,7 @@ final class RoleRules {
 
     private RoleRules() {}
 
-    static String of(Collection<Permission> permissions, PermissionScope scope) {
+    static String render(Collection<Permission> permissions, PermissionScope scope) {
         return permissions.stream()
                 .filter(permission -> permission.scope() == scope)
                 .map(RoleRules::renderRule)
@@ -20,13 +20,14 @@ final class RoleRules {
     }
 
     private static String renderRule(Permission permission) {
-        return "# " + String.join("; ", permission.reasons()) + "\n- apiGroups: " + list(List.of(permission.group()))
-                + "  resources: " + list(List.of(permission.resource()))
-                + (permission.names().isEmpty() ? "" : "  resourceNames: " + list(permission.names()))
-                + "  verbs: " + list(permission.verbs());
+        return "# " + String.join("; ", permission.reasons()) + "\n- apiGroups: "
+                + formatList(List.of(permission.group()))
+                + "  resources: " + formatList(List.of(permission.resource()))
+                + (permission.names().isEmpty() ? "" : "  resourceNames: " + formatList(permission.names()))
+                + "  verbs: " + formatList(permission.verbs());
     }
 
-    private static String list(List<String> texts) {
+    private static String formatList(List<String> texts) {
         return texts.stream()
                 .map(text -> text.matches("[-a-z0-9./]*[a-z][-a-z0-9./]*") ? Yaml.formatString(text) : quote(text))
                 .collect(Collectors.joining(", ", "[", "]\n"));

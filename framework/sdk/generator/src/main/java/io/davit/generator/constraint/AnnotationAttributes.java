@@ -18,12 +18,12 @@ record AnnotationAttributes(Class<? extends Annotation> type, Map<String, Object
     static AnnotationAttributes of(Annotation annotation) {
         Map<String, Object> values = new TreeMap<>();
         for (Method attribute : annotation.annotationType().getDeclaredMethods()) {
-            values.put(attribute.getName(), value(annotation, attribute));
+            values.put(attribute.getName(), readAttribute(annotation, attribute));
         }
         return new AnnotationAttributes(annotation.annotationType(), values);
     }
 
-    private static Object value(Annotation annotation, Method attribute) {
+    private static Object readAttribute(Annotation annotation, Method attribute) {
         try {
             attribute.setAccessible(true);
             return attribute.invoke(annotation);

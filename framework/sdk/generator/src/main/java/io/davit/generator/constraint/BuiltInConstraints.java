@@ -28,12 +28,13 @@ final class BuiltInConstraints {
 
     private BuiltInConstraints() {}
 
-    static Stream<Limit> limits(String name, AnnotationAttributes attributes) {
+    static Stream<Limit> toLimits(String name, AnnotationAttributes attributes) {
         return switch (name) {
             case "Required", "NotNull" -> Stream.of(new Limit.Required());
             case "NotEmpty" -> Stream.of(new Limit.Required(), new Limit.Size(1, UNBOUNDED));
             case "NotBlank" -> Stream.of(new Limit.Required(), new Limit.Matches("\\S"));
-            case "Size" -> Stream.of(new Limit.Size(attributes.getLong("min"), max(attributes.getLong("max"))));
+            case "Size" ->
+                Stream.of(new Limit.Size(attributes.getLong("min"), normalizeMaxSize(attributes.getLong("max"))));
             case "Min", "DecimalMin" ->
                 Stream.of(new Limit.Minimum(attributes.getDecimal("value"), attributes.isTrue("inclusive")));
             case "Max", "DecimalMax" ->
@@ -45,14 +46,14 @@ final class BuiltInConstraints {
             case "Digits" -> digitsLimits(BigDecimal.TEN.pow((int) attributes.getLong("integer")));
             case "AssertTrue" -> Stream.of(new Limit.Equal(true));
             case "AssertFalse" -> Stream.of(new Limit.Equal(false));
-            case "Pattern" -> Stream.of(pattern(attributes));
+            case "Pattern" -> Stream.of(patternLimit(attributes));
             case "Email" -> Stream.concat(Stream.of(new Limit.Matches(EMAIL_PATTERN)), additionalPattern(attributes));
             default -> Stream.empty();
         };
     }
 
     /** Jakarta Validation uses {@code Integer.MAX_VALUE} for an unbounded size. */
-    private static long max(long value) {
+    private static long normalizeMaxSize(long value) {
         return value >= Integer.MAX_VALUE ? UNBOUNDED : value;
     }
 
@@ -60,17 +61,17 @@ final class BuiltInConstraints {
         return Stream.of(new Limit.Minimum(exclusiveBound.negate(), false), new Limit.Maximum(exclusiveBound, false));
     }
 
-    private static Limit pattern(AnnotationAttributes attributes) {
+    private static Limit patternLimit(AnnotationAttributes attributes) {
         return attributes.values().containsKey("regexp")
-                ? Re2Pattern.fullMatch(attributes.getString("regexp"), flags(attributes))
+                ? Re2Pattern.fullMatch(attributes.getString("regexp"), patternFlags(attributes))
                 : new Limit.Matches(attributes.getString("value"));
     }
 
     private static Stream<Limit> additionalPattern(AnnotationAttributes attributes) {
-        return attributes.getString("regexp").equals(".*") ? Stream.empty() : Stream.of(pattern(attributes));
+        return attributes.getString("regexp").equals(".*") ? Stream.empty() : Stream.of(patternLimit(attributes));
     }
 
-    private static Set<String> flags(AnnotationAttributes attributes) {
+    private static Set<String> patternFlags(AnnotationAttributes attributes) {
         return attributes.values().get("flags") instanceof Object[] flags
                 ? Arrays.stream(flags).map(Object::toString).collect(Collectors.toSet())
                 : Set.of();

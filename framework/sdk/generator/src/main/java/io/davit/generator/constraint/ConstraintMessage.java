@@ -20,7 +20,7 @@ final class ConstraintMessage {
      * Returns the interpolated custom message, such as {@code at most {max} ports}, or null for the API server's
      * default message.
      */
-    static @Nullable String of(AnnotationAttributes constraint) {
+    static @Nullable String resolve(AnnotationAttributes constraint) {
         String custom = customMessage(constraint);
         return custom == null ? DEFAULT_MESSAGES.get(constraint.type().getSimpleName()) : custom;
     }

@@ -46,7 +46,7 @@ final class ConstraintReader {
         }
         String name = constraint.type().getName();
         if (name.startsWith(FABRIC8_PACKAGE)) {
-            return BuiltInConstraints.limits(name.substring(FABRIC8_PACKAGE.length()), constraint)
+            return BuiltInConstraints.toLimits(name.substring(FABRIC8_PACKAGE.length()), constraint)
                     .map(limit -> new Constraint(limit, null));
         }
         if (!isConstraint(constraint.type()) || !isInDefaultGroup(constraint)) {
@@ -55,8 +55,8 @@ final class ConstraintReader {
         Stream<Constraint> direct = CONSTRAINT_PACKAGES.stream()
                 .map(library -> library + "constraints.")
                 .filter(name::startsWith)
-                .flatMap(start -> BuiltInConstraints.limits(name.substring(start.length()), constraint))
-                .map(limit -> new Constraint(limit, ConstraintMessage.of(constraint)));
+                .flatMap(start -> BuiltInConstraints.toLimits(name.substring(start.length()), constraint))
+                .map(limit -> new Constraint(limit, ConstraintMessage.resolve(constraint)));
         return Stream.concat(direct, composingConstraints(constraint));
     }
 

@@ -52,7 +52,7 @@ public final class Constraints {
      */
     public List<String> applyTo(JSONSchemaProps schema, boolean rules) {
         return constraints.stream()
-                .flatMap(each -> new SchemaKeywords(schema, rules).add(each).stream())
+                .flatMap(each -> new SchemaKeywords(schema, rules).applyConstraint(each).stream())
                 .toList();
     }
 }

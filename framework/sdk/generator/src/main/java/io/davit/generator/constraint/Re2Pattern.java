@@ -68,18 +68,18 @@ final class Re2Pattern {
                         throw new PatternSyntaxException("nested class", "[ inside of [ ]");
                     }
                     inCharacterClass = true;
-                    copy(1);
-                    copy(position < source.length() && source.charAt(position) == '^' ? 1 : 0);
+                    copyToOutput(1);
+                    copyToOutput(position < source.length() && source.charAt(position) == '^' ? 1 : 0);
                 }
                 case ']' -> {
                     inCharacterClass = false;
-                    copy(1);
+                    copyToOutput(1);
                 }
                 default -> {
                     if (inCharacterClass && source.startsWith("&&", position)) {
                         throw new PatternSyntaxException("intersection of classes", "&&");
                     }
-                    copy(1);
+                    copyToOutput(1);
                 }
             }
         }
@@ -101,10 +101,10 @@ final class Re2Pattern {
             position = end + 1;
             return;
         }
-        copy(Math.min(2, source.length() - position));
+        copyToOutput(Math.min(2, source.length() - position));
     }
 
-    private void copy(int length) {
+    private void copyToOutput(int length) {
         output.append(source, position, position + length);
         position += length;
     }

@@ -31,7 +31,7 @@ final class SchemaKeywords {
     }
 
     /** Adds the constraint, or returns the reason why the API server cannot enforce it. */
-    Optional<String> add(Constraint constraint) {
+    Optional<String> applyConstraint(Constraint constraint) {
         String message = allowsRules ? constraint.message() : null;
         return switch (constraint.limit()) {
             case Limit.Required() -> Optional.empty();
@@ -47,16 +47,16 @@ final class SchemaKeywords {
     private Optional<String> setSize(@Nullable Long min, @Nullable Long max) {
         switch (type) {
             case "string" -> {
-                schema.setMinLength(narrower(schema.getMinLength(), min, Math::max));
-                schema.setMaxLength(narrower(schema.getMaxLength(), max, Math::min));
+                schema.setMinLength(narrowerBound(schema.getMinLength(), min, Math::max));
+                schema.setMaxLength(narrowerBound(schema.getMaxLength(), max, Math::min));
             }
             case "array" -> {
-                schema.setMinItems(narrower(schema.getMinItems(), min, Math::max));
-                schema.setMaxItems(narrower(schema.getMaxItems(), max, Math::min));
+                schema.setMinItems(narrowerBound(schema.getMinItems(), min, Math::max));
+                schema.setMaxItems(narrowerBound(schema.getMaxItems(), max, Math::min));
             }
             case "object" -> {
-                schema.setMinProperties(narrower(schema.getMinProperties(), min, Math::max));
-                schema.setMaxProperties(narrower(schema.getMaxProperties(), max, Math::min));
+                schema.setMinProperties(narrowerBound(schema.getMinProperties(), min, Math::max));
+                schema.setMaxProperties(narrowerBound(schema.getMaxProperties(), max, Math::min));
             }
             default -> {
                 return Optional.of("the value is not a string, list or map");
@@ -65,7 +65,7 @@ final class SchemaKeywords {
         return Optional.empty();
     }
 
-    private static @Nullable Long narrower(@Nullable Long one, @Nullable Long other, BinaryOperator<Long> choice) {
+    private static @Nullable Long narrowerBound(@Nullable Long one, @Nullable Long other, BinaryOperator<Long> choice) {
         if (one == null || other == null) {
             return one == null ? other : one;
         }

@@ -12,14 +12,15 @@ final class CelRules {
 
     private CelRules() {}
 
-    static void add(JSONSchemaProps schema, Stream<ValidationRule> written) {
+    static void addToSchema(JSONSchemaProps schema, Stream<ValidationRule> written) {
         List<io.fabric8.kubernetes.api.model.apiextensions.v1.ValidationRule> all =
                 new ArrayList<>(schema.getXKubernetesValidations());
-        written.map(CelRules::rule).filter(rule -> !all.contains(rule)).forEach(all::add);
+        written.map(CelRules::toSchemaRule).filter(rule -> !all.contains(rule)).forEach(all::add);
         schema.setXKubernetesValidations(all);
     }
 
-    private static io.fabric8.kubernetes.api.model.apiextensions.v1.ValidationRule rule(ValidationRule written) {
+    private static io.fabric8.kubernetes.api.model.apiextensions.v1.ValidationRule toSchemaRule(
+            ValidationRule written) {
         return new io.fabric8.kubernetes.api.model.apiextensions.v1.ValidationRule(
                 emptyToNull(written.fieldPath()),
                 emptyToNull(written.message()),

@@ -47,7 +47,7 @@ final class CrdReader {
             if (source.isPresent()) {
                 created.add(readExisting(source.get(), classes));
             } else {
-                check(name, classes);
+                validateVersions(name, classes);
                 CustomResourceDefinition definition = buildCrd(classes);
                 if (classes.stream().anyMatch(reconciled::contains)) {
                     StatusSchema.defaultToUnobserved(definition);
@@ -81,7 +81,7 @@ final class CrdReader {
                     "plural",
                     HasMetadata.getPlural(kind),
                     List.of(String.valueOf(spec.getNames().getPlural())));
-            requireMatch(source, kind, "scope", scope(kind), List.of(String.valueOf(spec.getScope())));
+            requireMatch(source, kind, "scope", scopeOf(kind), List.of(String.valueOf(spec.getScope())));
             requireMatch(source, kind, "version", HasMetadata.getVersion(kind), defined);
         }
         return definition;
@@ -104,10 +104,10 @@ final class CrdReader {
         }
     }
 
-    private void check(String name, List<Class<?>> kinds) {
+    private void validateVersions(String name, List<Class<?>> kinds) {
         requireSame(name, kinds, "kind", HasMetadata::getKind);
         requireSame(name, kinds, "singular", HasMetadata::getSingular);
-        requireSame(name, kinds, "scope", CrdReader::scope);
+        requireSame(name, kinds, "scope", CrdReader::scopeOf);
         Map<String, List<Class<?>>> byName = kinds.stream().collect(Collectors.groupingBy(HasMetadata::getVersion));
         byName.forEach((version, classes) -> {
             if (classes.size() > 1) {
@@ -127,9 +127,10 @@ final class CrdReader {
         }
     }
 
-    private void requireSame(String name, List<Class<?>> kinds, String description, Function<Class<?>, String> of) {
+    private void requireSame(
+            String name, List<Class<?>> kinds, String description, Function<Class<?>, String> attribute) {
         Map<String, List<Class<?>>> values =
-                kinds.stream().collect(Collectors.groupingBy(of, TreeMap::new, Collectors.toList()));
+                kinds.stream().collect(Collectors.groupingBy(attribute, TreeMap::new, Collectors.toList()));
         if (values.size() > 1) {
             errors.add("%s: its versions differ in their %s: %s"
                     .formatted(
@@ -145,7 +146,7 @@ final class CrdReader {
         return classes.stream().map(Class::getSimpleName).sorted().collect(Collectors.joining(" and "));
     }
 
-    private static String scope(Class<?> kind) {
+    private static String scopeOf(Class<?> kind) {
         return Namespaced.class.isAssignableFrom(kind) ? "Namespaced" : "Cluster";
     }
 
@@ -161,7 +162,7 @@ final class CrdReader {
                 .withLabels(parseKeyValuePairs(main.getAnnotation(Labels.class), Labels::value))
                 .endMetadata()
                 .withNewSpec()
-                .withScope(scope(main))
+                .withScope(scopeOf(main))
                 .withGroup(HasMetadata.getGroup(main))
                 .withNewNames()
                 .withKind(HasMetadata.getKind(main))

@@ -21,7 +21,7 @@ final class DefaultValues {
         this.diagnostics = diagnostics;
     }
 
-    void set(JSONSchemaProps schema, String written, SchemaPath schemaPath) {
+    void setDefault(JSONSchemaProps schema, String written, SchemaPath schemaPath) {
         String type = Objects.requireNonNullElse(schema.getType(), "");
         JsonNode value = type.equals("string") ? TextNode.valueOf(written) : parse(written);
         if (!typePredicate(type).test(value)) {

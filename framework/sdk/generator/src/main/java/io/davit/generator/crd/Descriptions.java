@@ -43,12 +43,12 @@ public final class Descriptions {
                 : Optional.of(JSON.valueToTree(usedDescriptions).toString());
     }
 
-    Optional<String> of(Class<?> type) {
+    Optional<String> descriptionOf(Class<?> type) {
         return find(type, type.getName());
     }
 
     /** Prefers the comment of a field to that of its getter. */
-    Optional<String> of(BeanProperty property) {
+    Optional<String> descriptionOf(BeanProperty property) {
         Class<?> owner = property.getMember().getDeclaringClass();
         String member = property.getMember().getName();
         String field = StringUtils.uncapitalize(member.replaceFirst("^(get|is)(?=[A-Z])", ""));
@@ -56,13 +56,14 @@ public final class Descriptions {
     }
 
     private Optional<String> find(Class<?> type, String key) {
-        Optional<String> text = Optional.ofNullable(
-                byTopLevelClass.computeIfAbsent(type.getNestHost(), this::read).get(key));
+        Optional<String> text = Optional.ofNullable(byTopLevelClass
+                .computeIfAbsent(type.getNestHost(), this::readFromSource)
+                .get(key));
         text.ifPresent(found -> usedDescriptions.put(key, found));
         return text;
     }
 
-    private Map<String, String> read(Class<?> type) {
+    private Map<String, String> readFromSource(Class<?> type) {
         for (Path root : sourceRoots) {
             Path file = root.resolve(type.getName().replace('.', '/') + ".java");
             if (Files.isRegularFile(file)) {
@@ -71,10 +72,10 @@ public final class Descriptions {
         }
         return type.getClassLoader() == null
                 ? Map.of()
-                : savedDescriptions.computeIfAbsent(type.getClassLoader(), Descriptions::load);
+                : savedDescriptions.computeIfAbsent(type.getClassLoader(), Descriptions::loadSaved);
     }
 
-    private static Map<String, String> load(ClassLoader loader) {
+    private static Map<String, String> loadSaved(ClassLoader loader) {
         Map<String, String> all = new HashMap<>();
         try {
             // A dependency comes later, and overrides what an earlier build of this module copied from it.

@@ -20,7 +20,7 @@ final class FieldIndex {
     }
 
     /** Returns the path of the first field that has the annotation. */
-    Optional<String> path(Class<? extends Annotation> annotation) {
+    Optional<String> findAnnotatedPath(Class<? extends Annotation> annotation) {
         return fields.entrySet().stream()
                 .filter(field -> field.getValue().property().getAnnotation(annotation) != null)
                 .map(Map.Entry::getKey)
@@ -39,7 +39,7 @@ final class FieldIndex {
         return found;
     }
 
-    JSONSchemaProps schema(String path) {
+    JSONSchemaProps schemaAt(String path) {
         return java.util.Objects.requireNonNull(fields.get(path)).schema();
     }
 }

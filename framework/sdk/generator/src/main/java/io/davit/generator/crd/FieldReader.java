@@ -52,7 +52,7 @@ final class FieldReader {
         Map<String, JSONSchemaProps> properties = new TreeMap<>();
         Set<String> required = new TreeSet<>();
         object.setProperties(properties);
-        describe(object, owner.getRawClass());
+        applyAnnotations(object, owner.getRawClass());
         return new JsonObjectFormatVisitor.Base() {
 
             @Override
@@ -78,12 +78,12 @@ final class FieldReader {
         };
     }
 
-    private static void describe(JSONSchemaProps object, Class<?> type) {
+    private static void applyAnnotations(JSONSchemaProps object, Class<?> type) {
         if (type.isAnnotationPresent(PreserveUnknownFields.class)) {
             object.setXKubernetesPreserveUnknownFields(true);
         }
         for (Class<?> at = type; at != null && at != Object.class; at = at.getSuperclass()) {
-            CelRules.add(object, Stream.of(at.getAnnotationsByType(ValidationRule.class)));
+            CelRules.addToSchema(object, Stream.of(at.getAnnotationsByType(ValidationRule.class)));
         }
     }
 
@@ -106,17 +106,17 @@ final class FieldReader {
             declaredType = new DeclaredType(TypeFactory.defaultInstance().constructType(other), null);
         }
         JSONSchemaProps schema = schemas.read(declaredType, schemaPath);
-        describe(field, schema, schemaPath);
+        applyAnnotations(field, schema, schemaPath);
         parent.fieldIndex().add(schemaPath.path(), field, schema);
         return Optional.of(schema);
     }
 
-    private void describe(BeanProperty field, JSONSchemaProps schema, SchemaPath schemaPath) {
+    private void applyAnnotations(BeanProperty field, JSONSchemaProps schema, SchemaPath schemaPath) {
         PropertyMetadata metadata = field.getMetadata();
         if (metadata.getDescription() != null) {
             schema.setDescription(metadata.getDescription());
         } else {
-            descriptions.of(field).ifPresent(schema::setDescription);
+            descriptions.descriptionOf(field).ifPresent(schema::setDescription);
         }
         if (field.getAnnotation(Nullable.class) != null) {
             schema.setNullable(true);
@@ -124,12 +124,12 @@ final class FieldReader {
         if (field.getAnnotation(PreserveUnknownFields.class) != null) {
             schema.setXKubernetesPreserveUnknownFields(true);
         }
-        constrain(schema, annotations(field), schemaPath);
-        CelRules.add(schema, rules(field));
+        applyConstraints(schema, annotations(field), schemaPath);
+        CelRules.addToSchema(schema, validationRules(field));
         Default annotation = field.getAnnotation(Default.class);
         String value = annotation == null ? metadata.getDefaultValue() : annotation.value();
         if (value != null) {
-            defaults.set(schema, value, schemaPath);
+            defaults.setDefault(schema, value, schemaPath);
         }
     }
 
@@ -137,7 +137,7 @@ final class FieldReader {
         return field.getMember().getAllAnnotations().annotations();
     }
 
-    private static Stream<ValidationRule> rules(BeanProperty field) {
+    private static Stream<ValidationRule> validationRules(BeanProperty field) {
         ValidationRules several = field.getAnnotation(ValidationRules.class);
         return Stream.concat(
                 Stream.ofNullable(field.getAnnotation(ValidationRule.class)),
@@ -145,7 +145,7 @@ final class FieldReader {
     }
 
     /** Adds the constraint annotations to the schema of a field or of container elements. */
-    void constrain(JSONSchemaProps schema, Iterable<Annotation> annotations, SchemaPath schemaPath) {
+    void applyConstraints(JSONSchemaProps schema, Iterable<Annotation> annotations, SchemaPath schemaPath) {
         Constraints.of(annotations)
                 .applyTo(schema, !schemaPath.isRepeated())
                 .forEach(reason -> diagnostics.warning(

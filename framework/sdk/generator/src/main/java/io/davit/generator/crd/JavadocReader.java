@@ -61,11 +61,11 @@ final class JavadocReader extends TreePathScanner<Void, String> {
     @Override
     public Void visitClass(ClassTree type, String prefix) {
         String name = prefix + type.getSimpleName();
-        add(name, getCurrentPath());
+        addComment(name, getCurrentPath());
         if (trees.getDocCommentTree(getCurrentPath()) instanceof DocCommentTree comment) {
             for (DocTree tag : comment.getBlockTags()) {
                 if (tag instanceof ParamTree component) {
-                    add(name + "#" + component.getName(), component.getDescription());
+                    addComment(name + "#" + component.getName(), component.getDescription());
                 }
             }
         }
@@ -73,22 +73,22 @@ final class JavadocReader extends TreePathScanner<Void, String> {
             TreePath path = new TreePath(getCurrentPath(), member);
             switch (member) {
                 case ClassTree nested -> scan(nested, name + "$");
-                case VariableTree field -> add(name + "#" + field.getName(), path);
+                case VariableTree field -> addComment(name + "#" + field.getName(), path);
                 case MethodTree getter
-                when getter.getParameters().isEmpty() -> add(name + "#" + getter.getName(), path);
+                when getter.getParameters().isEmpty() -> addComment(name + "#" + getter.getName(), path);
                 default -> {}
             }
         }
         return null;
     }
 
-    private void add(String name, TreePath declaration) {
+    private void addComment(String name, TreePath declaration) {
         if (trees.getDocCommentTree(declaration) instanceof DocCommentTree comment) {
-            add(name, comment.getFullBody());
+            addComment(name, comment.getFullBody());
         }
     }
 
-    private void add(String name, List<? extends DocTree> body) {
+    private void addComment(String name, List<? extends DocTree> body) {
         String text = toPlainText(body)
                 .replaceAll(" +", " ")
                 .replaceAll(" ?\n ?", "\n")

@@ -23,7 +23,7 @@ final class KindClasses {
     /** Returns the classes in an order that is independent of the input order. */
     static List<Class<?>> find(Collection<? extends Class<?>> classes) {
         return classes.stream()
-                .flatMap(KindClasses::kinds)
+                .flatMap(KindClasses::kindsUsedBy)
                 .filter(KindClasses::isKind)
                 .distinct()
                 .sorted(Comparator.comparing(Class::getName))
@@ -33,13 +33,13 @@ final class KindClasses {
     /** Returns the kinds whose {@code observedGeneration} is known to be written. */
     static List<Class<?>> reconciledKinds(Collection<? extends Class<?>> classes) {
         return classes.stream()
-                .flatMap(type -> kinds(type)
+                .flatMap(type -> kindsUsedBy(type)
                         .filter(kind ->
                                 type.isAnnotationPresent(Operator.class) || kind.isAnnotationPresent(Reconciled.class)))
                 .toList();
     }
 
-    private static Stream<Class<?>> kinds(Class<?> type) {
+    private static Stream<Class<?>> kindsUsedBy(Class<?> type) {
         if (isKind(type)) {
             return Stream.of(type);
         }
@@ -48,7 +48,7 @@ final class KindClasses {
         }
         return type.isAnnotationPresent(Operator.class)
                 ? Stream.of(OperatorPlan.of(type).resource())
-                : Stream.concat(Reconcilers.resourceOf(type).stream(), conversionKinds(type));
+                : Stream.concat(Reconcilers.primaryResourceType(type).stream(), conversionKinds(type));
     }
 
     private static boolean isKind(Class<?> type) {

@@ -42,10 +42,10 @@ final class KnownTypes {
             "^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$";
 
     private static final Map<Class<?>, Supplier<JSONSchemaProps>> SCHEMAS = Map.ofEntries(
-            Map.entry(Quantity.class, KnownTypes::quantity),
+            Map.entry(Quantity.class, KnownTypes::quantitySchema),
             Map.entry(IntOrString.class, () -> TypeLimits.withRangeOf(int.class, Schemas.intOrString())),
-            Map.entry(Duration.class, KnownTypes::duration),
-            Map.entry(io.fabric8.kubernetes.api.model.Duration.class, KnownTypes::duration),
+            Map.entry(Duration.class, KnownTypes::durationSchema),
+            Map.entry(io.fabric8.kubernetes.api.model.Duration.class, KnownTypes::durationSchema),
             Map.entry(Instant.class, () -> Schemas.string("date-time")),
             Map.entry(OffsetDateTime.class, () -> Schemas.string("date-time")),
             Map.entry(ZonedDateTime.class, () -> Schemas.string("date-time")),
@@ -64,16 +64,16 @@ final class KnownTypes {
             Map.entry(ZoneId.class, Schemas::string),
             Map.entry(Object.class, Schemas::any),
             Map.entry(AnyType.class, Schemas::any),
-            Map.entry(RawExtension.class, Schemas::resource),
-            Map.entry(GenericKubernetesResource.class, Schemas::resource));
+            Map.entry(RawExtension.class, Schemas::embeddedResource),
+            Map.entry(GenericKubernetesResource.class, Schemas::embeddedResource));
 
     /** The tree node types of Jackson 2 and 3, by name because Jackson 3 is optional. */
     private static final Map<String, Supplier<JSONSchemaProps>> TREE_NODE_SCHEMAS = Map.of(
             "com.fasterxml.jackson.databind.JsonNode", Schemas::any,
-            "com.fasterxml.jackson.databind.node.ObjectNode", KnownTypes::anyObject,
+            "com.fasterxml.jackson.databind.node.ObjectNode", KnownTypes::anyObjectSchema,
             "com.fasterxml.jackson.databind.node.ArrayNode", () -> Schemas.array(Schemas.any()),
             "tools.jackson.databind.JsonNode", Schemas::any,
-            "tools.jackson.databind.node.ObjectNode", KnownTypes::anyObject,
+            "tools.jackson.databind.node.ObjectNode", KnownTypes::anyObjectSchema,
             "tools.jackson.databind.node.ArrayNode", () -> Schemas.array(Schemas.any()));
 
     /** Types that are serialized as strings which only the JVM can validate. */
@@ -97,13 +97,13 @@ final class KnownTypes {
         return PARSED_TYPES.contains(type);
     }
 
-    static Optional<JSONSchemaProps> schema(Class<?> type) {
+    static Optional<JSONSchemaProps> findSchema(Class<?> type) {
         Supplier<JSONSchemaProps> factory = SCHEMAS.getOrDefault(type, TREE_NODE_SCHEMAS.get(type.getName()));
         if (factory != null) {
             return Optional.of(factory.get());
         }
         if (type.isInterface() && (HasMetadata.class.isAssignableFrom(type) || type == KubernetesResource.class)) {
-            return Optional.of(Schemas.resource());
+            return Optional.of(Schemas.embeddedResource());
         }
         return TypeLimits.pattern(type).map(pattern -> {
             JSONSchemaProps schema = Schemas.string();
@@ -112,19 +112,19 @@ final class KnownTypes {
         });
     }
 
-    private static JSONSchemaProps duration() {
+    private static JSONSchemaProps durationSchema() {
         JSONSchemaProps schema = Schemas.string("duration");
-        schema.setPattern(TypeLimits.DURATION);
+        schema.setPattern(TypeLimits.DURATION_PATTERN);
         return schema;
     }
 
-    private static JSONSchemaProps quantity() {
+    private static JSONSchemaProps quantitySchema() {
         JSONSchemaProps schema = Schemas.intOrString();
         schema.setPattern(QUANTITY_PATTERN);
         return schema;
     }
 
-    private static JSONSchemaProps anyObject() {
+    private static JSONSchemaProps anyObjectSchema() {
         JSONSchemaProps schema = Schemas.object();
         schema.setXKubernetesPreserveUnknownFields(true);
         return schema;

@@ -34,18 +34,18 @@ final class ModelClasses {
                 && !type.isAnnotationPresent(JsonSerialize.class);
     }
 
-    JSONSchemaProps schema(Class<?> type, SchemaPath schemaPath) {
+    JSONSchemaProps readSchema(Class<?> type, SchemaPath schemaPath) {
         JSONSchemaProps schema = Schemas.object();
         Map<String, JSONSchemaProps> cached = cache.get(type);
         if (cached == null) {
-            cached = fields(type, schemaPath.enter(type));
+            cached = readFields(type, schemaPath.enter(type));
             cache.put(type, cached);
         }
         schema.setProperties(cached);
         return schema;
     }
 
-    private Map<String, JSONSchemaProps> fields(Class<?> type, SchemaPath schemaPath) {
+    private Map<String, JSONSchemaProps> readFields(Class<?> type, SchemaPath schemaPath) {
         Map<String, JSONSchemaProps> fields = new TreeMap<>();
         for (Field field : type.getDeclaredFields()) {
             JsonProperty annotation = field.getAnnotation(JsonProperty.class);

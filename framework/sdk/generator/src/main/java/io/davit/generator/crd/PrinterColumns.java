@@ -23,54 +23,54 @@ final class PrinterColumns {
 
     private PrinterColumns() {}
 
-    static List<CustomResourceColumnDefinition> of(Class<?> kind, FieldIndex fieldIndex) {
+    static List<CustomResourceColumnDefinition> read(Class<?> kind, FieldIndex fieldIndex) {
         Map<String, CustomResourceColumnDefinition> declared = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         for (AdditionalPrinterColumn column : kind.getAnnotationsByType(AdditionalPrinterColumn.class)) {
             declared.put(column.jsonPath(), additionalColumn(column));
         }
         fieldIndex
                 .findAnnotated(PrinterColumn.class)
-                .forEach((path, column) -> declared.put(path, column(path, column, fieldIndex.schema(path))));
+                .forEach((path, column) -> declared.put(path, newColumn(path, column, fieldIndex.schemaAt(path))));
 
         List<CustomResourceColumnDefinition> all = new ArrayList<>(declared.values());
         if (all.stream().noneMatch(column -> column.getName().equalsIgnoreCase("Ready"))) {
-            all.addFirst(column("Ready", ".status.conditions[?(@.type==\"Ready\")].status", "string"));
+            all.addFirst(newColumn("Ready", ".status.conditions[?(@.type==\"Ready\")].status", "string"));
         }
         if (all.stream().noneMatch(column -> column.getName().equalsIgnoreCase("Age"))) {
-            all.add(column("Age", ".metadata.creationTimestamp", "date"));
+            all.add(newColumn("Age", ".metadata.creationTimestamp", "date"));
         }
         return all;
     }
 
-    private static CustomResourceColumnDefinition column(String name, String path, String type) {
+    private static CustomResourceColumnDefinition newColumn(String name, String path, String type) {
         return new CustomResourceColumnDefinition(null, null, path, name, null, type);
     }
 
     private static CustomResourceColumnDefinition additionalColumn(AdditionalPrinterColumn column) {
         return new CustomResourceColumnDefinition(
                 emptyToNull(column.getDescription()),
-                format(column.format()),
+                formatOrNull(column.format()),
                 column.jsonPath(),
-                column.name().isEmpty() ? name(column.jsonPath()) : column.name(),
+                column.name().isEmpty() ? defaultName(column.jsonPath()) : column.name(),
                 column.priority(),
                 column.type().getValue());
     }
 
-    private static CustomResourceColumnDefinition column(String path, PrinterColumn column, JSONSchemaProps schema) {
+    private static CustomResourceColumnDefinition newColumn(String path, PrinterColumn column, JSONSchemaProps schema) {
         return new CustomResourceColumnDefinition(
                 schema.getDescription(),
-                format(column.format()),
+                formatOrNull(column.format()),
                 path,
-                column.name().isEmpty() ? name(path) : column.name(),
+                column.name().isEmpty() ? defaultName(path) : column.name(),
                 column.priority(),
                 schema.getType() != null && TYPES.contains(schema.getType()) ? schema.getType() : "string");
     }
 
-    private static String name(String path) {
+    private static String defaultName(String path) {
         return path.substring(path.lastIndexOf('.') + 1).toUpperCase(Locale.ROOT);
     }
 
-    private static @Nullable String format(PrinterColumnFormat format) {
+    private static @Nullable String formatOrNull(PrinterColumnFormat format) {
         return emptyToNull(format.getValue());
     }
 

@@ -14,8 +14,8 @@ import java.util.List;
  */
 record SchemaPath(Class<?> kind, String path, List<Class<?>> enclosingTypes, SchemaSwaps swaps, FieldIndex fieldIndex) {
 
-    static SchemaPath root(Class<?> kind, FieldIndex marks) {
-        return new SchemaPath(kind, "", List.of(), SchemaSwaps.NONE, marks);
+    static SchemaPath root(Class<?> kind, FieldIndex fieldIndex) {
+        return new SchemaPath(kind, "", List.of(), SchemaSwaps.NONE, fieldIndex);
     }
 
     boolean isRoot() {

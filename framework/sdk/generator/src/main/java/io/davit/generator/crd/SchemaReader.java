@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 final class SchemaReader {
 
     /** With this feature, Jackson's Kotlin module reports a primitive without a default value as required. */
-    private final ObjectMapper json =
-            KotlinClasses.register(new ObjectMapper().enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES));
+    private final ObjectMapper json = KotlinClasses.registerJacksonModule(
+            new ObjectMapper().enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES));
 
     private final SerializerProvider serializers = json.getSerializerProviderInstance();
     private final DeserializationCheck deserialization;
@@ -50,7 +50,7 @@ final class SchemaReader {
     /** Returns the schema of a type, including the constraints on the elements of its lists and maps. */
     JSONSchemaProps read(DeclaredType declaredType, SchemaPath schemaPath) {
         JavaType type = declaredType.type();
-        Optional<JSONSchemaProps> predefined = KnownTypes.schema(declaredType.rawClass());
+        Optional<JSONSchemaProps> predefined = KnownTypes.findSchema(declaredType.rawClass());
         if (predefined.isPresent()) {
             return predefined.get();
         }
@@ -68,7 +68,7 @@ final class SchemaReader {
 
     private JSONSchemaProps readElement(DeclaredType declaredType, SchemaPath schemaPath) {
         JSONSchemaProps schema = read(declaredType, schemaPath);
-        fields.constrain(schema, declaredType.annotations(), schemaPath);
+        fields.applyConstraints(schema, declaredType.annotations(), schemaPath);
         return schema;
     }
 
@@ -127,9 +127,9 @@ final class SchemaReader {
             return Schemas.any();
         }
         if (ModelClasses.isModelClass(type.getRawClass())) {
-            return models.schema(type.getRawClass(), schemaPath);
+            return models.readSchema(type.getRawClass(), schemaPath);
         }
-        return subtypes.schema(type, schemaPath).orElseGet(() -> readBean(type, schemaPath));
+        return subtypes.readSchema(type, schemaPath).orElseGet(() -> readBean(type, schemaPath));
     }
 
     /** Returns the schema of the class itself, ignoring its subtypes. */
@@ -192,7 +192,7 @@ final class SchemaReader {
             return new JsonStringFormatVisitor.Base() {
                 @Override
                 public void enumTypes(Set<String> values) {
-                    result = Schemas.oneOf(EnumValues.withoutIgnored(type, values));
+                    result = Schemas.stringEnum(EnumValues.withoutIgnored(type, values));
                 }
             };
         }

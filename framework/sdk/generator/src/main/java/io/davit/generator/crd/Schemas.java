@@ -20,7 +20,7 @@ final class Schemas {
     }
 
     /** Sets the description of a schema that has none. */
-    static JSONSchemaProps describe(JSONSchemaProps schema, String description) {
+    static JSONSchemaProps withDefaultDescription(JSONSchemaProps schema, String description) {
         if (schema.getDescription() == null) {
             schema.setDescription(description);
         }
@@ -47,7 +47,7 @@ final class Schemas {
         return format.equals("int32") ? TypeLimits.withRangeOf(int.class, schema) : schema;
     }
 
-    static JSONSchemaProps oneOf(Collection<String> values) {
+    static JSONSchemaProps stringEnum(Collection<String> values) {
         JSONSchemaProps schema = string();
         List<JsonNode> nodes =
                 values.stream().sorted().<JsonNode>map(TextNode::valueOf).toList();
@@ -75,7 +75,7 @@ final class Schemas {
     }
 
     /** An embedded Kubernetes object of any kind. */
-    static JSONSchemaProps resource() {
+    static JSONSchemaProps embeddedResource() {
         JSONSchemaProps schema = object();
         schema.setXKubernetesEmbeddedResource(true);
         schema.setXKubernetesPreserveUnknownFields(true);

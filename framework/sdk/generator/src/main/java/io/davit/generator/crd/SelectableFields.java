@@ -11,7 +11,7 @@ final class SelectableFields {
 
     private SelectableFields() {}
 
-    static List<io.fabric8.kubernetes.api.model.apiextensions.v1.SelectableField> of(
+    static List<io.fabric8.kubernetes.api.model.apiextensions.v1.SelectableField> read(
             Class<?> kind, FieldIndex fieldIndex) {
         return Stream.concat(
                         Arrays.stream(kind.getAnnotationsByType(AdditionalSelectableField.class))

@@ -87,7 +87,7 @@ public final class SourceCrd {
 
     /** Returns the text of the build's copy. */
     public String text() {
-        return HEADER + Yaml.of(tree);
+        return HEADER + Yaml.serialize(tree);
     }
 
     CustomResourceDefinition toCrd() {

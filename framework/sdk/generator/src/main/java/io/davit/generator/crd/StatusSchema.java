@@ -20,15 +20,16 @@ final class StatusSchema {
     private StatusSchema() {}
 
     static void addStandardFields(JSONSchemaProps resource) {
-        JSONSchemaProps status = status(resource);
+        JSONSchemaProps status = getOrCreateStatus(resource);
         Map<String, JSONSchemaProps> fields = new TreeMap<>(status.getProperties());
         fields.put(
                 "observedGeneration",
-                Schemas.describe(Schemas.integer("int64"), "The metadata.generation that this status reflects."));
-        fields.put("conditions", conditions(fields.get("conditions")));
+                Schemas.withDefaultDescription(
+                        Schemas.integer("int64"), "The metadata.generation that this status reflects."));
+        fields.put("conditions", conditionsSchema(fields.get("conditions")));
         status.setProperties(fields);
         status.setType("object");
-        Schemas.describe(status, "The observed state, written by the operator.");
+        Schemas.withDefaultDescription(status, "The observed state, written by the operator.");
     }
 
     /**
@@ -41,14 +42,14 @@ final class StatusSchema {
                 .map(version -> version.getSchema().getOpenAPIV3Schema())
                 .toList();
         if (versions.stream().allMatch(StatusSchema::allowsDefault)) {
-            versions.forEach(resource -> status(resource)
+            versions.forEach(resource -> getOrCreateStatus(resource)
                     .setDefault(JsonNodeFactory.instance.objectNode().put("observedGeneration", -1)));
         }
     }
 
     /** Whether a status without the author's fields is certain to be valid, and to stay without them. */
     private static boolean allowsDefault(JSONSchemaProps resource) {
-        JSONSchemaProps status = status(resource);
+        JSONSchemaProps status = getOrCreateStatus(resource);
         return status.getDefault() == null
                 && status.getRequired().isEmpty()
                 && status.getXKubernetesValidations().isEmpty()
@@ -57,13 +58,13 @@ final class StatusSchema {
                         .noneMatch(rule -> rule.getRule().contains("status"));
     }
 
-    private static JSONSchemaProps status(JSONSchemaProps resource) {
+    private static JSONSchemaProps getOrCreateStatus(JSONSchemaProps resource) {
         return resource.getProperties().computeIfAbsent("status", name -> Schemas.object());
     }
 
     /** A custom condition type may have additional fields. */
-    private static JSONSchemaProps conditions(@org.jspecify.annotations.Nullable JSONSchemaProps declared) {
-        JSONSchemaProps condition = condition();
+    private static JSONSchemaProps conditionsSchema(@org.jspecify.annotations.Nullable JSONSchemaProps declared) {
+        JSONSchemaProps condition = conditionSchema();
         if (declared != null
                 && declared.getItems() != null
                 && declared.getItems().getSchema() != null) {
@@ -75,16 +76,17 @@ final class StatusSchema {
         JSONSchemaProps list = Schemas.array(condition);
         list.setXKubernetesListType("map");
         list.setXKubernetesListMapKeys(List.of("type"));
-        return Schemas.describe(list, "The latest observations of the resource's state, one for each type.");
+        return Schemas.withDefaultDescription(
+                list, "The latest observations of the resource's state, one for each type.");
     }
 
-    private static JSONSchemaProps condition() {
+    private static JSONSchemaProps conditionSchema() {
         return new JSONSchemaPropsBuilder()
                 .withType("object")
                 .withRequired("lastTransitionTime", "message", "reason", "status", "type")
                 .addToProperties(
                         "lastTransitionTime",
-                        Schemas.describe(
+                        Schemas.withDefaultDescription(
                                 Schemas.string("date-time"),
                                 "The time at which the status of the condition last changed."))
                 .addToProperties(

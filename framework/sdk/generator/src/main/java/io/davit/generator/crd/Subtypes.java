@@ -30,15 +30,15 @@ final class Subtypes {
     }
 
     /** Returns the schema, or empty if the type is not polymorphic. */
-    Optional<JSONSchemaProps> schema(JavaType type, SchemaPath schemaPath) {
+    Optional<JSONSchemaProps> readSchema(JavaType type, SchemaPath schemaPath) {
         AnnotatedClass base = config.introspectClassAnnotations(type).getClassInfo();
         JsonTypeInfo info = base.getAnnotation(JsonTypeInfo.class);
         return info == null || info.use() == JsonTypeInfo.Id.NONE
                 ? Optional.empty()
-                : Optional.of(schema(type, base, info, schemaPath));
+                : Optional.of(readSchema(type, base, info, schemaPath));
     }
 
-    private JSONSchemaProps schema(JavaType type, AnnotatedClass base, JsonTypeInfo info, SchemaPath schemaPath) {
+    private JSONSchemaProps readSchema(JavaType type, AnnotatedClass base, JsonTypeInfo info, SchemaPath schemaPath) {
         String name = type.getRawClass().getSimpleName();
         boolean deduced = info.use() == JsonTypeInfo.Id.DEDUCTION;
         boolean usesNames = info.use() == JsonTypeInfo.Id.NAME || info.use() == JsonTypeInfo.Id.SIMPLE_NAME;
@@ -81,13 +81,13 @@ final class Subtypes {
         for (NamedType each : config.getSubtypeResolver().collectAndResolveSubtypesByTypeId(config, base)) {
             Class<?> subtype = each.getType();
             if (base.getRawType().isAssignableFrom(subtype) && !Modifier.isAbstract(subtype.getModifiers())) {
-                names.computeIfAbsent(subtype, any -> new TreeSet<>()).add(name(subtype, each.getName(), info));
+                names.computeIfAbsent(subtype, any -> new TreeSet<>()).add(subtypeName(subtype, each.getName(), info));
             }
         }
         return names;
     }
 
-    private static String name(Class<?> subtype, @Nullable String explicitName, JsonTypeInfo info) {
+    private static String subtypeName(Class<?> subtype, @Nullable String explicitName, JsonTypeInfo info) {
         if (explicitName != null) {
             return explicitName;
         }

@@ -30,7 +30,7 @@ public final class TypeLimits {
     /**
      * Go syntax ({@code 1h30m}), extended with days, weeks and words ({@code 2 days}), or ISO 8601 ({@code PT1H30M}).
      */
-    static final String DURATION = "^(0|[-+]?((N(\\.[0-9]{0,9})?|\\.[0-9]{1,9})%s){1,8}|(N ?%s ?){1,8}"
+    static final String DURATION_PATTERN = "^(0|[-+]?((N(\\.[0-9]{0,9})?|\\.[0-9]{1,9})%s){1,8}|(N ?%s ?){1,8}"
                     .replace("N", DIGITS)
                     .formatted(GO_UNIT, WORD_UNIT)
             + "|[-+]?[Pp]([-+]?N[Dd])?([Tt]([-+]?N[Hh])?([-+]?N[Mm])?([-+]?N([.,][0-9]{1,9})?[Ss])?)?)$"
@@ -39,42 +39,42 @@ public final class TypeLimits {
     private static final String MONTH_DAY =
             "((0[1-9]|1[0-2])-(0[1-9]|1[0-9]|2[0-8])|(0[13-9]|1[0-2])-(29|30)|(0[13578]|1[02])-31)";
     private static final String LEAP_YEAR = "([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)";
-    private static final String DATE = "([0-9]{4}-" + MONTH_DAY + "|" + LEAP_YEAR + "-02-29)";
-    private static final String TIME = "([01][0-9]|2[0-3]):[0-5][0-9](:[0-5][0-9](\\.[0-9]{1,9})?)?";
-    private static final String OFFSET = "(Z|[-+]((0[0-9]|1[0-7]):[0-5][0-9]|18:00))";
-    private static final String CHARACTER = "^[\\x{0}-\\x{FFFF}]$";
+    private static final String DATE_PATTERN = "([0-9]{4}-" + MONTH_DAY + "|" + LEAP_YEAR + "-02-29)";
+    private static final String TIME_PATTERN = "([01][0-9]|2[0-3]):[0-5][0-9](:[0-5][0-9](\\.[0-9]{1,9})?)?";
+    private static final String OFFSET_PATTERN = "(Z|[-+]((0[0-9]|1[0-7]):[0-5][0-9]|18:00))";
+    private static final String CHARACTER_PATTERN = "^[\\x{0}-\\x{FFFF}]$";
 
     private static final Map<Class<?>, String> PATTERNS = Map.ofEntries(
-            Map.entry(Duration.class, DURATION),
-            Map.entry(LocalTime.class, "^" + TIME + "$"),
-            Map.entry(LocalDateTime.class, "^" + DATE + "T" + TIME + "Z?$"),
-            Map.entry(OffsetTime.class, "^" + TIME + OFFSET + "$"),
-            Map.entry(ZoneOffset.class, "^" + OFFSET + "$"),
+            Map.entry(Duration.class, DURATION_PATTERN),
+            Map.entry(LocalTime.class, "^" + TIME_PATTERN + "$"),
+            Map.entry(LocalDateTime.class, "^" + DATE_PATTERN + "T" + TIME_PATTERN + "Z?$"),
+            Map.entry(OffsetTime.class, "^" + TIME_PATTERN + OFFSET_PATTERN + "$"),
+            Map.entry(ZoneOffset.class, "^" + OFFSET_PATTERN + "$"),
             Map.entry(Year.class, "^[0-9]{4}$"),
             Map.entry(YearMonth.class, "^[0-9]{4}-(0[1-9]|1[0-2])$"),
             Map.entry(MonthDay.class, "^--(" + MONTH_DAY + "|02-29)$"),
             // At least one part follows the P.
             Map.entry(Period.class, "^-?P(NY(NM)?(NW)?(ND)?|NM(NW)?(ND)?|NW(ND)?|ND)$".replace("N", "-?[0-9]{1,8}")),
             Map.entry(UUID.class, "^[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}$"),
-            Map.entry(char.class, CHARACTER),
-            Map.entry(Character.class, CHARACTER));
+            Map.entry(char.class, CHARACTER_PATTERN),
+            Map.entry(Character.class, CHARACTER_PATTERN));
 
     private record Range(double minimum, double maximum) {}
 
-    private static final Range BYTE = new Range(Byte.MIN_VALUE, Byte.MAX_VALUE);
-    private static final Range SHORT = new Range(Short.MIN_VALUE, Short.MAX_VALUE);
-    private static final Range INT = new Range(Integer.MIN_VALUE, Integer.MAX_VALUE);
-    private static final Range FLOAT = new Range(-Float.MAX_VALUE, Float.MAX_VALUE);
+    private static final Range BYTE_RANGE = new Range(Byte.MIN_VALUE, Byte.MAX_VALUE);
+    private static final Range SHORT_RANGE = new Range(Short.MIN_VALUE, Short.MAX_VALUE);
+    private static final Range INT_RANGE = new Range(Integer.MIN_VALUE, Integer.MAX_VALUE);
+    private static final Range FLOAT_RANGE = new Range(-Float.MAX_VALUE, Float.MAX_VALUE);
 
     private static final Map<Class<?>, Range> RANGES = Map.of(
-            byte.class, BYTE,
-            Byte.class, BYTE,
-            short.class, SHORT,
-            Short.class, SHORT,
-            int.class, INT,
-            Integer.class, INT,
-            float.class, FLOAT,
-            Float.class, FLOAT);
+            byte.class, BYTE_RANGE,
+            Byte.class, BYTE_RANGE,
+            short.class, SHORT_RANGE,
+            Short.class, SHORT_RANGE,
+            int.class, INT_RANGE,
+            Integer.class, INT_RANGE,
+            float.class, FLOAT_RANGE,
+            Float.class, FLOAT_RANGE);
 
     private TypeLimits() {}
 
@@ -88,7 +88,7 @@ public final class TypeLimits {
 
     /** Returns whether the minimum or maximum is implied by a Java type. */
     public static boolean isImpliedByType(double bound) {
-        return bound == INT.minimum() || bound == INT.maximum() || Math.abs(bound) == FLOAT.maximum();
+        return bound == INT_RANGE.minimum() || bound == INT_RANGE.maximum() || Math.abs(bound) == FLOAT_RANGE.maximum();
     }
 
     static Optional<String> pattern(Class<?> type) {

@@ -27,24 +27,25 @@ record Union(List<Variant> variants, @Nullable String discriminator, SchemaPath 
     /** @param isDefault whether it is chosen when the discriminator is absent */
     record Variant(Class<?> type, Set<String> names, JSONSchemaProps schema, boolean isDefault) {
 
-        boolean has(String field) {
+        boolean hasField(String field) {
             return schema.getProperties().containsKey(field);
         }
     }
 
     JSONSchemaProps schema() {
         JSONSchemaProps union = Schemas.object();
-        Map<String, JSONSchemaProps> fields = fields();
+        Map<String, JSONSchemaProps> fields = mergedFields();
         if (discriminator == null) {
-            union.setOneOf(
-                    variants.stream().map(variant -> branch(variant, fields)).toList());
+            union.setOneOf(variants.stream()
+                    .map(variant -> variantConstraints(variant, fields))
+                    .toList());
         } else {
             union.setAllOf(variants.stream()
-                    .flatMap(variant -> implication(variant, discriminator, branch(variant, fields)))
+                    .flatMap(variant -> implication(variant, discriminator, variantConstraints(variant, fields)))
                     .toList());
             fields.put(
                     discriminator,
-                    Schemas.oneOf(variants.stream()
+                    Schemas.stringEnum(variants.stream()
                             .flatMap(variant -> variant.names().stream())
                             .toList()));
             variants.stream()
@@ -52,7 +53,7 @@ record Union(List<Variant> variants, @Nullable String discriminator, SchemaPath 
                     .findFirst()
                     .ifPresentOrElse(
                             variant -> fields.get(discriminator)
-                                    .setDefault(Schemas.oneOf(variant.names())
+                                    .setDefault(Schemas.stringEnum(variant.names())
                                             .getEnum()
                                             .getFirst()),
                             () -> union.setRequired(List.of(discriminator)));
@@ -77,7 +78,7 @@ record Union(List<Variant> variants, @Nullable String discriminator, SchemaPath 
     }
 
     /** Merges the fields of all subtypes. A field that several declare keeps only their common constraints. */
-    private Map<String, JSONSchemaProps> fields() {
+    private Map<String, JSONSchemaProps> mergedFields() {
         Map<String, JSONSchemaProps> fields = new TreeMap<>();
         for (Variant variant : variants) {
             variant.schema().getProperties().forEach((name, schema) -> {
@@ -104,7 +105,7 @@ record Union(List<Variant> variants, @Nullable String discriminator, SchemaPath 
         return withoutLimits(one);
     }
 
-    private JSONSchemaProps branch(Variant variant, Map<String, JSONSchemaProps> fields) {
+    private JSONSchemaProps variantConstraints(Variant variant, Map<String, JSONSchemaProps> fields) {
         Map<String, JSONSchemaProps> limits = new TreeMap<>();
         Set<String> required = new TreeSet<>(variant.schema().getRequired());
         List<String> foreign = new ArrayList<>();
@@ -142,7 +143,7 @@ record Union(List<Variant> variants, @Nullable String discriminator, SchemaPath 
         }
         JSONSchemaProps selected = new JSONSchemaProps();
         selected.setRequired(List.of(property));
-        selected.setProperties(Map.of(property, extractLimits(Schemas.oneOf(variant.names()))));
+        selected.setProperties(Map.of(property, extractLimits(Schemas.stringEnum(variant.names()))));
         JSONSchemaProps other = new JSONSchemaProps();
         other.setNot(selected);
         JSONSchemaProps anyOf = new JSONSchemaProps();
@@ -155,7 +156,7 @@ record Union(List<Variant> variants, @Nullable String discriminator, SchemaPath 
         String subtype = variant.type().getSimpleName();
         List<String> variantFields = new ArrayList<>();
         variant.schema().getProperties().forEach((name, schema) -> {
-            long owners = variants.stream().filter(each -> each.has(name)).count();
+            long owners = variants.stream().filter(each -> each.hasField(name)).count();
             if (owners == 1) {
                 variantFields.add(name);
             }

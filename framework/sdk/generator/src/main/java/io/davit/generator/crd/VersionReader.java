@@ -33,8 +33,8 @@ final class VersionReader {
         JavaType type = TypeFactory.defaultInstance().constructType(kind);
         JSONSchemaProps schema = schemas.read(new DeclaredType(type, null), SchemaPath.root(kind, fieldIndex));
         requireSpec(schema);
-        descriptions.of(kind).ifPresent(schema::setDescription);
-        describe(kind, schema);
+        descriptions.descriptionOf(kind).ifPresent(schema::setDescription);
+        setDescription(kind, schema);
         StatusSchema.addStandardFields(schema);
         return new CustomResourceDefinitionVersionBuilder()
                 .withName(HasMetadata.getVersion(kind))
@@ -46,8 +46,8 @@ final class VersionReader {
                 .withOpenAPIV3Schema(schema)
                 .endSchema()
                 .withSubresources(subresources(fieldIndex))
-                .withAdditionalPrinterColumns(PrinterColumns.of(kind, fieldIndex))
-                .withSelectableFields(SelectableFields.of(kind, fieldIndex))
+                .withAdditionalPrinterColumns(PrinterColumns.read(kind, fieldIndex))
+                .withSelectableFields(SelectableFields.read(kind, fieldIndex))
                 .build();
     }
 
@@ -70,23 +70,25 @@ final class VersionReader {
     private static CustomResourceSubresources subresources(FieldIndex fieldIndex) {
         CustomResourceSubresourcesBuilder created =
                 new CustomResourceSubresourcesBuilder().withNewStatus().endStatus();
-        Optional<String> spec = fieldIndex.path(SpecReplicas.class);
-        Optional<String> status = fieldIndex.path(StatusReplicas.class);
+        Optional<String> spec = fieldIndex.findAnnotatedPath(SpecReplicas.class);
+        Optional<String> status = fieldIndex.findAnnotatedPath(StatusReplicas.class);
         if (spec.isPresent() || status.isPresent()) {
             created.withNewScale(
-                    fieldIndex.path(LabelSelector.class).orElse(null), spec.orElse(null), status.orElse(null));
+                    fieldIndex.findAnnotatedPath(LabelSelector.class).orElse(null),
+                    spec.orElse(null),
+                    status.orElse(null));
         }
         return created.build();
     }
 
-    private static void describe(Class<?> kind, JSONSchemaProps resource) {
+    private static void setDescription(Class<?> kind, JSONSchemaProps resource) {
         JsonClassDescription description = kind.getAnnotation(JsonClassDescription.class);
         if (description != null) {
             resource.setDescription(description.value());
         }
         JSONSchemaProps spec = resource.getProperties().get("spec");
         if (spec != null) {
-            Schemas.describe(spec, "The desired state.");
+            Schemas.withDefaultDescription(spec, "The desired state.");
         }
     }
 }

@@ -15,13 +15,13 @@ import java.util.stream.Stream;
 public final class Reconcilers {
 
     private static final String JOSDK_PACKAGE = "io.javaoperatorsdk.operator.";
-    private static final String RECONCILER = JOSDK_PACKAGE + "api.reconciler.Reconciler";
-    private static final String WORKFLOW = JOSDK_PACKAGE + "api.reconciler.Workflow";
-    private static final String DEPENDENT = JOSDK_PACKAGE + "api.reconciler.dependent.DependentResource";
-    private static final String CREATOR = JOSDK_PACKAGE + "processing.dependent.Creator";
-    private static final String UPDATER = JOSDK_PACKAGE + "processing.dependent.Updater";
-    private static final String DELETER = JOSDK_PACKAGE + "api.reconciler.dependent.Deleter";
-    private static final String CRD_PRESENT =
+    private static final String RECONCILER_CLASS = JOSDK_PACKAGE + "api.reconciler.Reconciler";
+    private static final String WORKFLOW_CLASS = JOSDK_PACKAGE + "api.reconciler.Workflow";
+    private static final String DEPENDENT_CLASS = JOSDK_PACKAGE + "api.reconciler.dependent.DependentResource";
+    private static final String CREATOR_CLASS = JOSDK_PACKAGE + "processing.dependent.Creator";
+    private static final String UPDATER_CLASS = JOSDK_PACKAGE + "processing.dependent.Updater";
+    private static final String DELETER_CLASS = JOSDK_PACKAGE + "api.reconciler.dependent.Deleter";
+    private static final String CRD_PRESENT_CONDITION_CLASS =
             JOSDK_PACKAGE + "processing.dependent.workflow.CRDPresentActivationCondition";
 
     private Reconcilers() {}
@@ -43,40 +43,41 @@ public final class Reconcilers {
     }
 
     /** Returns the kind that a class reconciles, or empty if it is not a reconciler or is a generic one. */
-    public static Optional<Class<?>> resourceOf(Class<?> type) {
-        return findSupertype(type, RECONCILER)
+    public static Optional<Class<?>> primaryResourceType(Class<?> type) {
+        return findSupertype(type, RECONCILER_CLASS)
                 .<Class<?>>map(reconciler -> typeArgument(reconciler, 0))
                 .filter(kind -> !Modifier.isAbstract(type.getModifiers()) && !Modifier.isAbstract(kind.getModifiers()));
     }
 
     /** Returns whether the reconciler's workflow activates a dependent resource only if its CRD exists. */
     public static boolean looksUpCrds(Class<?> reconciler) {
-        return declarations(reconciler)
+        return dependentAnnotations(reconciler)
                 .anyMatch(dependent -> findSupertype(
-                                (Class<?>) attributeValue(dependent, "activationCondition"), CRD_PRESENT)
+                                (Class<?>) attributeValue(dependent, "activationCondition"),
+                                CRD_PRESENT_CONDITION_CLASS)
                         .isPresent());
     }
 
-    private static Stream<Annotation> declarations(Class<?> reconciler) {
+    private static Stream<Annotation> dependentAnnotations(Class<?> reconciler) {
         return Arrays.stream(reconciler.getAnnotations())
-                .filter(each -> each.annotationType().getName().equals(WORKFLOW))
+                .filter(each -> each.annotationType().getName().equals(WORKFLOW_CLASS))
                 .flatMap(workflow -> Arrays.stream((Annotation[]) attributeValue(workflow, "dependents")));
     }
 
     public static Stream<Dependent> dependentsOf(Class<?> reconciler) {
-        return declarations(reconciler)
+        return dependentAnnotations(reconciler)
                 .map(dependent -> (Class<?>) attributeValue(dependent, "type"))
-                .flatMap(type ->
-                        findSupertype(type, DEPENDENT).stream().map(as -> dependent(type, typeArgument(as, 0))));
+                .flatMap(type -> findSupertype(type, DEPENDENT_CLASS).stream()
+                        .map(as -> toDependent(type, typeArgument(as, 0))));
     }
 
-    private static Dependent dependent(Class<?> type, Class<?> kind) {
+    private static Dependent toDependent(Class<?> type, Class<?> kind) {
         return new Dependent(
                 type.getSimpleName(),
                 kind,
-                findSupertype(type, CREATOR).isPresent(),
-                findSupertype(type, UPDATER).isPresent(),
-                findSupertype(type, DELETER).isPresent());
+                findSupertype(type, CREATOR_CLASS).isPresent(),
+                findSupertype(type, UPDATER_CLASS).isPresent(),
+                findSupertype(type, DELETER_CLASS).isPresent());
     }
 
     /** Returns the named supertype of a class, with its type arguments resolved. */

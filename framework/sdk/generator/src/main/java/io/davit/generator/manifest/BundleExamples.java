@@ -25,7 +25,7 @@ public final class BundleExamples {
      *
      * @param owned the ClusterServiceVersion's owned CRDs
      */
-    static String of(JsonNode owned, Map<String, String> files) {
+    static String render(JsonNode owned, Map<String, String> files) {
         ArrayNode examples = JSON.createArrayNode();
         new TreeMap<>(files).forEach((path, text) -> {
             if (isExample(path) && path.matches(".*\\.(ya?ml|json)")) {

@@ -37,7 +37,7 @@ final class ClusterServiceVersion {
 
     private final ObjectNode tree = JsonNodeFactory.instance.objectNode();
     private final ObjectNode spec;
-    private final ObjectNode install;
+    private final ObjectNode installSpec;
     private final List<ObjectNode> objects;
     private final Set<JsonNode> embeddedObjects = Collections.newSetFromMap(new IdentityHashMap<>());
 
@@ -61,11 +61,11 @@ final class ClusterServiceVersion {
         for (String mode : List.of("OwnNamespace", "SingleNamespace", "MultiNamespace", "AllNamespaces")) {
             spec.withArrayProperty("installModes").addObject().put("type", mode).put("supported", true);
         }
-        ofKind(RenderedObjects.CRD).forEach(this::addCrd);
-        install = spec.putObject("install").put("strategy", "deployment").putObject("spec");
-        ofKind("Deployment").forEach(this::addDeployment);
-        ofKind("RoleBinding").forEach(binding -> addPermissions("permissions", binding));
-        ofKind("ClusterRoleBinding").forEach(binding -> addPermissions("clusterPermissions", binding));
+        objectsOfKind(RenderedObjects.CRD_KIND).forEach(this::addCrd);
+        installSpec = spec.putObject("install").put("strategy", "deployment").putObject("spec");
+        objectsOfKind("Deployment").forEach(this::addDeployment);
+        objectsOfKind("RoleBinding").forEach(binding -> addPermissions("permissions", binding));
+        objectsOfKind("ClusterRoleBinding").forEach(binding -> addPermissions("clusterPermissions", binding));
     }
 
     ObjectNode tree() {
@@ -79,10 +79,10 @@ final class ClusterServiceVersion {
 
     void addExamples(Map<String, String> files) {
         tree.withObject("/metadata/annotations")
-                .put("alm-examples", BundleExamples.of(spec.at("/customresourcedefinitions/owned"), files));
+                .put("alm-examples", BundleExamples.render(spec.at("/customresourcedefinitions/owned"), files));
     }
 
-    private List<ObjectNode> ofKind(String kind) {
+    private List<ObjectNode> objectsOfKind(String kind) {
         return objects.stream().filter(object -> kind(object).equals(kind)).toList();
     }
 
@@ -117,7 +117,8 @@ final class ClusterServiceVersion {
 
     private void addDeployment(ObjectNode deployment) {
         embeddedObjects.add(deployment);
-        ObjectNode entry = install.withArrayProperty("deployments").addObject().put("name", name(deployment));
+        ObjectNode entry =
+                installSpec.withArrayProperty("deployments").addObject().put("name", name(deployment));
         entry.set("label", deployment.withObject("/metadata/labels"));
         entry.set("spec", deployment.get("spec"));
         for (JsonNode container : deployment.at("/spec/template/spec/containers")) {
@@ -137,16 +138,17 @@ final class ClusterServiceVersion {
     private void addPermissions(String field, ObjectNode binding) {
         JsonNode subjects = binding.path("subjects");
         String account = subjects.at("/0/name").asText();
-        List<ObjectNode> accounts = ofKind("ServiceAccount").stream()
+        List<ObjectNode> accounts = objectsOfKind("ServiceAccount").stream()
                 .filter(each -> name(each).equals(account))
                 .toList();
         if (subjects.size() != 1 || !kind(subjects.get(0)).equals("ServiceAccount") || accounts.isEmpty()) {
             return;
         }
-        for (ObjectNode role : ofKind(kind(binding.path("roleRef")))) {
+        for (ObjectNode role : objectsOfKind(kind(binding.path("roleRef")))) {
             if (name(role).equals(binding.at("/roleRef/name").asText())
                     && role.at("/metadata/namespace").equals(binding.at("/metadata/namespace"))) {
-                rules(field, account).addAll(role.path("rules").valueStream().toList());
+                serviceAccountRules(field, account)
+                        .addAll(role.path("rules").valueStream().toList());
                 embeddedObjects.addAll(List.of(binding, role));
                 // OLM creates the account, and rejects a bundle that also has it.
                 embeddedObjects.addAll(accounts);
@@ -154,8 +156,8 @@ final class ClusterServiceVersion {
         }
     }
 
-    private ArrayNode rules(String field, String account) {
-        ArrayNode all = install.withArrayProperty(field);
+    private ArrayNode serviceAccountRules(String field, String account) {
+        ArrayNode all = installSpec.withArrayProperty(field);
         return all.valueStream()
                 .filter(each -> each.get("serviceAccountName").asText().equals(account))
                 .findFirst()
@@ -169,7 +171,8 @@ final class ClusterServiceVersion {
      * @param converted the names of the CRDs that have a conversion webhook
      */
     void addWebhooks(JsonNode admission, JsonNode converted) {
-        JsonNode deployment = install.path("deployments")
+        JsonNode deployment = installSpec
+                .path("deployments")
                 .valueStream()
                 .filter(each -> each.findValuesAsText("name").contains("DAVIT_WEBHOOK_PORT"))
                 .findFirst()

@@ -26,7 +26,7 @@ public final class OlmBundle {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String CSV_FILE = "clusterserviceversion.yaml";
     private static final String ANNOTATIONS_FILE = "metadata/annotations.yaml";
-    private static final String PREFIX = "operators.operatorframework.io.bundle.";
+    private static final String ANNOTATION_PREFIX = "operators.operatorframework.io.bundle.";
 
     /** Stands for the target namespaces, so that the chart separates namespaced rules from cluster-wide ones. */
     private static final String TARGET_NAMESPACE_PLACEHOLDER = "olm-target-namespace";
@@ -36,7 +36,7 @@ public final class OlmBundle {
 
     /** The kinds that OLM installs beside the ClusterServiceVersion. */
     private static final Set<String> SUPPORTED_KINDS = Set.of(
-            RenderedObjects.CRD,
+            RenderedObjects.CRD_KIND,
             "ClusterRole",
             "ClusterRoleBinding",
             "ConfigMap",
@@ -69,7 +69,7 @@ public final class OlmBundle {
      *     patches, {@code examples/} has example resources, and others are added
      * @throws IllegalArgumentException if OLM cannot install what the chart does
      */
-    public static Map<String, String> of(
+    public static Map<String, String> generate(
             ChartRenderer chart, String values, List<?> webhooks, Map<String, String> projectFiles) {
         String namespace = PlainManifests.defaultNamespace(chart);
         Map<String, List<ObjectNode>> templates = chart.render(
@@ -78,12 +78,13 @@ public final class OlmBundle {
         boolean servesWebhooks =
                 !templates.getOrDefault("templates/webhooks.yaml", List.of()).isEmpty();
         templates.remove("templates/webhooks.yaml");
-        List<ObjectNode> objects = new ArrayList<>(RenderedObjects.of(templates.values()));
+        List<ObjectNode> objects = new ArrayList<>(RenderedObjects.inInstallOrder(templates.values()));
 
         ClusterServiceVersion version = new ClusterServiceVersion(chart, objects);
         version.addExamples(projectFiles);
         if (servesWebhooks) {
-            List<Object> converted = YamlDocuments.parse("converted.yaml", chart.file("files/webhooks/converted.yaml"));
+            List<Object> converted =
+                    YamlDocuments.parse("converted.yaml", chart.fileContent("files/webhooks/converted.yaml"));
             version.addWebhooks(
                     JSON.valueToTree(webhooks),
                     JSON.<JsonNode>valueToTree(converted).path(0));
@@ -93,17 +94,18 @@ public final class OlmBundle {
         files.keySet().removeIf(BundleExamples::isExample);
         files.put(
                 "manifests/" + chart.metadata("name") + "." + CSV_FILE,
-                Yaml.of(patch(version.tree(), CSV_FILE, projectFiles)));
+                Yaml.serialize(applyProjectPatch(version.tree(), CSV_FILE, projectFiles)));
         objects.stream()
                 .filter(object -> !version.contains(object))
-                .forEach(object -> files.put(path(object), Yaml.of(withoutNamespace(object, namespace))));
-        JsonNode annotations = patch(annotations(chart), ANNOTATIONS_FILE, projectFiles);
-        files.put(ANNOTATIONS_FILE, Yaml.of(annotations));
-        files.put("bundle.Dockerfile", dockerfile(annotations));
+                .forEach(
+                        object -> files.put(manifestPath(object), Yaml.serialize(withoutNamespace(object, namespace))));
+        JsonNode annotations = applyProjectPatch(bundleAnnotations(chart), ANNOTATIONS_FILE, projectFiles);
+        files.put(ANNOTATIONS_FILE, Yaml.serialize(annotations));
+        files.put("bundle.Dockerfile", renderDockerfile(annotations));
         return files;
     }
 
-    private static String path(ObjectNode object) {
+    private static String manifestPath(ObjectNode object) {
         return "manifests/%s.%s.yaml".formatted(name(object), kind(object).toLowerCase(Locale.ROOT));
     }
 
@@ -121,18 +123,18 @@ public final class OlmBundle {
         return object;
     }
 
-    private static ObjectNode annotations(ChartRenderer chart) {
+    private static ObjectNode bundleAnnotations(ChartRenderer chart) {
         ObjectNode file = JSON.createObjectNode();
         file.putObject("annotations")
-                .put(PREFIX + "mediatype.v1", "registry+v1")
-                .put(PREFIX + "manifests.v1", "manifests/")
-                .put(PREFIX + "metadata.v1", "metadata/")
-                .put(PREFIX + "package.v1", chart.metadata("name"))
-                .put(PREFIX + "channels.v1", "stable");
+                .put(ANNOTATION_PREFIX + "mediatype.v1", "registry+v1")
+                .put(ANNOTATION_PREFIX + "manifests.v1", "manifests/")
+                .put(ANNOTATION_PREFIX + "metadata.v1", "metadata/")
+                .put(ANNOTATION_PREFIX + "package.v1", chart.metadata("name"))
+                .put(ANNOTATION_PREFIX + "channels.v1", "stable");
         return file;
     }
 
-    private static String dockerfile(JsonNode annotations) {
+    private static String renderDockerfile(JsonNode annotations) {
         StringBuilder text = new StringBuilder("FROM scratch\n");
         annotations
                 .path("annotations")
@@ -140,7 +142,7 @@ public final class OlmBundle {
         return text + "COPY manifests /manifests/\nCOPY metadata /metadata/\n";
     }
 
-    private static ObjectNode patch(ObjectNode generated, String file, Map<String, String> projectFiles) {
+    private static ObjectNode applyProjectPatch(ObjectNode generated, String file, Map<String, String> projectFiles) {
         for (Object document : YamlDocuments.parse(file, projectFiles.getOrDefault(file, ""))) {
             if (!(JSON.valueToTree(document) instanceof ObjectNode patch)) {
                 throw new IllegalArgumentException(file + " must be a YAML mapping");

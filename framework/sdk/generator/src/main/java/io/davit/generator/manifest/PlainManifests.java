@@ -19,7 +19,7 @@ public final class PlainManifests {
      * @param namespace an existing namespace, or null for one that the manifests create
      * @param values a YAML document of chart values
      */
-    public static Map<String, String> of(ChartRenderer chart, @Nullable String namespace, String values) {
+    public static Map<String, String> render(ChartRenderer chart, @Nullable String namespace, String values) {
         String target = namespace == null ? defaultNamespace(chart) : namespace;
         Map<String, String> files = new LinkedHashMap<>();
         if (namespace == null) {
@@ -27,15 +27,15 @@ public final class PlainManifests {
                     "namespace.yaml",
                     "apiVersion: v1\nkind: Namespace\nmetadata:\n  name: " + Yaml.formatString(target) + "\n");
         }
-        for (ObjectNode object :
-                RenderedObjects.of(chart.render(target, List.of(values)).values())) {
-            String file = RenderedObjects.kind(object).equals(RenderedObjects.CRD) ? "crds.yaml" : "operator.yaml";
-            files.merge(file, Yaml.of(object), (before, next) -> before + "---\n" + next);
+        for (ObjectNode object : RenderedObjects.inInstallOrder(
+                chart.render(target, List.of(values)).values())) {
+            String file = RenderedObjects.kind(object).equals(RenderedObjects.CRD_KIND) ? "crds.yaml" : "operator.yaml";
+            files.merge(file, Yaml.serialize(object), (before, next) -> before + "---\n" + next);
         }
         files.put(
                 "kustomization.yaml",
                 "apiVersion: kustomize.config.k8s.io/v1beta1\nkind: Kustomization\nresources:\n"
-                        + Yaml.of(files.keySet().stream().sorted().toList()));
+                        + Yaml.serialize(files.keySet().stream().sorted().toList()));
         return files;
     }
 

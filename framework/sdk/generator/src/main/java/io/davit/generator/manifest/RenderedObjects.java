@@ -9,7 +9,7 @@ import java.util.List;
 /** Prepares a chart's objects for installation without Helm. */
 final class RenderedObjects {
 
-    static final String CRD = "CustomResourceDefinition";
+    static final String CRD_KIND = "CustomResourceDefinition";
 
     /** What a pod needs comes before its workload, as with Helm. */
     private static final List<String> INSTALL_ORDER = List.of(
@@ -26,7 +26,7 @@ final class RenderedObjects {
     private RenderedObjects() {}
 
     /** Returns the objects in installation order, without Helm's tests, labels and annotations. */
-    static List<ObjectNode> of(Collection<List<ObjectNode>> templates) {
+    static List<ObjectNode> inInstallOrder(Collection<List<ObjectNode>> templates) {
         List<ObjectNode> objects = templates.stream()
                 .flatMap(List::stream)
                 .filter(object -> !helmHook(object).startsWith("test"))

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 final class DeclaredPermissions {
 
     /** The built-in cluster-scoped resources. */
-    private static final Set<String> CLUSTER_SCOPED = Set.of(
+    private static final Set<String> CLUSTER_SCOPED_RESOURCES = Set.of(
             "apiservices",
             "certificatesigningrequests",
             "clusterrolebindings",
@@ -57,7 +57,7 @@ final class DeclaredPermissions {
         return reason.endsWith(REASON_SUFFIX);
     }
 
-    static Stream<Permission> of(Class<?> type) {
+    static Stream<Permission> read(Class<?> type) {
         RbacRule[] rules = type.getAnnotationsByType(RbacRule.class);
         if (Arrays.toString(rules).contains("${")) {
             throw new IllegalArgumentException(type.getSimpleName()
@@ -79,6 +79,6 @@ final class DeclaredPermissions {
 
     /** Returns whether a resource or subresource is built in and cluster-scoped. */
     static boolean isClusterScoped(String resource) {
-        return CLUSTER_SCOPED.contains(resource.split("/", 2)[0]);
+        return CLUSTER_SCOPED_RESOURCES.contains(resource.split("/", 2)[0]);
     }
 }

@@ -19,8 +19,8 @@ import java.util.function.Consumer;
  */
 final class EscalationWarnings {
 
-    private static final String GROUP = "rbac.authorization.k8s.io";
-    private static final Map<String, String> VERBS = Map.of(
+    private static final String RBAC_GROUP = "rbac.authorization.k8s.io";
+    private static final Map<String, String> VERB_BY_RESOURCE = Map.of(
             "rolebindings", "bind",
             "clusterrolebindings", "bind",
             "roles", "escalate",
@@ -31,12 +31,12 @@ final class EscalationWarnings {
     static void warn(OperatorPlan plan, Consumer<String> warnings) {
         plan.steps(Role.DESIRED)
                 .forEach(step -> step.kinds().stream()
-                        .filter(kind -> HasMetadata.getGroup(kind).equals(GROUP))
+                        .filter(kind -> HasMetadata.getGroup(kind).equals(RBAC_GROUP))
                         .forEach(kind -> warn(plan, step, HasMetadata.getPlural(kind), warnings)));
     }
 
     private static void warn(OperatorPlan plan, Step step, String resource, Consumer<String> warnings) {
-        String verb = VERBS.getOrDefault(resource, "bind");
+        String verb = VERB_BY_RESOURCE.getOrDefault(resource, "bind");
         boolean isDeclared = Arrays.stream(plan.type().getAnnotationsByType(RbacRule.class))
                 .flatMap(rule -> Arrays.stream(rule.verbs()))
                 .anyMatch(each -> each.equals(verb) || each.equals("*"));
@@ -46,7 +46,7 @@ final class EscalationWarnings {
                     @RbacRule(apiGroups = "%s", resources = "%s", resourceNames = …, verbs = "%s")""".formatted(
                             plan.type().getSimpleName(),
                             step.name(),
-                            GROUP,
+                            RBAC_GROUP,
                             verb.equals("bind") ? "clusterroles" : resource,
                             verb));
         }

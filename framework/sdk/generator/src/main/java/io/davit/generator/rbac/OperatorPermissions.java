@@ -24,7 +24,7 @@ final class OperatorPermissions {
         this.plan = plan;
     }
 
-    static Stream<Permission> of(OperatorPlan plan) {
+    static Stream<Permission> infer(OperatorPlan plan) {
         OperatorPermissions permissions = new OperatorPermissions(plan);
         permissions.addResourceRules();
         permissions.addStateRules();

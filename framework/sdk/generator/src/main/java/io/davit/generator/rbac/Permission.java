@@ -95,7 +95,7 @@ public record Permission(
         return new Permission(scope, group, resource, names, verbs, others);
     }
 
-    Permission with(Permission other) {
+    Permission mergeWith(Permission other) {
         return new Permission(
                 scope,
                 group,

@@ -39,7 +39,7 @@ public final class PermissionAdvice {
                         .toList(),
                 classes.stream()
                         .filter(type -> type.isAnnotationPresent(Operator.class)
-                                || Reconcilers.resourceOf(type).isPresent())
+                                || Reconcilers.primaryResourceType(type).isPresent())
                         .<String>map(Class::getSimpleName)
                         .toList());
     }
@@ -94,7 +94,7 @@ public final class PermissionAdvice {
      * Returns a message such as {@code WebPages may not create ingresses: no method returns them; return them from a
      * @Desired method, or …}.
      */
-    public String of(DeniedRequest denied) {
+    public String adviceFor(DeniedRequest denied) {
         Caller caller = denied.caller();
         String rule = "add %s to %s"
                 .formatted(suggestAnnotation(denied), caller == null ? describeSingleOperator() : caller.type());
@@ -128,7 +128,7 @@ public final class PermissionAdvice {
         if (denied.resource().contains("/") || plans.isEmpty() || !(writes || READ_VERBS.containsAll(denied.verbs()))) {
             return "";
         }
-        List<String> all = methods(denied, step -> true);
+        List<String> all = matchingMethods(denied, step -> true);
         if (all.isEmpty()) {
             return writes
                     ? "no method returns them; return them from a @Desired method"
@@ -137,17 +137,18 @@ public final class PermissionAdvice {
         if (denied.outsideWatchedNamespaces() && !isClusterScoped(denied)) {
             return joinList(all) + " covers only the resource's namespace; set anyNamespace = true";
         }
-        if (writes && methods(denied, step -> step.role() == Role.DESIRED).isEmpty()) {
+        if (writes
+                && matchingMethods(denied, step -> step.role() == Role.DESIRED).isEmpty()) {
             return joinList(all) + " only references them; return them from a @Desired method";
         }
-        List<String> keeping = methods(
+        List<String> keeping = matchingMethods(
                 denied, step -> step.role() == Role.DESIRED && step.desired().keep());
         return denied.verbs().contains("delete") && !keeping.isEmpty()
                 ? joinList(keeping) + " keeps them; remove keep = true"
                 : "";
     }
 
-    private List<String> methods(DeniedRequest denied, Predicate<Step> desired) {
+    private List<String> matchingMethods(DeniedRequest denied, Predicate<Step> desired) {
         List<String> methods = new ArrayList<>();
         for (OperatorPlan plan : plans) {
             plan.steps().stream()

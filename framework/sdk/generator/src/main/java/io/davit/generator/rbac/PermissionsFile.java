@@ -67,7 +67,7 @@ public final class PermissionsFile {
                     granted);
         }
 
-        Stream<Permission> permissions(Path file) {
+        Stream<Permission> toPermissions(Path file) {
             if (resources == null || resources.isEmpty() || verbs == null || verbs.isEmpty()) {
                 throw new IllegalArgumentException("each rule needs resources and verbs");
             }
@@ -111,11 +111,11 @@ public final class PermissionsFile {
                     .unmarshal(YamlTabs.toSpaces(Files.readString(file)), JsonNode.class);
             Content content = tree == null ? new Content(null, null) : JSON.treeToValue(tree, Content.class);
             return new RecordedPermissions(
-                    entries(content.needed())
-                            .flatMap(entry -> entry.permissions(file))
+                    streamOrEmpty(content.needed())
+                            .flatMap(entry -> entry.toPermissions(file))
                             .toList(),
-                    entries(content.unneeded())
-                            .flatMap(entry -> entry.permissions(file)
+                    streamOrEmpty(content.unneeded())
+                            .flatMap(entry -> entry.toPermissions(file)
                                     .map(permission ->
                                             new Unneeded(permission, !Boolean.FALSE.equals(entry.granted()))))
                             .toList());
@@ -133,7 +133,7 @@ public final class PermissionsFile {
         }
     }
 
-    private static Stream<Entry> entries(@Nullable List<Entry> entries) {
+    private static Stream<Entry> streamOrEmpty(@Nullable List<Entry> entries) {
         return Objects.requireNonNullElse(entries, List.<Entry>of()).stream();
     }
 
@@ -151,11 +151,11 @@ public final class PermissionsFile {
             Files.writeString(
                     file,
                     TITLE
-                            + section(
+                            + renderSection(
                                     NEEDED_HEADER,
                                     "needed",
                                     permissions.needed().stream().map(permission -> Entry.of(permission, null)))
-                            + section(
+                            + renderSection(
                                     UNNEEDED_HEADER,
                                     "unneeded",
                                     permissions.unneeded().stream()
@@ -165,8 +165,8 @@ public final class PermissionsFile {
         }
     }
 
-    private static String section(String comment, String name, Stream<Entry> entries) {
+    private static String renderSection(String comment, String name, Stream<Entry> entries) {
         List<Entry> all = entries.toList();
-        return all.isEmpty() ? "" : comment + Yaml.of(Map.of(name, all));
+        return all.isEmpty() ? "" : comment + Yaml.serialize(Map.of(name, all));
     }
 }

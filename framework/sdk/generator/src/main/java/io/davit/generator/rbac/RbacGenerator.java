@@ -29,7 +29,7 @@ public final class RbacGenerator {
      *     ignored
      * @param warnings receives requests that will be denied despite these rules
      */
-    public static List<Permission> of(Collection<? extends Class<?>> classes, Consumer<String> warnings) {
+    public static List<Permission> generate(Collection<? extends Class<?>> classes, Consumer<String> warnings) {
         return merge(unmergedRules(classes, warnings));
     }
 
@@ -37,7 +37,7 @@ public final class RbacGenerator {
     public static List<Permission> unmergedRules(Collection<? extends Class<?>> classes, Consumer<String> warnings) {
         return classes.stream()
                 .sorted(Comparator.comparing(Class::getName))
-                .flatMap(type -> of(type, warnings))
+                .flatMap(type -> generate(type, warnings))
                 .toList();
     }
 
@@ -46,7 +46,7 @@ public final class RbacGenerator {
         List<Permission> merged = new ArrayList<>();
         permissions.stream().sorted(ORDER).forEach(permission -> {
             if (!merged.isEmpty() && merged.getLast().isMergeableWith(permission)) {
-                merged.add(merged.removeLast().with(permission));
+                merged.add(merged.removeLast().mergeWith(permission));
             } else {
                 merged.add(permission);
             }
@@ -54,14 +54,14 @@ public final class RbacGenerator {
         return merged;
     }
 
-    private static Stream<Permission> of(Class<?> type, Consumer<String> warnings) {
-        Stream<Permission> permissions =
-                Reconcilers.resourceOf(type).stream().flatMap(resource -> ReconcilerPermissions.of(type, resource));
+    private static Stream<Permission> generate(Class<?> type, Consumer<String> warnings) {
+        Stream<Permission> permissions = Reconcilers.primaryResourceType(type).stream()
+                .flatMap(resource -> ReconcilerPermissions.infer(type, resource));
         if (type.isAnnotationPresent(Operator.class)) {
             OperatorPlan plan = OperatorPlan.of(type);
             EscalationWarnings.warn(plan, warnings);
-            permissions = OperatorPermissions.of(plan);
+            permissions = OperatorPermissions.infer(plan);
         }
-        return Stream.concat(permissions, DeclaredPermissions.of(type));
+        return Stream.concat(permissions, DeclaredPermissions.read(type));
     }
 }

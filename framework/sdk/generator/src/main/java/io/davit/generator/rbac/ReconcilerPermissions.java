@@ -17,7 +17,7 @@ final class ReconcilerPermissions {
 
     private ReconcilerPermissions() {}
 
-    static Stream<Permission> of(Class<?> reconciler, Class<?> resource) {
+    static Stream<Permission> infer(Class<?> reconciler, Class<?> resource) {
         String name = reconciler.getSimpleName();
         Stream<Permission> status = CustomResource.class.isAssignableFrom(resource)
                 ? Stream.of(Permission.forKind(resource, "/status", name, "patch"))
@@ -35,11 +35,14 @@ final class ReconcilerPermissions {
                         Reconcilers.dependentsOf(reconciler)
                                 .filter(Dependent::isTyped)
                                 .map(dependent -> Permission.forKind(
-                                        dependent.kind(), "", name + ", " + dependent.name(), verbs(dependent))))
+                                        dependent.kind(),
+                                        "",
+                                        name + ", " + dependent.name(),
+                                        requiredVerbs(dependent))))
                 .flatMap(each -> each);
     }
 
-    private static String[] verbs(Dependent dependent) {
+    private static String[] requiredVerbs(Dependent dependent) {
         List<String> verbs = new ArrayList<>(List.of("get", "list", "watch"));
         if (dependent.creates()) {
             verbs.addAll(List.of("create", "patch"));

@@ -49,7 +49,7 @@ public record RecordedPermissions(List<Permission> needed, List<Unneeded> unneed
     }
 
     /** Returns the permissions that classes declare but the chart omits. */
-    public Stream<Permission> withheld() {
+    public Stream<Permission> withheldPermissions() {
         return unneeded.stream().filter(each -> !each.granted()).map(Unneeded::permission);
     }
 
@@ -70,7 +70,7 @@ public record RecordedPermissions(List<Permission> needed, List<Unneeded> unneed
         List<Unneeded> left = new ArrayList<>(unneeded);
         left.removeIf(each -> declared.stream().anyMatch(each.permission()::isSameRule));
         for (Permission permission : unused) {
-            Set<String> withheld = Set.copyOf(withheld()
+            Set<String> withheld = Set.copyOf(withheldPermissions()
                     .filter(permission::isSameRule)
                     .flatMap(each -> each.verbs().stream())
                     .toList());
@@ -78,7 +78,7 @@ public record RecordedPermissions(List<Permission> needed, List<Unneeded> unneed
             left.add(new Unneeded(permission.retainVerbs(withheld), false));
         }
         left.removeIf(each -> each.permission().verbs().isEmpty());
-        return new RecordedPermissions(join(missing), left);
+        return new RecordedPermissions(mergeSameRules(missing), left);
     }
 
     private static List<String> grantedVerbs(Permission desired, Collection<Permission> declared) {
@@ -96,10 +96,10 @@ public record RecordedPermissions(List<Permission> needed, List<Unneeded> unneed
         return names.isEmpty() || (!desired.isEmpty() && names.containsAll(desired));
     }
 
-    private static List<Permission> join(List<Permission> result) {
+    private static List<Permission> mergeSameRules(List<Permission> result) {
         Map<Permission, Permission> joined = new LinkedHashMap<>();
-        result.forEach(permission ->
-                joined.merge(permission.retainVerbs(Set.of()).withReasons(Set.of()), permission, Permission::with));
+        result.forEach(permission -> joined.merge(
+                permission.retainVerbs(Set.of()).withReasons(Set.of()), permission, Permission::mergeWith));
         return List.copyOf(joined.values());
     }
 }

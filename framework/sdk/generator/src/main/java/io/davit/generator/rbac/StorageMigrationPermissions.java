@@ -14,7 +14,7 @@ public final class StorageMigrationPermissions {
 
     private StorageMigrationPermissions() {}
 
-    public static Stream<Permission> of(CustomResourceDefinition crd) {
+    public static Stream<Permission> requiredFor(CustomResourceDefinition crd) {
         List<String> name = List.of(crd.getMetadata().getName());
         CustomResourceDefinitionSpec spec = crd.getSpec();
         PermissionScope scope =

@@ -27,7 +27,7 @@ public final class ChartRenderer {
     /** @param files the file contents by path within the chart */
     public ChartRenderer(Map<String, String> files) {
         this.files = new TreeMap<>(files);
-        this.metadata = parseDocument("Chart.yaml", file("Chart.yaml"));
+        this.metadata = parseDocument("Chart.yaml", fileContent("Chart.yaml"));
     }
 
     /** Returns a field of {@code Chart.yaml}, or the empty string. */
@@ -42,7 +42,7 @@ public final class ChartRenderer {
     }
 
     /** Returns the content of a file, or the empty string. */
-    public String file(String path) {
+    public String fileContent(String path) {
         return files.getOrDefault(path, "");
     }
 
@@ -58,12 +58,12 @@ public final class ChartRenderer {
             throw new TemplateException("subcharts are not supported");
         }
         Templates templates = new Templates();
-        Map<String, Object> root = rootContext(namespace, values(values));
+        Map<String, Object> root = rootContext(namespace, mergeValues(values));
         SortedMap<String, List<ObjectNode>> objects = new TreeMap<>();
         List<String> paths = files.keySet().stream()
                 .filter(path -> path.startsWith("templates/") && !path.endsWith("/NOTES.txt"))
                 .toList();
-        paths.forEach(path -> runForFile(path, () -> templates.add(metadata("name") + "/" + path, file(path))));
+        paths.forEach(path -> runForFile(path, () -> templates.add(metadata("name") + "/" + path, fileContent(path))));
         for (String path : paths) {
             if (!path.contains("/_")) {
                 runForFile(
@@ -99,9 +99,9 @@ public final class ChartRenderer {
         return objects;
     }
 
-    private Map<String, Object> values(List<String> overrides) {
-        Map<String, Object> values = parseDocument("values.yaml", file("values.yaml"));
-        Map<String, Object> schema = parseDocument("values.schema.json", file("values.schema.json"));
+    private Map<String, Object> mergeValues(List<String> overrides) {
+        Map<String, Object> values = parseDocument("values.yaml", fileContent("values.yaml"));
+        Map<String, Object> schema = parseDocument("values.schema.json", fileContent("values.schema.json"));
         for (String text : overrides) {
             Map<String, Object> override = parseDocument("the values file", text);
             checkNames("", override, schema);
@@ -135,8 +135,8 @@ public final class ChartRenderer {
     }
 
     private Map<String, Object> rootContext(String namespace, Map<String, Object> values) {
-        TemplateFunction get = in -> file(in.asString(0));
-        TemplateFunction glob = in -> glob(in.asString(0));
+        TemplateFunction get = in -> fileContent(in.asString(0));
+        TemplateFunction glob = in -> globFiles(in.asString(0));
         TemplateFunction served = in -> false;
         String name = metadata("name");
         return new HashMap<>(Map.of(
@@ -174,7 +174,7 @@ public final class ChartRenderer {
                                 "KubeVersion", new BuiltInObject(Map.of("Version", "v" + kubeVersion()))))));
     }
 
-    private BuiltInObject glob(String glob) {
+    private BuiltInObject globFiles(String glob) {
         if (!glob.matches("[^?\\[{]*")) {
             throw new TemplateException(".Files.Glob supports only * and **, not " + glob);
         }

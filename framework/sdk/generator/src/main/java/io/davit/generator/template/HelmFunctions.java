@@ -56,7 +56,7 @@ final class HelmFunctions {
             case "ternary" -> in.get(in.isTrue(2) ? 0 : 1);
             case "fail" -> throw new TemplateException(in.asString(0));
             case "required" -> in.get(1) == null || "".equals(in.get(1)) ? call("fail", in) : in.get(1);
-            case "kindIs" -> in.asString(0).equals(kind(in.get(1)));
+            case "kindIs" -> in.asString(0).equals(kindOf(in.get(1)));
             case "lookup" -> new LinkedHashMap<>(); // as in helm template, there is no cluster
             case "semverCompare" -> isAtLeast(in.asString(0), in.asString(1));
             case "toYaml" -> toYaml(JSON.valueToTree(in.get(0)));
@@ -196,7 +196,7 @@ final class HelmFunctions {
                 : Objects.equals(one, other);
     }
 
-    private static String kind(@Nullable Object value) {
+    private static String kindOf(@Nullable Object value) {
         return switch (value) {
             case null -> "invalid";
             case String ignored -> "string";
@@ -217,7 +217,7 @@ final class HelmFunctions {
 
     private static String toYaml(JsonNode value) {
         if (value.isContainerNode() && !value.isEmpty()) {
-            return Yaml.of(value).stripTrailing();
+            return Yaml.serialize(value).stripTrailing();
         }
         return value.isTextual() ? Yaml.formatString(value.textValue()) : value.toString();
     }

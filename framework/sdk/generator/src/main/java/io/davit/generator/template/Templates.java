@@ -92,7 +92,7 @@ final class Templates {
         if (!Arguments.isTrue(value)) {
             write(block.fallback(), scope, out);
         } else if (block.keyword().equals("range")) {
-            entries(value).forEach((key, element) -> {
+            rangeEntries(value).forEach((key, element) -> {
                 assign(pipeline, element, scope);
                 if (pipeline.variables().size() > 1) {
                     scope.variables().put(pipeline.variables().getFirst(), key);
@@ -108,7 +108,7 @@ final class Templates {
         }
     }
 
-    private static Map<?, ?> entries(@Nullable Object value) {
+    private static Map<?, ?> rangeEntries(@Nullable Object value) {
         if (value instanceof List<?> list) {
             Map<Integer, Object> indexed = new LinkedHashMap<>();
             list.forEach(element -> indexed.put(indexed.size(), element));

@@ -22,7 +22,7 @@ public final class Yaml {
     private Yaml() {}
 
     /** Returns any Jackson-serializable value as a document that ends with a line feed. */
-    public static String of(Object value) {
+    public static String serialize(Object value) {
         Yaml yaml = new Yaml();
         yaml.writeBlock(JSON.valueToTree(value), 0);
         return yaml.output.toString();

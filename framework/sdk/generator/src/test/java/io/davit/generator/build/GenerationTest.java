@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class GenerationTest {
 
-    private static final String WEB_PAGES = "definitions/webpages.example.com-v1.yml";
+    private static final String WEB_PAGES_CRD_FILE = "definitions/webpages.example.com-v1.yml";
 
     @TempDir
     private Path project;
@@ -47,7 +47,7 @@ class GenerationTest {
 
     @BeforeEach
     void compile() throws IOException {
-        add("io.davit.generator.samples.webpage.WebPages", WebPage.class.getName());
+        copyClasses("io.davit.generator.samples.webpage.WebPages", WebPage.class.getName());
         for (String folder : List.of(
                 "classes",
                 "definitions",
@@ -64,7 +64,7 @@ class GenerationTest {
         settings.put("version", "1.2");
     }
 
-    private void add(String... classes) throws IOException {
+    private void copyClasses(String... classes) throws IOException {
         for (String name : classes) {
             String file = name.replace('.', '/') + ".class";
             Path copy = project.resolve("classes").resolve(file);
@@ -81,20 +81,20 @@ class GenerationTest {
     }
 
     @Test
-    void readsFilesAsWindowsAndMacOsSaveThem() throws IOException {
+    void toleratesCrlfByteOrderMarksAndDsStoreFiles() throws IOException {
         write("additions/templates/NOTES.txt", "first\nsecond\n");
         generate();
-        List<String> generated = files("chart");
+        List<String> generated = listFiles("chart");
         write("additions/templates/NOTES.txt", "\uFEFFfirst\r\nsecond\r\n");
         write("chart/Chart.yaml", read("chart/Chart.yaml").replace("\n", "\r\n"));
-        write("definitions/removed.example.com-v1.yml", read(WEB_PAGES).replace("\n", "\r\n"));
+        write("definitions/removed.example.com-v1.yml", read(WEB_PAGES_CRD_FILE).replace("\n", "\r\n"));
         Files.write(project.resolve("additions/.DS_Store"), new byte[] {0, (byte) 0xff});
 
         assertThat(generate()).isEmpty();
 
-        assertThat(files("chart")).isEqualTo(generated);
+        assertThat(listFiles("chart")).isEqualTo(generated);
         assertThat(read("chart/templates/NOTES.txt")).isEqualTo("first\nsecond\n");
-        assertThat(files("definitions")).containsExactly("webpages.example.com-v1.yml");
+        assertThat(listFiles("definitions")).containsExactly("webpages.example.com-v1.yml");
     }
 
     @Test
@@ -102,8 +102,8 @@ class GenerationTest {
         assertThat(generate()).isEmpty();
 
         assertThat(warnings).isEmpty();
-        assertThat(files("definitions")).containsExactly("webpages.example.com-v1.yml");
-        assertThat(files("chart"))
+        assertThat(listFiles("definitions")).containsExactly("webpages.example.com-v1.yml");
+        assertThat(listFiles("chart"))
                 .contains("Chart.yaml", "values.yaml", "files/crds/webpages.example.com.yaml", "templates/rbac.yaml");
         assertThat(read("chart/Chart.yaml")).contains("name: web-pages\nversion: '1.2.0'\n");
     }
@@ -111,14 +111,15 @@ class GenerationTest {
     @Test
     void rewritesOnlyChangedFiles() throws IOException {
         generate();
-        var before = Files.getLastModifiedTime(project.resolve(WEB_PAGES));
+        var before = Files.getLastModifiedTime(project.resolve(WEB_PAGES_CRD_FILE));
         write("definitions/own.yml", "by hand");
-        write("definitions/gone.example.com-v1.yml", read(WEB_PAGES));
+        write("definitions/gone.example.com-v1.yml", read(WEB_PAGES_CRD_FILE));
 
         generate();
 
-        assertThat(Files.getLastModifiedTime(project.resolve(WEB_PAGES))).isEqualTo(before);
-        assertThat(files("definitions")).containsExactly("own.yml", "webpages.example.com-v1.yml");
+        assertThat(Files.getLastModifiedTime(project.resolve(WEB_PAGES_CRD_FILE)))
+                .isEqualTo(before);
+        assertThat(listFiles("definitions")).containsExactly("own.yml", "webpages.example.com-v1.yml");
     }
 
     @Test
@@ -148,18 +149,18 @@ class GenerationTest {
 
         generate();
 
-        assertThat(files("definitions")).hasSize(1);
+        assertThat(listFiles("definitions")).hasSize(1);
         assertThat(project.resolve("chart")).doesNotExist();
     }
 
     @Test
     void findsTheOperatorsOfLibrariesAndOnlyTheirKinds() throws IOException {
-        add(Schema.class.getName());
+        copyClasses(Schema.class.getName());
         settings.put("libraries", settings.put("classes", ""));
 
         generate();
 
-        assertThat(files("definitions")).containsExactly("webpages.example.com-v1.yml");
+        assertThat(listFiles("definitions")).containsExactly("webpages.example.com-v1.yml");
         assertThat(read("chart/files/rbac/watched.yaml")).contains("# WebPages.html");
     }
 
@@ -171,7 +172,7 @@ class GenerationTest {
 
         generate();
 
-        assertThat(files("chart")).noneMatch(file -> file.startsWith("values.extra"));
+        assertThat(listFiles("chart")).noneMatch(file -> file.startsWith("values.extra"));
         assertThat(read("chart/values.yaml")).contains("\nreplicas: 1\n").endsWith("\ntheme: dark\n");
         assertThat(new ObjectMapper()
                         .readTree(read("chart/values.schema.json"))
@@ -218,7 +219,7 @@ class GenerationTest {
     @Test
     void reportsANewVersionThatIsAlreadyTheStorageVersion() throws IOException {
         generate();
-        write("baseline/webpages.yml", read(WEB_PAGES).replace("name: v1\n", "name: v1alpha1\n"));
+        write("baseline/webpages.yml", read(WEB_PAGES_CRD_FILE).replace("name: v1\n", "name: v1alpha1\n"));
 
         assertThat(generate()).anyMatch(change -> change.contains("v1 is new and already the storage version"));
     }
@@ -276,11 +277,11 @@ class GenerationTest {
 
     @Test
     void javadocBecomesDescriptions() throws IOException {
-        add(Queue.class.getName());
+        copyClasses(Queue.class.getName());
         settings.put("sources", "src/test/java");
         generate();
 
-        assertThat(tree(read("definitions/queues.example.com-v1.yml")).findValuesAsText("description"))
+        assertThat(parseYaml(read("definitions/queues.example.com-v1.yml")).findValuesAsText("description"))
                 .contains(
                         "A queue of messages.",
                         "The length of the Queue, which is < 100.",
@@ -308,7 +309,7 @@ class GenerationTest {
 
     @Test
     void reportsEachErrorOnOneLine() throws IOException {
-        add(Mistaken.class.getName());
+        copyClasses(Mistaken.class.getName());
 
         assertThatThrownBy(this::generate)
                 .isInstanceOf(IllegalArgumentException.class)
@@ -335,7 +336,7 @@ class GenerationTest {
 
     @Test
     void rejectsChecksThatWouldNeverBeCalled() throws IOException {
-        add(Colours.class.getName(), Owners.class.getName());
+        copyClasses(Colours.class.getName(), Owners.class.getName());
 
         assertThatThrownBy(this::generate)
                 .isInstanceOf(IllegalArgumentException.class)
@@ -361,14 +362,15 @@ class GenerationTest {
 
     @Test
     void generatesNoCrdsForForeignKinds() throws IOException {
-        add(Issuer.class.getName(), Issuers.class.getName());
+        copyClasses(Issuer.class.getName(), Issuers.class.getName());
 
         generate();
 
-        assertThat(files("definitions")).containsExactly("schemas.example.com-v1.yml", "webpages.example.com-v1.yml");
+        assertThat(listFiles("definitions"))
+                .containsExactly("schemas.example.com-v1.yml", "webpages.example.com-v1.yml");
     }
 
-    private static final String SOURCE = """
+    private static final String SOURCE_CRD = """
             apiVersion: apiextensions.k8s.io/v1
             kind: CustomResourceDefinition
             metadata: {name: webpages.example.com, resourceVersion: "7"}
@@ -404,19 +406,19 @@ class GenerationTest {
 
     @Test
     void shipsASourceCrdUnchanged() throws IOException {
-        addSource(SOURCE);
+        addSource(SOURCE_CRD);
 
         generate();
 
         assertThat(warnings).isEmpty();
         for (String file : List.of(
-                WEB_PAGES,
+                WEB_PAGES_CRD_FILE,
                 "chart/files/crds/webpages.example.com.yaml",
                 "manifests/crds.yaml",
                 "bundle/manifests/webpages.example.com.customresourcedefinition.yaml")) {
-            assertThat(tree(read(file)).get("spec"))
+            assertThat(parseYaml(read(file)).get("spec"))
                     .as(file)
-                    .isEqualTo(tree(SOURCE).get("spec"));
+                    .isEqualTo(parseYaml(SOURCE_CRD).get("spec"));
             assertThat(read(file)).doesNotContain("resourceVersion", "storedVersions");
         }
     }
@@ -426,12 +428,12 @@ class GenerationTest {
         settings.put("crdSources", project.resolve("api").toString());
         assertThatThrownBy(this::generate).hasMessageEndingWith("api does not exist");
 
-        addSource(SOURCE.replace("name: v1", "name: v2").replace("Namespaced", "Cluster"));
+        addSource(SOURCE_CRD.replace("name: v1", "name: v2").replace("Namespaced", "Cluster"));
         assertThatThrownBy(this::generate)
                 .hasMessageContaining("WebPage has the version v1, but its CRD in")
                 .hasMessageContaining("WebPage has the scope Namespaced");
 
-        write("api/old.yml", SOURCE);
+        write("api/old.yml", SOURCE_CRD);
         assertThatThrownBy(this::generate).hasMessageContaining("define WebPage differently");
     }
 
@@ -450,7 +452,7 @@ class GenerationTest {
 
     @Test
     void warnsWhenItRegeneratesTheCrdOfGeneratedClasses() throws IOException {
-        add(Cache.class.getName());
+        copyClasses(Cache.class.getName());
 
         generate();
 
@@ -471,7 +473,7 @@ class GenerationTest {
 
         generate();
 
-        assertThat(tree(read("manifests/kustomization.yaml")).get("resources"))
+        assertThat(parseYaml(read("manifests/kustomization.yaml")).get("resources"))
                 .map(JsonNode::asText)
                 .containsExactly("crds.yaml", "namespace.yaml", "operator.yaml");
         assertThat(read("manifests/operator.yaml"))
@@ -481,12 +483,12 @@ class GenerationTest {
 
         settings.put("namespace", "shared");
         generate();
-        assertThat(files("manifests")).doesNotContain("namespace.yaml");
+        assertThat(listFiles("manifests")).doesNotContain("namespace.yaml");
         assertThat(read("manifests/operator.yaml")).contains("namespace: shared");
     }
 
     @Test
-    void aChartThatCannotBeRenderedFailsOnlyAConfiguredFormat() throws IOException {
+    void aRenderErrorIsAWarningUnlessTheFormatIsConfigured() throws IOException {
         generate();
         write("additions/templates/extra.yaml", "{{ randAlpha 8 }}");
 
@@ -495,7 +497,7 @@ class GenerationTest {
         assertThat(warnings)
                 .hasSize(2)
                 .allMatch(text -> text.contains("templates/extra.yaml: the function randAlpha is not supported"));
-        assertThat(files("manifests")).isEmpty();
+        assertThat(listFiles("manifests")).isEmpty();
         write("manifestValues", "image: {tga: a}");
         assertThatThrownBy(this::generate)
                 .hasMessage("cannot generate the plain manifests: the chart has no value image.tga");
@@ -518,7 +520,7 @@ class GenerationTest {
 
         generate();
 
-        assertThat(files("bundle"))
+        assertThat(listFiles("bundle"))
                 .containsExactly(
                         "bundle.Dockerfile",
                         "manifests/web-pages-system-web-pages-aggregate-to-view.clusterrole.yaml",
@@ -527,7 +529,7 @@ class GenerationTest {
                         "metadata/annotations.yaml");
         assertThat(read("bundle/bundle.Dockerfile")).contains("channels.v1=\"fast\"");
         String text = read("bundle/manifests/web-pages.clusterserviceversion.yaml");
-        JsonNode spec = tree(text).get("spec");
+        JsonNode spec = parseYaml(text).get("spec");
         assertThat(text)
                 .contains("name: web-pages.v1.2.0", "olm.targetNamespaces")
                 .doesNotContain("olm-target-namespace", "runAsUser");
@@ -539,20 +541,20 @@ class GenerationTest {
 
     @Test
     void bundlesAnExampleOfEachKind() throws IOException {
-        add("io.davit.generator.samples.tenant.Tenants");
+        copyClasses("io.davit.generator.samples.tenant.Tenants");
         write(
                 "bundleFiles/examples/page.yaml",
                 "{apiVersion: example.com/v1, kind: WebPage, metadata: {name: a, namespace: b}, spec: {html: Hi}}");
 
         generate();
 
-        JsonNode version = tree(read("bundle/manifests/web-pages.clusterserviceversion.yaml"));
-        assertThat(tree(version.at("/metadata/annotations/alm-examples").asText()))
-                .isEqualTo(tree("""
+        JsonNode version = parseYaml(read("bundle/manifests/web-pages.clusterserviceversion.yaml"));
+        assertThat(parseYaml(version.at("/metadata/annotations/alm-examples").asText()))
+                .isEqualTo(parseYaml("""
                 - {apiVersion: example.com/v1, kind: WebPage, metadata: {name: a}, spec: {html: Hi}}
                 - {apiVersion: example.com/v1, kind: Tenant, metadata: {name: example}, spec: {}}
                 """));
-        assertThat(files("bundle")).noneMatch(path -> path.startsWith("examples"));
+        assertThat(listFiles("bundle")).noneMatch(path -> path.startsWith("examples"));
 
         write("bundleFiles/examples/page.yaml", "{apiVersion: example.com/v2, kind: WebPage}");
         generate();
@@ -562,11 +564,11 @@ class GenerationTest {
 
     @Test
     void bundlesAClusterScopedKindForAllNamespacesOnly() throws IOException {
-        add("io.davit.generator.samples.tenant.Tenants");
+        copyClasses("io.davit.generator.samples.tenant.Tenants");
 
         generate();
 
-        JsonNode spec = tree(read("bundle/manifests/web-pages.clusterserviceversion.yaml"))
+        JsonNode spec = parseYaml(read("bundle/manifests/web-pages.clusterserviceversion.yaml"))
                 .get("spec");
         assertThat(spec.get("installModes").findValuesAsText("supported"))
                 .containsExactly("false", "false", "false", "true");
@@ -575,12 +577,12 @@ class GenerationTest {
                 .doesNotContain("webpages");
     }
 
-    private static JsonNode tree(String yaml) {
+    private static JsonNode parseYaml(String yaml) {
         return new ObjectMapper()
                 .valueToTree(YamlDocuments.parse("a file", yaml).getFirst());
     }
 
-    private List<String> files(String folder) throws IOException {
+    private List<String> listFiles(String folder) throws IOException {
         Path root = project.resolve(folder);
         try (Stream<Path> files = Files.walk(root)) {
             return files.filter(Files::isRegularFile)

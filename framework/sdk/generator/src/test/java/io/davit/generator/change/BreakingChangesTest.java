@@ -51,7 +51,8 @@ class BreakingChangesTest {
             {type: object, additionalProperties: {type: string}} | {type: object, properties: {a: {type: string}}} | no longer accepts arbitrary keys
             """)
     void reportsChangesThatInvalidateStoredValues(String before, String after, String problem) {
-        List<BreakingChange> changes = BreakingChanges.between(List.of(field(before)), List.of(field(after)));
+        List<BreakingChange> changes =
+                BreakingChanges.between(List.of(crdWithField(before)), List.of(crdWithField(after)));
 
         assertThat(changes)
                 .map(change -> (change.location() + " " + change.problem())
@@ -60,7 +61,7 @@ class BreakingChangesTest {
                 .isEqualTo(problem == null ? List.of() : List.of(problem));
     }
 
-    private static CustomResourceDefinition field(String schema) {
+    private static CustomResourceDefinition crdWithField(String schema) {
         return new CustomResourceDefinitionBuilder()
                 .withNewMetadata()
                 .withName("things.example.com")
@@ -76,7 +77,7 @@ class BreakingChangesTest {
                 .withNewSchema()
                 .withNewOpenAPIV3Schema()
                 .addToProperties(
-                        "spec", object("field", Serialization.unmarshal("---\n" + schema, JSONSchemaProps.class)))
+                        "spec", objectSchema("field", Serialization.unmarshal("---\n" + schema, JSONSchemaProps.class)))
                 .endOpenAPIV3Schema()
                 .endSchema()
                 .endVersion()
@@ -84,7 +85,7 @@ class BreakingChangesTest {
                 .build();
     }
 
-    private static JSONSchemaProps object(String field, JSONSchemaProps schema) {
+    private static JSONSchemaProps objectSchema(String field, JSONSchemaProps schema) {
         JSONSchemaProps object = new JSONSchemaProps();
         object.getProperties().put(field, schema);
         return object;

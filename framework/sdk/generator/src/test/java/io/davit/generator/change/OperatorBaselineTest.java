@@ -48,7 +48,7 @@ class OperatorBaselineTest {
     @Operator(name = "pages")
     static class Renamed extends First {}
 
-    private static List<String> changes(Class<?> next) {
+    private static List<String> breakingChangesTo(Class<?> next) {
         String baseline = OperatorBaseline.serialize(List.of(OperatorPlan.of(First.class)));
         return OperatorBaseline.changesSince(baseline, List.of(OperatorPlan.of(next))).stream()
                 .map(BreakingChange::toString)
@@ -57,7 +57,7 @@ class OperatorBaselineTest {
 
     @Test
     void reportsARenamedDependentAndADroppedKind() {
-        assertThat(changes(Harmful.class))
+        assertThat(breakingChangesTo(Harmful.class))
                 .satisfiesExactly(
                         change -> assertThat(change).contains("Secret changes from @Desired to @Desired(\"login\")"),
                         change -> assertThat(change).contains("@Operator(retired = ServiceAccount.class)"));
@@ -65,7 +65,7 @@ class OperatorBaselineTest {
 
     @Test
     void reportsARenamedOperator() {
-        assertThat(changes(Renamed.class))
+        assertThat(breakingChangesTo(Renamed.class))
                 .singleElement()
                 .asString()
                 .contains("@Operator(name = \"webpages.example.com\")");
@@ -73,7 +73,7 @@ class OperatorBaselineTest {
 
     @Test
     void acceptsSafeChanges() {
-        assertThat(changes(Safe.class)).isEmpty();
+        assertThat(breakingChangesTo(Safe.class)).isEmpty();
         assertThat(OperatorBaseline.changesSince(
                         OperatorBaseline.serialize(List.of()), List.of(OperatorPlan.of(First.class))))
                 .isEmpty();

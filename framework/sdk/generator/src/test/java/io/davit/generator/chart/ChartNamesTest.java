@@ -29,6 +29,6 @@ class ChartNamesTest {
     @ParameterizedTest
     @CsvSource({"web-pages, web-pages", "My Web_Pages!, my-web-pages", "äöü, operator"})
     void namesContainOnlyLettersDigitsAndDashes(String given, String name) {
-        assertThat(ChartNames.name(given)).isEqualTo(name);
+        assertThat(ChartNames.toChartName(given)).isEqualTo(name);
     }
 }

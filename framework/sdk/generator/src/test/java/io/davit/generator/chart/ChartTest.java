@@ -11,18 +11,18 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class ChartTest {
 
-    static SortedMap<String, String> chart(Samples sample) {
+    static SortedMap<String, String> generateChart(Samples sample) {
         String name = sample.name().toLowerCase(Locale.ROOT);
-        return Chart.of(
+        return Chart.generate(
                 new Application(name, "1.0", "Sample: {{ .Values }}", "registry.example.com/" + name, true),
                 CrdGenerator.of(sample.classes()),
-                RbacGenerator.of(sample.classes(), warning -> {}));
+                RbacGenerator.generate(sample.classes(), warning -> {}));
     }
 
     @ParameterizedTest
     @EnumSource
     void hasThePermissionsOfEachSample(Samples sample) {
-        SortedMap<String, String> files = chart(sample);
+        SortedMap<String, String> files = generateChart(sample);
 
         Golden.assertMatches(
                 "rbac/" + sample.name().toLowerCase(Locale.ROOT) + ".yaml",

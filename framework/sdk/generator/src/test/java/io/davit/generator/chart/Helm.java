@@ -27,7 +27,7 @@ public record Helm(Path home) {
     }
 
     /** Writes the files of a chart, and returns its directory. */
-    Path write(Map<String, String> files) throws IOException {
+    Path writeChart(Map<String, String> files) throws IOException {
         Path chart = home.resolve("chart");
         for (Map.Entry<String, String> file : files.entrySet()) {
             Path path = chart.resolve(file.getKey());
@@ -54,7 +54,7 @@ public record Helm(Path home) {
                         .toList();
     }
 
-    public static List<JsonNode> ofKind(String kind, List<JsonNode> manifests) {
+    public static List<JsonNode> filterByKind(String kind, List<JsonNode> manifests) {
         return manifests.stream()
                 .filter(each -> each.path("kind").asText().equals(kind))
                 .toList();

@@ -41,37 +41,37 @@ class HelmTest {
         helm = new Helm(folder);
     }
 
-    private String chart(Samples sample) throws IOException {
-        return write(ChartTest.chart(sample));
+    private String writeSampleChart(Samples sample) throws IOException {
+        return writeChart(ChartTest.generateChart(sample));
     }
 
     /** Of an application that checks and converts. */
     private String chartWithWebhooks() throws IOException {
-        return write(ChartWebhooks.of(
+        return writeChart(ChartWebhooks.generateChart(
                 new Application("versions", "1.0", "", "registry.example.com/versions", true),
                 CrdGenerator.of(Samples.VERSIONS.classes()),
-                RbacGenerator.of(Samples.VERSIONS.classes(), warning -> {}),
+                RbacGenerator.generate(Samples.VERSIONS.classes(), warning -> {}),
                 Set.of("cronjobs.batch.example.com")));
     }
 
-    private String write(Map<String, String> files) throws IOException {
-        return helm.write(files).toString();
+    private String writeChart(Map<String, String> files) throws IOException {
+        return helm.writeChart(files).toString();
     }
 
     @ParameterizedTest
     @EnumSource
     void passesHelmLint(Samples sample) throws Exception {
-        assertThat(helm.run("lint", "--strict", chart(sample))).contains("0 chart(s) failed");
+        assertThat(helm.run("lint", "--strict", writeSampleChart(sample))).contains("0 chart(s) failed");
     }
 
     @Test
     void createsARoleInEachWatchedNamespace() throws Exception {
-        String chart = chart(Samples.SHAREDSECRET);
+        String chart = writeSampleChart(Samples.SHAREDSECRET);
 
-        assertThat(roles(chart, "replicas=1"))
+        assertThat(renderRoles(chart, "replicas=1"))
                 .containsSubsequence("kind: ClusterRole", "[namespaces]", "[secrets]", "# SharedSecrets\n", "[secrets]")
                 .doesNotContain("namespace: east");
-        assertThat(roles(chart, "watchNamespaces={east,west}"))
+        assertThat(renderRoles(chart, "watchNamespaces={east,west}"))
                 .containsSubsequence(
                         "kind: ClusterRole",
                         "[namespaces]",
@@ -88,7 +88,7 @@ class HelmTest {
         assertThat(helm.run(
                         "template",
                         "shop",
-                        chart(Samples.SCHEMA),
+                        writeSampleChart(Samples.SCHEMA),
                         "--namespace",
                         "operators",
                         "--show-only",
@@ -97,13 +97,13 @@ class HelmTest {
                         "kind: Role\n", "namespace: operators", "-state-key]", "verbs: [get]", "kind: RoleBinding");
     }
 
-    private String roles(String chart, String value) throws Exception {
+    private String renderRoles(String chart, String value) throws Exception {
         return helm.run("template", "shop", chart, "--show-only", "templates/rbac.yaml", "--set", value);
     }
 
     @Test
     void rendersAlertsAndDashboards() throws Exception {
-        Path chart = Path.of(chart(Samples.WEBPAGE));
+        Path chart = Path.of(writeSampleChart(Samples.WEBPAGE));
         Path alerts = Files.createDirectories(chart.resolve("files/alerts"));
         Files.writeString(alerts.resolve("web.yaml"), "- {name: web, rules: []}\n");
         Path dashboards = Files.createDirectories(chart.resolve("files/dashboards"));
@@ -125,7 +125,8 @@ class HelmTest {
                 "podLabels.a=b,podAnnotations.a=b,nodeSelector.a=b,imagePullSecrets[0].name=a"
             })
     void rendersEveryValue(String value) throws Exception {
-        assertThat(helm.run("template", chart(Samples.WEBPAGE), "--set", value)).contains("kind: Deployment");
+        assertThat(helm.run("template", writeSampleChart(Samples.WEBPAGE), "--set", value))
+                .contains("kind: Deployment");
     }
 
     @Test
@@ -164,17 +165,18 @@ class HelmTest {
     /** An operator that needs its own conversions to read its resources would otherwise never be ready to give them. */
     @Test
     void aConversionWebhookIsReadyOnceItServes() throws Exception {
-        assertThat(deployment(chart(Samples.WEBPAGE), "replicas=1")).contains("path: /actuator/health/readiness");
+        assertThat(renderDeployment(writeSampleChart(Samples.WEBPAGE), "replicas=1"))
+                .contains("path: /actuator/health/readiness");
         String chart = chartWithWebhooks();
 
-        assertThat(deployment(chart, "replicas=1"))
+        assertThat(renderDeployment(chart, "replicas=1"))
                 .contains("tcpSocket:\n            port: webhook\n")
                 .doesNotContain("/actuator/health/readiness");
-        assertThat(deployment(chart, "webhooks.enabled=false,crds.install=false"))
+        assertThat(renderDeployment(chart, "webhooks.enabled=false,crds.install=false"))
                 .contains("path: /actuator/health/readiness");
     }
 
-    private String deployment(String chart, String value) throws Exception {
+    private String renderDeployment(String chart, String value) throws Exception {
         return helm.run("template", "shop", chart, "--show-only", "templates/deployment.yaml", "--set", value);
     }
 
@@ -249,7 +251,7 @@ class HelmTest {
 
     @Test
     void rejectsValuesThatCannotWork() throws Exception {
-        String chart = chart(Samples.WEBPAGE);
+        String chart = writeSampleChart(Samples.WEBPAGE);
 
         assertThat(helm.runExpectingFailure("template", chart, "--set", "leaderElection=false,replicas=2"))
                 .contains("multiple replicas require leaderElection: true");
@@ -259,11 +261,11 @@ class HelmTest {
 
     @Test
     void installsUpgradesAndKeepsCrdsOnUninstall() throws Exception {
-        String chart = chart(Samples.WEBPAGE);
+        String chart = writeSampleChart(Samples.WEBPAGE);
         try (TestServer server = TestServer.start()) {
             Files.writeString(folder.resolve("kubeconfig"), server.kubeconfig());
             KubernetesClient client = server.client();
-            client.namespaces().withName("default").edit(HelmTest::restricted);
+            client.namespaces().withName("default").edit(HelmTest::withRestrictedPodSecurity);
 
             helm.run("install", "shop", chart);
             helm.run("upgrade", "shop", chart, "--set", "replicas=2");
@@ -272,7 +274,10 @@ class HelmTest {
                     .satisfies(operator ->
                             assertThat(operator.getSpec().getReplicas()).isEqualTo(2));
 
-            assertThat(client.resource(pod(client)).create().getMetadata().getUid())
+            assertThat(client.resource(operatorPod(client))
+                            .create()
+                            .getMetadata()
+                            .getUid())
                     .as("accepted where pods are restricted")
                     .isNotNull();
 
@@ -287,7 +292,7 @@ class HelmTest {
         }
     }
 
-    private static Namespace restricted(Namespace namespace) {
+    private static Namespace withRestrictedPodSecurity(Namespace namespace) {
         return new NamespaceBuilder(namespace)
                 .editMetadata()
                 .addToLabels("pod-security.kubernetes.io/enforce", "restricted")
@@ -296,7 +301,7 @@ class HelmTest {
     }
 
     /** As the controller of Deployments makes it. */
-    private static Pod pod(KubernetesClient client) {
+    private static Pod operatorPod(KubernetesClient client) {
         Deployment operator = client.apps().deployments().list().getItems().getFirst();
         return new PodBuilder()
                 .withNewMetadata()

@@ -38,7 +38,7 @@ class HelmValuesTest {
     @BeforeEach
     void writeChart() throws IOException {
         helm = new Helm(folder);
-        chart = helm.write(ChartTest.chart(Samples.WEBPAGE));
+        chart = helm.writeChart(ChartTest.generateChart(Samples.WEBPAGE));
     }
 
     @Test
@@ -72,7 +72,7 @@ class HelmValuesTest {
             podSecurityContext: {runAsUser: 200} | security.openshift.io/v1 | 200
             """)
     void leavesTheDefaultUserToOpenShift(String values, String api, String user) throws Exception {
-        JsonNode deployment = Helm.ofKind("Deployment", helm.template(chart, values, "--api-versions", api))
+        JsonNode deployment = Helm.filterByKind("Deployment", helm.template(chart, values, "--api-versions", api))
                 .getFirst();
 
         assertThat(deployment
@@ -123,13 +123,13 @@ class HelmValuesTest {
             extraObjects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: extra}}]
             """})
     void theGeneratorRendersWhatHelmRenders(String values) throws Exception {
-        Map<String, String> files = ChartWebhooks.of(
+        Map<String, String> files = ChartWebhooks.generateChart(
                 new Application("shop", "1.0", "", "shop", true),
                 CrdGenerator.of(List.of(WebPage.class)),
-                RbacGenerator.of(Samples.WEBPAGE.classes(), warning -> {}),
+                RbacGenerator.generate(Samples.WEBPAGE.classes(), warning -> {}),
                 Set.of("webpages.example.com"));
 
-        List<JsonNode> expected = helm.template(helm.write(files), values, "--namespace", "web");
+        List<JsonNode> expected = helm.template(helm.writeChart(files), values, "--namespace", "web");
 
         assertThat(new ChartRenderer(files)
                         .render("web", List.of(values)).values().stream().<JsonNode>flatMap(List::stream))
@@ -150,7 +150,7 @@ class HelmValuesTest {
             assertThat(object.at("/metadata/labels/team").textValue()).isEqualTo("web");
             assertThat(object.at("/metadata/labels/cost").textValue()).isEqualTo("007");
         });
-        JsonNode deployment = Helm.ofKind("Deployment", objects).getFirst();
+        JsonNode deployment = Helm.filterByKind("Deployment", objects).getFirst();
         assertThat(deployment.at("/spec/template/metadata/labels/team").asText())
                 .isEqualTo("pods");
         assertThat(deployment.at("/spec/selector"))
@@ -166,9 +166,9 @@ class HelmValuesTest {
                 podDisruptionBudget: {enabled: true, maxUnavailable: 0}
                 """);
 
-        assertThat(Helm.ofKind("Deployment", objects).getFirst().at("/spec/strategy/rollingUpdate"))
+        assertThat(Helm.filterByKind("Deployment", objects).getFirst().at("/spec/strategy/rollingUpdate"))
                 .hasToString("{\"maxSurge\":\"25%\",\"maxUnavailable\":0}");
-        assertThat(Helm.ofKind("PodDisruptionBudget", objects).getFirst().at("/spec/maxUnavailable"))
+        assertThat(Helm.filterByKind("PodDisruptionBudget", objects).getFirst().at("/spec/maxUnavailable"))
                 .hasToString("0");
         assertThat(renderOne("Deployment", "leaderElection: false").at("/spec/strategy"))
                 .hasToString("{\"type\":\"Recreate\"}");
@@ -176,7 +176,7 @@ class HelmValuesTest {
 
     @Test
     void doesNotEvaluateExtraObjects() throws Exception {
-        assertThat(Helm.ofKind("ConfigMap", render("""
+        assertThat(Helm.filterByKind("ConfigMap", render("""
                         extraObjects:
                         - {apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {rule: "{{ $labels.pod }}\\n---\\n"}}
                         - |
@@ -190,9 +190,9 @@ class HelmValuesTest {
     void servesMetricsByDefault() throws Exception {
         List<JsonNode> objects = render("{}");
 
-        assertThat(Helm.ofKind("Service", objects)).hasSize(1);
-        assertThat(Helm.ofKind("ServiceMonitor", objects)).isEmpty();
-        assertThat(Helm.ofKind("Deployment", objects).getFirst().toString())
+        assertThat(Helm.filterByKind("Service", objects)).hasSize(1);
+        assertThat(Helm.filterByKind("ServiceMonitor", objects)).isEmpty();
+        assertThat(Helm.filterByKind("Deployment", objects).getFirst().toString())
                 .contains("\"prometheus.io/port\":\"8081\"", "\"health,prometheus\"");
         assertThat(render("metrics: {enabled: false}").toString()).doesNotContain("prometheus", "-metrics");
         assertThat(renderOne("Deployment", "env: [{name: MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE, value: '*'}]")
@@ -279,13 +279,13 @@ class HelmValuesTest {
     }
 
     private List<JsonNode> aggregatedRoles(String values) throws Exception {
-        return Helm.ofKind("ClusterRole", render(values)).stream()
+        return Helm.filterByKind("ClusterRole", render(values)).stream()
                 .filter(role -> role.at("/metadata/labels").toString().contains("aggregate-to-"))
                 .toList();
     }
 
     private JsonNode renderOne(String kind, String values) throws Exception {
-        return Helm.ofKind(kind, render(values)).getFirst();
+        return Helm.filterByKind(kind, render(values)).getFirst();
     }
 
     private List<JsonNode> render(String values) throws Exception {

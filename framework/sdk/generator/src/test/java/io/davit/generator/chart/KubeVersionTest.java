@@ -33,7 +33,8 @@ class KubeVersionTest {
     void webhooksNeedMatchConditions() {
         Application application = new Application("a", "1", "", "a", true);
 
-        assertThat(ChartWebhooks.of(application, List.of(), List.of(), Set.of()).get("Chart.yaml"))
+        assertThat(ChartWebhooks.generateChart(application, List.of(), List.of(), Set.of())
+                        .get("Chart.yaml"))
                 .contains(">=1.28.0-0");
     }
 

@@ -106,18 +106,18 @@ class CrdGeneratorTest {
     /** An API server refuses a default that breaks a rule. */
     @Test
     void specIsOptionalIfAnEmptyOneIsValid() {
-        assertThat(spec(Easy.class).getDefault()).isEmpty();
-        assertThat(resource(Easy.class).getRequired()).isEmpty();
+        assertThat(specSchema(Easy.class).getDefault()).isEmpty();
+        assertThat(rootSchema(Easy.class).getRequired()).isEmpty();
 
-        assertThat(spec(Strict.class).getDefault()).isNull();
-        assertThat(resource(Strict.class).getRequired()).containsExactly("spec");
+        assertThat(specSchema(Strict.class).getDefault()).isNull();
+        assertThat(rootSchema(Strict.class).getRequired()).containsExactly("spec");
     }
 
-    private static JSONSchemaProps spec(Class<?> kind) {
-        return Objects.requireNonNull(resource(kind).getProperties().get("spec"));
+    private static JSONSchemaProps specSchema(Class<?> kind) {
+        return Objects.requireNonNull(rootSchema(kind).getProperties().get("spec"));
     }
 
-    private static JSONSchemaProps resource(Class<?> kind) {
+    private static JSONSchemaProps rootSchema(Class<?> kind) {
         return CrdGenerator.of(List.of(kind))
                 .getFirst()
                 .getSpec()

@@ -89,7 +89,8 @@ class JakartaConstraintsTest {
         private static final long serialVersionUID = 1;
     }
 
-    private static final String VALID = "{\"needed\": \"x\", \"primitive\": 1, \"text\": \"x\", \"some\": [\"x\"]}";
+    private static final String VALID_SPEC =
+            "{\"needed\": \"x\", \"primitive\": 1, \"text\": \"x\", \"some\": [\"x\"]}";
 
     private final TestServer server = TestServer.start();
     private final ValidatorFactory validators = Validation.byDefaultProvider()
@@ -169,7 +170,7 @@ class JakartaConstraintsTest {
             """)
     void serverValidationAgreesWithJakartaValidation(String field, String value, String message) throws Exception {
         ObjectMapper mapper = new ObjectMapper();
-        ObjectNode spec = (ObjectNode) mapper.readTree(VALID);
+        ObjectNode spec = (ObjectNode) mapper.readTree(VALID_SPEC);
         if (value.equals("null")) {
             spec.remove(field);
         } else {

@@ -52,26 +52,26 @@ class ModelClassesTest {
         JsonNode theirs =
                 new ObjectMapper().valueToTree(JsonSchema.from(All.class)).at("/properties/spec");
 
-        assertThat(fields(ours)).hasSizeGreaterThan(2000).isEqualTo(fields(theirs));
+        assertThat(fieldTypes(ours)).hasSizeGreaterThan(2000).isEqualTo(fieldTypes(theirs));
     }
 
     /** The type of each field by its path. */
-    private static Map<String, String> fields(JsonNode schema) {
+    private static Map<String, String> fieldTypes(JsonNode schema) {
         Map<String, String> found = new TreeMap<>();
-        collect(schema, "", found);
+        collectFieldTypes(schema, "", found);
         return found;
     }
 
-    private static void collect(JsonNode schema, String path, Map<String, String> found) {
+    private static void collectFieldTypes(JsonNode schema, String path, Map<String, String> found) {
         found.put(path, schema.path("type").asText("any"));
         schema.path("properties")
                 .properties()
-                .forEach(field -> collect(field.getValue(), path + "." + field.getKey(), found));
+                .forEach(field -> collectFieldTypes(field.getValue(), path + "." + field.getKey(), found));
         if (schema.has("items")) {
-            collect(schema.get("items"), path + "[]", found);
+            collectFieldTypes(schema.get("items"), path + "[]", found);
         }
         if (schema.has("additionalProperties")) {
-            collect(schema.get("additionalProperties"), path + "{}", found);
+            collectFieldTypes(schema.get("additionalProperties"), path + "{}", found);
         }
     }
 }

@@ -30,7 +30,7 @@ class SampleCrdsTest {
     @Test
     void crdsMatchTheExpectedFiles() {
         DEFINITIONS.forEach(
-                each -> Golden.assertMatches("crd/" + each.getMetadata().getName() + ".yaml", Yaml.of(each)));
+                each -> Golden.assertMatches("crd/" + each.getMetadata().getName() + ".yaml", Yaml.serialize(each)));
     }
 
     @Test

@@ -77,7 +77,8 @@ class TypesTest {
 
     @Test
     void schemasMatchTheSerializedForm() {
-        Golden.assertMatches("types.yaml", Yaml.of(spec(Thing.class).get("properties")));
+        Golden.assertMatches(
+                "types.yaml", Yaml.serialize(specSchema(Thing.class).get("properties")));
     }
 
     public record Folder(String name, List<Folder> folders) {}
@@ -90,7 +91,7 @@ class TypesTest {
 
     @Test
     void rejectsRecursiveTypes() {
-        assertThatThrownBy(() -> spec(Disk.class))
+        assertThatThrownBy(() -> specSchema(Disk.class))
                 .isInstanceOf(CrdGenerationException.class)
                 .hasMessage(
                         "Disk.spec.folders[*]: a Folder is recursive, which a CRD schema cannot express; limit it with "
@@ -106,7 +107,7 @@ class TypesTest {
 
     @Test
     void unrollsRecursiveTypesToTheConfiguredDepth() {
-        assertThat(Yaml.of(spec(CutDisk.class).get("properties"))).isEqualTo("""
+        assertThat(Yaml.serialize(specSchema(CutDisk.class).get("properties"))).isEqualTo("""
                 folders:
                   items:
                     properties:
@@ -132,7 +133,7 @@ class TypesTest {
 
     @Test
     void defaultsMustMatchTheFieldType() {
-        assertThatThrownBy(() -> spec(Mistaken.class))
+        assertThatThrownBy(() -> specSchema(Mistaken.class))
                 .isInstanceOf(CrdGenerationException.class)
                 .hasMessage("""
                         Mistaken.spec.number: the default 'ten' is not of type integer
@@ -189,7 +190,7 @@ class TypesTest {
 
     @Test
     void failsIfAValidValueCannotBeDeserialized() {
-        assertThatThrownBy(() -> spec(Unread.class))
+        assertThatThrownBy(() -> specSchema(Unread.class))
                 .isInstanceOfSatisfying(
                         CrdGenerationException.class,
                         e -> assertThat(String.valueOf(e.getMessage()).lines())
@@ -213,7 +214,7 @@ class TypesTest {
         assertThat(warnings).singleElement().asString().startsWith("Thing.spec.address: the API server cannot tell");
     }
 
-    private static JsonNode spec(Class<?> kind) {
+    private static JsonNode specSchema(Class<?> kind) {
         return new com.fasterxml.jackson.databind.ObjectMapper()
                 .valueToTree(CrdGenerator.of(List.of(kind)).getFirst())
                 .at("/spec/versions/0/schema/openAPIV3Schema/properties/spec");

@@ -30,7 +30,7 @@ class PermissionAdviceTest {
     }
 
     private static String remedy(DeniedRequest rejected) {
-        return PermissionAdvice.forClasses(List.of(Shops.class)).of(rejected);
+        return PermissionAdvice.forClasses(List.of(Shops.class)).adviceFor(rejected);
     }
 
     @Test

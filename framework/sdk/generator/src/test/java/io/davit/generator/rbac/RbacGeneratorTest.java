@@ -47,7 +47,7 @@ class RbacGeneratorTest {
 
     @Test
     void grantsDeleteOnlyWhereNeeded() {
-        assertThat(verbs(Pages.class))
+        assertThat(grantedVerbs(Pages.class))
                 .contains(
                         "secrets [get, list, watch, create, patch]",
                         "jobs [get, list, watch, create, patch, delete]",
@@ -71,7 +71,7 @@ class RbacGeneratorTest {
 
     @Test
     void eachDeclaredKindIsCoveredAndPartialObjectsAreOnlyPatched() {
-        assertThat(verbs(Rendering.class))
+        assertThat(grantedVerbs(Rendering.class))
                 .contains(
                         "configmaps [get, list, watch, create, patch, delete]",
                         "services [get, list, watch, create, patch, delete]",
@@ -90,7 +90,7 @@ class RbacGeneratorTest {
 
     @Test
     void explicitRulesFollowTheScopeOfTheirResources() {
-        assertThat(RbacGenerator.of(List.of(Logs.class, String.class), warning -> {}))
+        assertThat(RbacGenerator.generate(List.of(Logs.class, String.class), warning -> {}))
                 .map(permission -> permission.scope() + " " + permission.resource() + " " + permission.names() + " "
                         + permission.verbs())
                 .containsExactly(
@@ -114,7 +114,7 @@ class RbacGeneratorTest {
 
     @Test
     void infersPermissionsFromReconcilerDependents() {
-        assertThat(verbs(Plain.class))
+        assertThat(grantedVerbs(Plain.class))
                 .containsExactly(
                         "configmaps [get, list, watch, create, update, patch, delete]",
                         "events [create, patch]",
@@ -134,7 +134,7 @@ class RbacGeneratorTest {
 
     @Test
     void anOptionalGenericDependentNeedsOnlyItsCrdLookedUp() {
-        assertThat(verbs(Monitored.class))
+        assertThat(grantedVerbs(Monitored.class))
                 .containsExactlyInAnyOrder(
                         "customresourcedefinitions [get]",
                         "events [create, patch]",
@@ -153,15 +153,16 @@ class RbacGeneratorTest {
 
     @Test
     void genericReconcilersImplyNoPermissions() {
-        assertThat(verbs(Any.class)).isEmpty();
-        assertThat(verbs(Pods.class)).containsExactly("events [create, patch]", "pods [get, list, watch, patch]");
+        assertThat(grantedVerbs(Any.class)).isEmpty();
+        assertThat(grantedVerbs(Pods.class))
+                .containsExactly("events [create, patch]", "pods [get, list, watch, patch]");
     }
 
     @Test
     void warnsOfPrivilegeEscalation() {
         List<String> warnings = new ArrayList<>();
 
-        RbacGenerator.of(Samples.TENANT.classes(), warnings::add);
+        RbacGenerator.generate(Samples.TENANT.classes(), warnings::add);
 
         assertThat(warnings)
                 .singleElement()
@@ -170,8 +171,8 @@ class RbacGeneratorTest {
                         "Tenants.admins grants permissions, which the API server denies unless the operator holds them");
     }
 
-    private static List<String> verbs(Class<?> type) {
-        return RbacGenerator.of(List.of(type), warning -> {}).stream()
+    private static List<String> grantedVerbs(Class<?> type) {
+        return RbacGenerator.generate(List.of(type), warning -> {}).stream()
                 .map(permission -> permission.resource() + " " + permission.verbs())
                 .toList();
     }

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class RecordedPermissionsTest {
 
-    private static final Permission SECRETS = permission("secrets", "Logs, @RbacRule", "get", "list");
-    private static final Permission LOG = permission("pods/log", "Logs.read", "get");
+    private static final Permission SECRETS_PERMISSION = permission("secrets", "Logs, @RbacRule", "get", "list");
+    private static final Permission POD_LOG_PERMISSION = permission("pods/log", "Logs.read", "get");
 
     private static Permission permission(String resource, String reason, String... verbs) {
         return new Permission(PermissionScope.WATCHED, "", resource, List.of(), List.of(verbs), Set.of(reason));
@@ -24,35 +24,43 @@ class RecordedPermissionsTest {
     @Test
     void unusedPermissionsStayGranted() {
         RecordedPermissions permissions = RecordedPermissions.NONE.update(
-                List.of(SECRETS), List.of(SECRETS.retainVerbs(Set.of("list"))), List.of(LOG));
+                List.of(SECRETS_PERMISSION),
+                List.of(SECRETS_PERMISSION.retainVerbs(Set.of("list"))),
+                List.of(POD_LOG_PERMISSION));
 
-        assertThat(permissions.unneeded()).containsExactly(new Unneeded(SECRETS.retainVerbs(Set.of("list")), true));
-        assertThat(permissions.applyTo(List.of(SECRETS))).containsExactly(SECRETS, LOG);
+        assertThat(permissions.unneeded())
+                .containsExactly(new Unneeded(SECRETS_PERMISSION.retainVerbs(Set.of("list")), true));
+        assertThat(permissions.applyTo(List.of(SECRETS_PERMISSION)))
+                .containsExactly(SECRETS_PERMISSION, POD_LOG_PERMISSION);
     }
 
     @Test
     void revokedPermissionsAreRestoredWhenATestNeedsThem() {
-        RecordedPermissions decided =
-                new RecordedPermissions(List.of(), List.of(new Unneeded(SECRETS.retainVerbs(Set.of("list")), false)));
-        assertThat(decided.applyTo(List.of(SECRETS))).containsExactly(SECRETS.retainVerbs(Set.of("get")));
+        RecordedPermissions decided = new RecordedPermissions(
+                List.of(), List.of(new Unneeded(SECRETS_PERMISSION.retainVerbs(Set.of("list")), false)));
+        assertThat(decided.applyTo(List.of(SECRETS_PERMISSION)))
+                .containsExactly(SECRETS_PERMISSION.retainVerbs(Set.of("get")));
 
-        assertThat(decided.update(List.of(SECRETS), List.of(SECRETS), List.of()).unneeded())
+        assertThat(decided.update(List.of(SECRETS_PERMISSION), List.of(SECRETS_PERMISSION), List.of())
+                        .unneeded())
                 .containsExactly(
-                        new Unneeded(SECRETS.retainVerbs(Set.of("get")), true),
-                        new Unneeded(SECRETS.retainVerbs(Set.of("list")), false));
-        assertThat(decided.update(List.of(SECRETS), List.of(), List.of())).isEqualTo(RecordedPermissions.NONE);
+                        new Unneeded(SECRETS_PERMISSION.retainVerbs(Set.of("get")), true),
+                        new Unneeded(SECRETS_PERMISSION.retainVerbs(Set.of("list")), false));
+        assertThat(decided.update(List.of(SECRETS_PERMISSION), List.of(), List.of()))
+                .isEqualTo(RecordedPermissions.NONE);
     }
 
     @Test
     void keepsEntriesOfUntestedOperators() {
-        RecordedPermissions before = new RecordedPermissions(List.of(LOG), List.of(new Unneeded(SECRETS, false)));
+        RecordedPermissions before =
+                new RecordedPermissions(List.of(POD_LOG_PERMISSION), List.of(new Unneeded(SECRETS_PERMISSION, false)));
 
         assertThat(before.update(List.of(), List.of(), List.of())).isEqualTo(before);
     }
 
     @Test
     void dropsEntriesThatClassesNowDeclare() {
-        RecordedPermissions before = new RecordedPermissions(List.of(LOG), List.of());
+        RecordedPermissions before = new RecordedPermissions(List.of(POD_LOG_PERMISSION), List.of());
 
         assertThat(before.update(List.of(permission("pods/log", "Logs, @RbacRule", "get")), List.of(), List.of()))
                 .isEqualTo(RecordedPermissions.NONE);
@@ -60,15 +68,15 @@ class RecordedPermissionsTest {
 
     @Test
     void acceptsDeclaredRulesWithMoreResourceNames() {
-        RecordedPermissions before = new RecordedPermissions(List.of(binding("view")), List.of());
+        RecordedPermissions before = new RecordedPermissions(List.of(bindPermission("view")), List.of());
 
-        assertThat(before.update(List.of(binding("edit", "view")), List.of(), List.of()))
+        assertThat(before.update(List.of(bindPermission("edit", "view")), List.of(), List.of()))
                 .isEqualTo(RecordedPermissions.NONE);
-        assertThat(before.update(List.of(binding("edit")), List.of(), List.of()))
+        assertThat(before.update(List.of(bindPermission("edit")), List.of(), List.of()))
                 .isEqualTo(before);
     }
 
-    private static Permission binding(String... roles) {
+    private static Permission bindPermission(String... roles) {
         return new Permission(
                 PermissionScope.WATCHED,
                 "rbac.authorization.k8s.io",
@@ -83,8 +91,8 @@ class RecordedPermissionsTest {
         Path file = folder.resolve("src/main/permissions.yaml");
         Permission everywhere = new Permission(
                 PermissionScope.CLUSTER, "apps", "deployments", List.of("web"), List.of("get"), Set.of("Web.of"));
-        RecordedPermissions permissions =
-                new RecordedPermissions(List.of(LOG, everywhere), List.of(new Unneeded(SECRETS, false)));
+        RecordedPermissions permissions = new RecordedPermissions(
+                List.of(POD_LOG_PERMISSION, everywhere), List.of(new Unneeded(SECRETS_PERMISSION, false)));
 
         PermissionsFile.write(file, permissions);
         assertThat(PermissionsFile.read(file)).isEqualTo(permissions);
@@ -108,7 +116,7 @@ class RecordedPermissionsTest {
     @Test
     void isStableAcrossIdenticalRuns(@TempDir Path folder) throws IOException {
         Path file = folder.resolve("permissions.yaml");
-        List<Permission> requests = List.of(LOG, permission("pods/log", "Audit.read", "get"));
+        List<Permission> requests = List.of(POD_LOG_PERMISSION, permission("pods/log", "Audit.read", "get"));
 
         PermissionsFile.write(file, RecordedPermissions.NONE.update(List.of(), List.of(), requests));
         String first = Files.readString(file);

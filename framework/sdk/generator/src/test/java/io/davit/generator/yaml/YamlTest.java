@@ -19,7 +19,7 @@ class YamlTest {
         value.put("list", List.of(Map.of("a", 1.0), List.of("x", "z"), Map.of()));
         value.put("path", ".spec.url");
 
-        assertThat(Yaml.of(value)).isEqualTo("""
+        assertThat(Yaml.serialize(value)).isEqualTo("""
                 name: web page
                 'on': true
                 list:
@@ -75,6 +75,7 @@ class YamlTest {
                 "=",
                 "<<");
 
-        assertThat((Object) Serialization.unmarshal(Yaml.of(texts), List.class)).isEqualTo(texts);
+        assertThat((Object) Serialization.unmarshal(Yaml.serialize(texts), List.class))
+                .isEqualTo(texts);
     }
 }

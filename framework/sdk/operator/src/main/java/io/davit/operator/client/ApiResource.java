@@ -61,7 +61,7 @@ public record ApiResource(
 
     /** Returns whether the resource supports all of these verbs. This says nothing about permissions. */
     public boolean supports(String... desired) {
-        return toServerResource().supports(desired);
+        return toServerResource().supportsVerbs(desired);
     }
 
     private ServerResource toServerResource() {

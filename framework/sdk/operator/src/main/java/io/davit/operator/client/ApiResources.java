@@ -13,7 +13,7 @@ import java.util.Map;
 public record ApiResources(List<ApiResource> resources, Map<String, String> failed) {
 
     /** The {@code Accept} header that requests aggregated discovery from {@code /api} and {@code /apis}. */
-    public static final String ACCEPT = Discovery.ACCEPT;
+    public static final String ACCEPT = Discovery.ACCEPT_HEADER;
 
     /** Fails unless this is the kind of an aggregated discovery document. Old servers ignore {@link #ACCEPT}. */
     public static void requireAggregated(String kind) {

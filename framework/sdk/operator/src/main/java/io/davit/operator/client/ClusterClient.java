@@ -78,7 +78,7 @@ public final class ClusterClient {
     public ApiResources discover() {
         Discovery discovery = Discovery.read(api::read);
         return new ApiResources(
-                discovery.resources().stream().map(ApiResource::of).toList(), discovery.failed());
+                discovery.resources().stream().map(ApiResource::of).toList(), discovery.failedGroupVersions());
     }
 
     /**
@@ -221,12 +221,12 @@ public final class ClusterClient {
             @Nullable RuntimeException unready,
             String fieldManager,
             Instant now) {
-        List<Problem> problems = unready == null ? List.of() : List.of(problem(unready));
+        List<Problem> problems = unready == null ? List.of() : List.of(toProblem(unready));
         return new StatusWriter<>(api, Kind.of(resource), fieldManager)
                 .write(resource, status, conditions, problems, now);
     }
 
-    private static Problem problem(RuntimeException cause) {
+    private static Problem toProblem(RuntimeException cause) {
         String message = String.valueOf(cause.getMessage());
         return switch (cause) {
             case Waiting waiting -> new Problem(null, Problem.Severity.WAITING, waiting.reason(), message);

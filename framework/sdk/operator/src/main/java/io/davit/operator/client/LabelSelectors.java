@@ -49,17 +49,17 @@ public final class LabelSelectors {
     public static LabelSelector parse(String text) {
         Map<String, String> labels = new LinkedHashMap<>();
         List<LabelSelectorRequirement> expressions = new ArrayList<>();
-        for (Requirement each : requirements(text)) {
+        for (Requirement each : parseRequirements(text)) {
             boolean equality = each.operator() == Requirement.Operator.EQUALS
                     || each.operator() == Requirement.Operator.DOUBLE_EQUALS;
             if (!equality || labels.putIfAbsent(each.key(), each.values().getFirst()) != null) {
-                expressions.add(new LabelSelectorRequirement(each.key(), operator(each), each.values()));
+                expressions.add(new LabelSelectorRequirement(each.key(), operatorName(each), each.values()));
             }
         }
         return new LabelSelector(expressions, labels);
     }
 
-    private static List<Requirement> requirements(String text) {
+    private static List<Requirement> parseRequirements(String text) {
         try {
             return io.davit.model.selector.LabelSelector.parse(text).requirements();
         } catch (ApiException e) {
@@ -68,7 +68,7 @@ public final class LabelSelectors {
         }
     }
 
-    private static String operator(Requirement requirement) {
+    private static String operatorName(Requirement requirement) {
         return switch (requirement.operator()) {
             case IN, EQUALS, DOUBLE_EQUALS -> "In";
             case NOT_IN, NOT_EQUALS -> "NotIn";

@@ -32,7 +32,7 @@ public final class Operators implements SmartLifecycle {
     private final Map<String, Supplier<OperatorCluster>> clusters;
     private final OperatorClock clock;
     private final Runnable onReady;
-    private final Map<String, OperatorCluster> running = new TreeMap<>();
+    private final Map<String, OperatorCluster> runningClusters = new TreeMap<>();
     private final Map<String, String> problems = new ConcurrentSkipListMap<>();
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private volatile boolean active;
@@ -60,9 +60,9 @@ public final class Operators implements SmartLifecycle {
         active = false;
         threads.forEach(Thread::interrupt);
         List<OperatorCluster> open;
-        synchronized (running) {
-            open = List.copyOf(running.values());
-            running.clear();
+        synchronized (runningClusters) {
+            open = List.copyOf(runningClusters.values());
+            runningClusters.clear();
         }
         open.forEach(OperatorCluster::close);
     }
@@ -79,8 +79,8 @@ public final class Operators implements SmartLifecycle {
 
     /** Returns whether the operators of every cluster have started and their caches have synced. */
     public boolean isStarted() {
-        synchronized (running) {
-            return running.size() == clusters.size();
+        synchronized (runningClusters) {
+            return runningClusters.size() == clusters.size();
         }
     }
 
@@ -98,7 +98,7 @@ public final class Operators implements SmartLifecycle {
     }
 
     /** Advances the operators' clock, for tests. Work that becomes due runs immediately. */
-    public void advance(Duration by) {
+    public void advanceClock(Duration by) {
         clock.advance(by);
     }
 
@@ -107,13 +107,13 @@ public final class Operators implements SmartLifecycle {
         return clusters().stream()
                 .filter(each -> each.name().equals(cluster))
                 .findFirst()
-                .flatMap(each -> each.explanations(operator).of(resource));
+                .flatMap(each -> each.explanations(operator).find(resource));
     }
 
     /** The clusters whose operators have started. */
     public List<OperatorCluster> clusters() {
-        synchronized (running) {
-            return List.copyOf(running.values());
+        synchronized (runningClusters) {
+            return List.copyOf(runningClusters.values());
         }
     }
 
@@ -158,11 +158,11 @@ public final class Operators implements SmartLifecycle {
     }
 
     private boolean register(String name, OperatorCluster cluster) {
-        synchronized (running) {
+        synchronized (runningClusters) {
             if (!active) {
                 return false;
             }
-            running.put(name, cluster);
+            runningClusters.put(name, cluster);
             problems.remove(name);
         }
         if (isStarted()) {

@@ -58,7 +58,7 @@ class CleanupAfterRestartTest {
     @Test
     void theCleanupGetsTheSameResultsAsWithoutARestart() throws Exception {
         try (TestServer server = new TestServer()) {
-            server.install(Bucket.class);
+            server.installCrds(Bucket.class);
             var buckets = server.client().resources(Bucket.class);
             try (var ignored = server.run(List.of(Buckets.class))) {
                 for (String region : List.of("north", "nowhere")) {

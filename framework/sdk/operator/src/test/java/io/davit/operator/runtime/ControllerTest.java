@@ -47,7 +47,7 @@ class ControllerTest {
     /** Copies the Secret that an item names into a ConfigMap. */
     static class Copier implements Controller {
 
-        final AtomicReference<Cluster> started = new AtomicReference<>();
+        final AtomicReference<Cluster> startedCluster = new AtomicReference<>();
 
         @Override
         public String name() {
@@ -56,7 +56,7 @@ class ControllerTest {
 
         @Override
         public Reconciler start(Cluster cluster) {
-            started.set(cluster);
+            startedCluster.set(cluster);
             Cache<Item> items = cluster.watch(cluster.cache(Item.class, "for=copier", ""));
             items.addIndex("value", item -> List.of(item.value()));
             Cache<Secret> secrets = cluster.watchAll(
@@ -127,7 +127,7 @@ class ControllerTest {
     }
 
     @SuppressWarnings("deprecation")
-    static class Released implements io.davit.operator.runtime.controller.Controller {
+    static class LegacyController implements io.davit.operator.runtime.controller.Controller {
 
         final Set<String> values = ConcurrentHashMap.newKeySet();
 
@@ -164,12 +164,12 @@ class ControllerTest {
     @BeforeAll
     static void start() {
         server = new TestServer();
-        server.install(Item.class);
+        server.installCrds(Item.class);
         items = new Items(server);
         // The API server has initialized logging, which the application would otherwise keep.
         LoggingSystem.get(ControllerTest.class.getClassLoader()).cleanUp();
         application = server.run(
-                List.of(Neighbor.class, Copier.class, Counter.class, Released.class, Caller.class),
+                List.of(Neighbor.class, Copier.class, Counter.class, LegacyController.class, Caller.class),
                 "davit.operator.retry.initial-interval=50ms");
         TestServer.await("started", application.getBean(Operators.class)::isStarted);
     }
@@ -205,23 +205,23 @@ class ControllerTest {
                 ConfigMap.class,
                 "copy",
                 it -> !it.getMetadata().getUid().equals(copy.getMetadata().getUid()));
-        assertThat(neighbors().find("value", "copy")).hasSize(1);
-        assertThat(neighbors().find("value", "source")).isEmpty();
+        assertThat(neighborCache().find("value", "copy")).hasSize(1);
+        assertThat(neighborCache().find("value", "source")).isEmpty();
     }
 
-    private static Cache<Item> neighbors() {
+    private static Cache<Item> neighborCache() {
         return Objects.requireNonNull(application.getBean(Neighbor.class).cache.get());
     }
 
     @Test
     void rejectsCachesAndIndexesThatWouldStayEmpty() {
-        Cluster cluster =
-                Objects.requireNonNull(application.getBean(Copier.class).started.get());
+        Cluster cluster = Objects.requireNonNull(
+                application.getBean(Copier.class).startedCluster.get());
 
         assertThatThrownBy(() -> cluster.cache(Service.class)).hasMessageContaining("in Controller.start");
-        assertThatThrownBy(() -> neighbors().addIndex("late", item -> List.of()))
+        assertThatThrownBy(() -> neighborCache().addIndex("late", item -> List.of()))
                 .hasMessageContaining("in Controller.start");
-        assertThatThrownBy(() -> neighbors().find("typo", "a")).hasMessageContaining("no index named typo");
+        assertThatThrownBy(() -> neighborCache().find("typo", "a")).hasMessageContaining("no index named typo");
     }
 
     @Test
@@ -230,7 +230,7 @@ class ControllerTest {
         items.apply("nobody", "counted", "1");
         TestServer.await("retried", () -> calls.get() == 2);
 
-        application.getBean(Operators.class).advance(Duration.ofHours(1));
+        application.getBean(Operators.class).advanceClock(Duration.ofHours(1));
 
         TestServer.await("requeued", () -> calls.get() == 3);
     }
@@ -243,7 +243,7 @@ class ControllerTest {
         try {
             Item item = items.apply("caller", "shop", "1");
 
-            assertThat(items.await(item, "Failed"))
+            assertThat(items.awaitReason(item, "Failed"))
                     .isEqualTo("call: IOException: login failed: the certificate has expired");
             LoggerFactory.getLogger(Caller.class).warn("outside");
             server.client().resource(item).delete();
@@ -260,6 +260,7 @@ class ControllerTest {
         items.apply("nobody", "released", "seen");
 
         TestServer.await(
-                "reconciled", () -> application.getBean(Released.class).values.contains("seen"));
+                "reconciled",
+                () -> application.getBean(LegacyController.class).values.contains("seen"));
     }
 }

@@ -38,12 +38,12 @@ class DeletionTest {
     static class Logins {
         @Desired("admin")
         Secret admin(Item item, Optional<Secret> admin) {
-            return password(admin);
+            return passwordSecret(admin);
         }
 
         @Desired("replica-admin")
         Secret replica(Item item, Optional<Secret> replica) {
-            return password(replica);
+            return passwordSecret(replica);
         }
     }
 
@@ -64,7 +64,7 @@ class DeletionTest {
     static class Keeper {
         @Desired(value = "data", keep = true)
         Optional<Secret> data(Item item, Optional<Secret> data) {
-            return data.or(() -> Optional.of(password(data)));
+            return data.or(() -> Optional.of(passwordSecret(data)));
         }
 
         @Desired(value = "far", anyNamespace = true)
@@ -124,7 +124,7 @@ class DeletionTest {
     static class Sealed {
         @Desired(recreate = true)
         Secret login(Item item, Optional<Secret> login) {
-            return password(login)
+            return passwordSecret(login)
                     .edit()
                     .withImmutable(true)
                     .addToStringData("user", item.value())
@@ -132,7 +132,7 @@ class DeletionTest {
         }
     }
 
-    private static Secret password(Optional<Secret> before) {
+    private static Secret passwordSecret(Optional<Secret> before) {
         return new SecretBuilder()
                 .addToStringData(
                         "password",
@@ -148,7 +148,7 @@ class DeletionTest {
     @BeforeAll
     static void start() {
         server = new TestServer();
-        server.install(Item.class);
+        server.installCrds(Item.class);
         items = new Items(server);
         application = run();
     }
@@ -182,7 +182,7 @@ class DeletionTest {
                 .build();
     }
 
-    private static OwnerReference owner(Item item) {
+    private static OwnerReference ownerReference(Item item) {
         return new OwnerReference(
                 item.getApiVersion(),
                 true,
@@ -198,17 +198,17 @@ class DeletionTest {
 
     @Test
     void theFirstOwnerKeepsAContestedObject() {
-        items.reconcile("logins", "shop", "x");
+        items.applyAndAwaitReconciled("logins", "shop", "x");
         Secret first = items.get(Secret.class, "shop-replica-admin");
 
-        assertThat(items.await(items.apply("logins", "shop-replica", "x"), "Exists"))
+        assertThat(items.awaitReason(items.apply("logins", "shop-replica", "x"), "Exists"))
                 .contains("it belongs to Item default/shop");
         assertThat(items.get(Secret.class, "shop-replica-admin")).isEqualTo(first);
     }
 
     @Test
     void adoptsAnOrphanAndKeepsItsPassword() {
-        Item item = items.reconcile("logins", "orphan", "x");
+        Item item = items.applyAndAwaitReconciled("logins", "orphan", "x");
         Secret before = items.get(Secret.class, "orphan-admin");
 
         items.patch(before, "{'metadata':{'ownerReferences':null}}");
@@ -223,7 +223,7 @@ class DeletionTest {
                 .resource(secret(Items.meta("restored-admin").addToLabels("logins/part", "admin")))
                 .create();
 
-        Item item = items.reconcile("logins", "restored", "x");
+        Item item = items.applyAndAwaitReconciled("logins", "restored", "x");
 
         Secret adopted = items.get(Secret.class, "restored-admin");
         assertThat(Resources.text(adopted, "password")).isEqualTo("old");
@@ -238,7 +238,7 @@ class DeletionTest {
                         .addToAnnotations("named/origin", "other/theirs")))
                 .create();
 
-        items.await(items.apply("named", "greedy", "theirs,mine"), "Exists");
+        items.awaitReason(items.apply("named", "greedy", "theirs,mine"), "Exists");
 
         assertThat(items.get(Secret.class, "theirs").getMetadata().getOwnerReferences())
                 .isEmpty();
@@ -247,7 +247,7 @@ class DeletionTest {
 
     @Test
     void prunesItsObjectButNotACopyOfIt() {
-        items.reconcile("named", "copied", "original");
+        items.applyAndAwaitReconciled("named", "copied", "original");
         Secret copy = items.get(Secret.class, "original")
                 .edit()
                 .editMetadata()
@@ -258,7 +258,7 @@ class DeletionTest {
                 .build();
         server.client().resource(copy).create();
 
-        items.reconcile("named", "copied", "next");
+        items.applyAndAwaitReconciled("named", "copied", "next");
 
         assertThat(items.find(Secret.class, "original")).isEmpty();
         assertThat(items.find(Secret.class, "copy")).isPresent();
@@ -266,14 +266,14 @@ class DeletionTest {
 
     @Test
     void deletesRetiredObjectsUnlessTheyMayHaveBeenKept() throws Exception {
-        Item item = items.reconcile("named", "upgraded", "current");
+        Item item = items.applyAndAwaitReconciled("named", "upgraded", "current");
         for (ObjectMetaBuilder metadata : List.of(
                 Items.meta("unrecorded").addToAnnotations("named/resource", "default/upgraded"),
                 Items.meta("recorded")
                         .addToAnnotations("named/resource", "default/upgraded")
                         .addToAnnotations("named/origin", "upgraded/default/recorded")
                         .addToAnnotations("named/keep", "true"),
-                Items.meta("owned").withOwnerReferences(owner(item)))) {
+                Items.meta("owned").withOwnerReferences(ownerReference(item)))) {
             applyAs(
                     "named",
                     new ConfigMapBuilder()
@@ -295,7 +295,7 @@ class DeletionTest {
     }
 
     @Test
-    void marksKeptObjectsOfEarlierReleases() {
+    void addsTheKeepAnnotationToObjectsOfEarlierReleases() {
         applyAs(
                 "keeper",
                 secret(Items.meta("unmarked-data")
@@ -306,10 +306,10 @@ class DeletionTest {
                 "keeper",
                 secret(Items.meta("owning-data")
                         .addToLabels("keeper/part", "data")
-                        .withOwnerReferences(owner(owner))));
+                        .withOwnerReferences(ownerReference(owner))));
 
         for (String name : List.of("unmarked", "owning")) {
-            items.reconcile("keeper", name, "x");
+            items.applyAndAwaitReconciled("keeper", name, "x");
 
             Secret retained = server.await(
                     Secret.class,
@@ -327,9 +327,9 @@ class DeletionTest {
                 "logins",
                 secret(Items.meta("old-admin")
                         .addToLabels("logins/part", "admin")
-                        .withOwnerReferences(owner(owner))));
+                        .withOwnerReferences(ownerReference(owner))));
 
-        items.reconcile("logins", "old", "x");
+        items.applyAndAwaitReconciled("logins", "old", "x");
 
         assertThat(items.get(Secret.class, "old-admin")).isEqualTo(before);
     }
@@ -369,11 +369,11 @@ class DeletionTest {
 
     @Test
     void doesNotRecreateIfTheReplacementIsInvalid() {
-        items.reconcile("servers", "typo", "sales,1Gi");
+        items.applyAndAwaitReconciled("servers", "typo", "sales,1Gi");
         String uid = uid(StatefulSet.class, "typo");
 
-        items.await(items.apply("servers", "typo", "sales and more,1Gi"), "Invalid");
-        assertThat(items.await(items.apply("servers", "typo", "sales and more,2Gi"), "Invalid"))
+        items.awaitReason(items.apply("servers", "typo", "sales and more,1Gi"), "Invalid");
+        assertThat(items.awaitReason(items.apply("servers", "typo", "sales and more,2Gi"), "Invalid"))
                 .contains("sales and more");
 
         assertThat(uid(StatefulSet.class, "typo")).isEqualTo(uid);
@@ -382,22 +382,22 @@ class DeletionTest {
 
     @Test
     void orphansThePodsOfAStatefulSetThatItRecreates() {
-        items.reconcile("servers", "grown", "sales,1Gi");
+        items.applyAndAwaitReconciled("servers", "grown", "sales,1Gi");
         Item item = items.apply("servers", "grown", "sales,2Gi");
         StatefulSet old = server.await(StatefulSet.class, "grown", HasMetadata::isMarkedForDeletion);
         assertThat(old.getFinalizers()).containsExactly("orphan");
 
         items.patch(old, "{'metadata':{'finalizers':null}}");
 
-        items.await(item, "Reconciled");
+        items.awaitReason(item, "Reconciled");
         assertThat(uid(StatefulSet.class, "grown"))
                 .isNotEqualTo(old.getMetadata().getUid());
     }
 
     @Test
-    void behavesTheSameAfterARestart() {
-        items.reconcile("sealed", "vault", "anna");
-        items.reconcile("outside", "link", "db.example.com");
+    void keepsPasswordsAndDependentsAfterARestart() {
+        items.applyAndAwaitReconciled("sealed", "vault", "anna");
+        items.applyAndAwaitReconciled("outside", "link", "db.example.com");
         Secret before = items.get(Secret.class, "vault");
         application.close();
         Item renamed = items.apply("sealed", "vault", "ben");
@@ -405,11 +405,11 @@ class DeletionTest {
 
         application = run();
 
-        items.await(renamed, "Reconciled");
+        items.awaitReason(renamed, "Reconciled");
         Secret recreated = items.get(Secret.class, "vault");
         assertThat(Resources.text(recreated, "user")).isEqualTo("ben");
         assertThat(Resources.text(recreated, "password")).isEqualTo(Resources.text(before, "password"));
-        items.await(unavailable, "Failed");
+        items.awaitReason(unavailable, "Failed");
         assertThat(items.find(ConfigMap.class, "link")).isPresent();
     }
 }

@@ -60,7 +60,7 @@ class EventsAndTriggersTest {
     @BeforeAll
     static void start() {
         server = new TestServer();
-        server.install(Item.class);
+        server.installCrds(Item.class);
         items = new Items(server);
         application = server.run(List.of(Buckets.class), "spring.application.name=shop");
         TestServer.await("started", application.getBean(Operators.class)::isStarted);
@@ -74,7 +74,7 @@ class EventsAndTriggersTest {
 
     @Test
     void methodsAndBeansRecordEvents() {
-        Item item = items.reconcile("buckets", "recorded", "x");
+        Item item = items.applyAndAwaitReconciled("buckets", "recorded", "x");
         application.getBean(Events.class).warning(item, "Full", "the bucket is full");
 
         assertThat(awaitEvent(item, "Inspected"))
@@ -87,7 +87,7 @@ class EventsAndTriggersTest {
 
     @Test
     void aTriggerRepeatsExternalMethods() {
-        items.reconcile("buckets", "triggered", "x");
+        items.applyAndAwaitReconciled("buckets", "triggered", "x");
 
         EXTERNAL_STATE.put("triggered", "one");
         application.publishEvent(new BucketChanged("default", "triggered"));
@@ -106,11 +106,11 @@ class EventsAndTriggersTest {
     }
 
     private static Event awaitEvent(Item item, String reason) {
-        TestServer.await("an Event " + reason, () -> find(item, reason).isPresent());
-        return find(item, reason).orElseThrow();
+        TestServer.await("an Event " + reason, () -> findEvent(item, reason).isPresent());
+        return findEvent(item, reason).orElseThrow();
     }
 
-    private static Optional<Event> find(Item item, String reason) {
+    private static Optional<Event> findEvent(Item item, String reason) {
         return server.client().v1().events().inNamespace("default").list().getItems().stream()
                 .filter(each -> each.getInvolvedObject().getName().equals(Resources.name(item))
                         && each.getReason().equals(reason))

@@ -82,7 +82,7 @@ class ExistingApplicationTest {
 
     @Test
     void aProxiedReconcilerKeepsItsFieldManager() {
-        SERVER.install(Item.class);
+        SERVER.installCrds(Item.class);
         Item item = new Item();
         item.getMetadata().setName("proxied");
         SERVER.client().resource(item).create();

@@ -29,7 +29,7 @@ import reactor.core.publisher.Mono;
 /** When external methods are called, and what their outcome means for {@code Ready}. */
 class ExternalCallsTest {
     private static final List<String> CALLS = new CopyOnWriteArrayList<>();
-    private static final CountDownLatch RESPONSE = new CountDownLatch(1);
+    private static final CountDownLatch RESPONSE_LATCH = new CountDownLatch(1);
     private static final Semaphore PERMITS = new Semaphore(0);
 
     @Operator(name = "async", selector = "for=async")
@@ -98,7 +98,7 @@ class ExternalCallsTest {
         @External(keep = true)
         void topic(Item item) throws InterruptedException {
             if (item.value().equals("hangs")) {
-                RESPONSE.await();
+                RESPONSE_LATCH.await();
             }
         }
     }
@@ -124,7 +124,7 @@ class ExternalCallsTest {
     @BeforeAll
     static void start() {
         server = new TestServer();
-        server.install(Item.class);
+        server.installCrds(Item.class);
         items = new Items(server);
         application = server.run(
                 List.of(Async.class, Sizes.class, Retries.class, Hanging.class, Slow.class),
@@ -145,7 +145,7 @@ class ExternalCallsTest {
         server.close();
     }
 
-    private static void advance(Duration time) {
+    private static void advanceClock(Duration time) {
         application.getBean(OperatorClock.class).advance(time);
     }
 
@@ -155,21 +155,22 @@ class ExternalCallsTest {
 
     @Test
     void awaitsFuturesAndMonos() {
-        assertThat(items.await(items.apply("async", "async", "bad"), "Failed")).contains("HTTP 500");
-        items.reconcile("async", "async", "good");
+        assertThat(items.awaitReason(items.apply("async", "async", "bad"), "Failed"))
+                .contains("HTTP 500");
+        items.applyAndAwaitReconciled("async", "async", "good");
         assertThat(CALLS).contains("subscribe orders");
     }
 
     @Test
     void comparesArgumentsByContentAndCallsAgainAfterARevert() {
-        Item item = items.reconcile("sizes", "sizes", "1");
+        Item item = items.applyAndAwaitReconciled("sizes", "sizes", "1");
         application.getBean(Sizes.class).desired = "huge";
-        advance(Duration.ofMinutes(1));
-        items.await(item, "Failed");
+        advanceClock(Duration.ofMinutes(1));
+        items.awaitReason(item, "Failed");
         application.getBean(Sizes.class).desired = "small";
-        advance(Duration.ofMinutes(1));
-        items.await(item, "Reconciled");
-        advance(Duration.ofMinutes(1));
+        advanceClock(Duration.ofMinutes(1));
+        items.awaitReason(item, "Reconciled");
+        advanceClock(Duration.ofMinutes(1));
         TestServer.await("quiet", operators()::isIdle);
 
         assertThat(CALLS)
@@ -182,46 +183,47 @@ class ExternalCallsTest {
 
     @Test
     void retriesEachMethodWithItsOwnBackoff() {
-        items.await(items.apply("retries", "retries", "1"), "RateLimited");
-        advance(Duration.ofMinutes(20));
+        items.awaitReason(items.apply("retries", "retries", "1"), "RateLimited");
+        advanceClock(Duration.ofMinutes(20));
         TestServer.await("the retry", () -> Collections.frequency(CALLS, "dns") == 2);
         assertThat(CALLS).containsOnlyOnce("certificate");
 
-        advance(Duration.ofMinutes(40));
+        advanceClock(Duration.ofMinutes(40));
         TestServer.await("the end of the delay", () -> Collections.frequency(CALLS, "certificate") == 2);
     }
 
     @Test
     void aHangingCallFreesItsWorkerAndTimesOut() {
         Item item = items.apply("hanging", "hanging", "hangs");
-        items.await(item, "Progressing");
-        items.reconcile("hanging", "healthy", "1");
+        items.awaitReason(item, "Progressing");
+        items.applyAndAwaitReconciled("hanging", "healthy", "1");
 
-        advance(Duration.ofMinutes(10));
-        assertThat(items.await(item, "Timeout")).isEqualTo("topic: the call did not finish within 600 seconds");
+        advanceClock(Duration.ofMinutes(10));
+        assertThat(items.awaitReason(item, "Timeout")).isEqualTo("topic: the call did not finish within 600 seconds");
         TestServer.await("the interrupt", operators()::isIdle);
-        RESPONSE.countDown();
-        advance(Duration.ofMinutes(5));
-        items.await(item, "Reconciled");
+        RESPONSE_LATCH.countDown();
+        advanceClock(Duration.ofMinutes(5));
+        items.awaitReason(item, "Reconciled");
     }
 
     @Test
     void anOutdatedResultIsNotReadyAndARestartKeepsReady() {
-        items.await(items.apply("slow", "slow", "1"), "Progressing");
+        items.awaitReason(items.apply("slow", "slow", "1"), "Progressing");
         Item item = items.apply("slow", "slow", "2");
-        items.await(item, "Progressing");
+        items.awaitReason(item, "Progressing");
         PERMITS.release();
         Item outdated =
                 server.await(Item.class, "slow", it -> "1".equals(it.getStatus().note()));
-        assertThat(Items.condition(outdated, "Ready").orElseThrow().getStatus()).isEqualTo("False");
+        assertThat(Items.findCondition(outdated, "Ready").orElseThrow().getStatus())
+                .isEqualTo("False");
         PERMITS.release();
-        items.await(item, "Reconciled");
+        items.awaitReason(item, "Reconciled");
         String version = items.get(Item.class, "slow").getMetadata().getResourceVersion();
 
         operators().stop();
         operators().start();
         TestServer.await("the call", PERMITS::hasQueuedThreads);
-        items.reconcile("hanging", "next-in-the-queue", "1");
+        items.applyAndAwaitReconciled("hanging", "next-in-the-queue", "1");
         PERMITS.release();
         TestServer.await("quiet", operators()::isIdle);
         assertThat(items.get(Item.class, "slow").getMetadata().getResourceVersion())
@@ -231,12 +233,12 @@ class ExternalCallsTest {
     @Test
     void aChangeDuringTheFirstCallAfterARestartClearsReady() {
         PERMITS.release();
-        Item item = items.reconcile("slow", "relabeled", "1");
+        Item item = items.applyAndAwaitReconciled("slow", "relabeled", "1");
         operators().stop();
         operators().start();
         TestServer.await("the call", PERMITS::hasQueuedThreads);
 
         items.patch(item, "{'metadata':{'labels':{'tier':'gold'}}}");
-        items.await(item, "Progressing");
+        items.awaitReason(item, "Progressing");
     }
 }

@@ -41,7 +41,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 
 /** What an operator records about its external work, and what it cleans up. */
 class ExternalWorkTest {
-    private static final String STATE = "accounts/external-state";
+    private static final String STATE_ANNOTATION = "accounts/external-state";
     private static final List<String> CALLS = new CopyOnWriteArrayList<>();
     private static final Map<String, String> ACCOUNTS = new ConcurrentHashMap<>();
     private static final Set<String> FAULTS = ConcurrentHashMap.newKeySet();
@@ -94,24 +94,24 @@ class ExternalWorkTest {
         @External
         void database(Item item) throws IOException {
             failIf("down", item);
-            log(item, "create " + item.value());
+            recordCall(item, "create " + item.value());
         }
 
         @External
         String access(Item item, Done database) {
-            log(item, "grant");
+            recordCall(item, "grant");
             return "reader";
         }
 
         @Cleanup("database")
         void drop(Item item) throws IOException {
             failIf("locked", item);
-            log(item, "drop " + item.value());
+            recordCall(item, "drop " + item.value());
         }
 
         @Cleanup("access")
         void revoke(Item item, Optional<String> access) {
-            log(item, "revoke " + access.orElseThrow());
+            recordCall(item, "revoke " + access.orElseThrow());
         }
     }
 
@@ -127,7 +127,7 @@ class ExternalWorkTest {
 
         @Cleanup
         void drop(Item item, Optional<Secret> login) {
-            log(
+            recordCall(
                     item,
                     "drop with " + login.map(it -> Resources.text(it, "token")).orElse("nothing"));
         }
@@ -151,7 +151,7 @@ class ExternalWorkTest {
     static class Successor {
         @Cleanup
         void drop(Item item) {
-            log(item, "drop");
+            recordCall(item, "drop");
         }
     }
 
@@ -168,7 +168,7 @@ class ExternalWorkTest {
     @BeforeAll
     static void start() {
         server = new TestServer();
-        server.install(Item.class);
+        server.installCrds(Item.class);
         items = new Items(server);
         application = server.run(
                 List.of(Accounts.class, Keyed.class, Databases.class, Topics.class, Successor.class, Migrated.class),
@@ -184,16 +184,16 @@ class ExternalWorkTest {
 
     @Test
     void keepsAResultThroughARestartAndAnOutage() {
-        items.reconcile("accounts", "durable", "1");
+        items.applyAndAwaitReconciled("accounts", "durable", "1");
         whileStopped(() -> {});
-        Item item = items.reconcile("accounts", "durable", "2");
+        Item item = items.applyAndAwaitReconciled("accounts", "durable", "2");
         assertThat(accountsOf(item)).hasSize(1);
 
         whileStopped(() -> {
             server.client().resource(item).delete();
             FAULTS.add("durable down");
         });
-        items.await(items.get(Item.class, "durable"), "Failed");
+        items.awaitReason(items.get(Item.class, "durable"), "Failed");
         FAULTS.clear();
 
         delete(item);
@@ -203,15 +203,15 @@ class ExternalWorkTest {
     @ParameterizedTest
     @ValueSource(strings = {"accounts", "keyed"})
     void keepsResultsAndKeysThroughABackupAndRestore(String operator) {
-        Item item = items.reconcile(operator, "restored-" + operator, "1");
+        Item item = items.applyAndAwaitReconciled(operator, "restored-" + operator, "1");
         List<String> before = accountsOf(item);
         whileStopped(() -> {
             items.patch(item, "{'metadata':{'finalizers':null}}");
             delete(item);
-            create(operator, Resources.name(item), "1", item.getMetadata().getAnnotations());
+            createItem(operator, Resources.name(item), "1", item.getMetadata().getAnnotations());
         });
 
-        items.await(item, "Reconciled");
+        items.awaitReason(item, "Reconciled");
         assertThat(accountsOf(item)).isEqualTo(before);
         delete(item);
         assertThat(accountsOf(item)).isEmpty();
@@ -219,20 +219,23 @@ class ExternalWorkTest {
 
     @Test
     void encryptsTheStateAndIgnoresACopyOfIt() {
-        Item victim = items.reconcile("accounts", "victim", "1");
+        Item victim = items.applyAndAwaitReconciled("accounts", "victim", "1");
         String state =
-                Objects.requireNonNull(victim.getMetadata().getAnnotations().get(STATE));
+                Objects.requireNonNull(victim.getMetadata().getAnnotations().get(STATE_ANNOTATION));
         byte[] payload = Base64.getDecoder().decode(state.substring(state.lastIndexOf(':') + 1));
         assertThat(state + new String(payload, StandardCharsets.ISO_8859_1))
                 .doesNotContain(accountsOf(victim).getFirst());
 
-        Item copy = create("accounts", "copy", "1", Map.of(STATE, state));
-        items.await(copy, "Reconciled");
+        Item copy = createItem("accounts", "copy", "1", Map.of(STATE_ANNOTATION, state));
+        items.awaitReason(copy, "Reconciled");
         String own = Objects.requireNonNull(
-                items.get(Item.class, "copy").getMetadata().getAnnotations().get(STATE));
-        annotate(copy, STATE, own.substring(0, own.lastIndexOf(':')) + state.substring(state.lastIndexOf(':')));
-        items.await(copy, "StateCorrupt");
-        annotate(copy, STATE, state);
+                items.get(Item.class, "copy").getMetadata().getAnnotations().get(STATE_ANNOTATION));
+        annotate(
+                copy,
+                STATE_ANNOTATION,
+                own.substring(0, own.lastIndexOf(':')) + state.substring(state.lastIndexOf(':')));
+        items.awaitReason(copy, "StateCorrupt");
+        annotate(copy, STATE_ANNOTATION, state);
         delete(copy);
 
         assertThat(accountsOf(victim)).hasSize(1);
@@ -241,35 +244,36 @@ class ExternalWorkTest {
 
     @Test
     void repairsARemovedAnnotation() {
-        Item item = items.reconcile("accounts", "replaced", "1");
+        Item item = items.applyAndAwaitReconciled("accounts", "replaced", "1");
         items.patch(item, "{'metadata':{'annotations':null}}");
         server.await(
-                Item.class, "replaced", it -> it.getMetadata().getAnnotations().containsKey(STATE));
+                Item.class, "replaced", it -> it.getMetadata().getAnnotations().containsKey(STATE_ANNOTATION));
         whileStopped(() -> {});
 
-        assertThat(accountsOf(items.reconcile("accounts", "replaced", "2"))).hasSize(1);
+        assertThat(accountsOf(items.applyAndAwaitReconciled("accounts", "replaced", "2")))
+                .hasSize(1);
     }
 
     @Test
-    void waitsForAMissingKey() {
-        Item item = items.reconcile("accounts", "keyless", "1");
+    void waitsUntilTheStateKeySecretIsRestored() {
+        Item item = items.applyAndAwaitReconciled("accounts", "keyless", "1");
         Secret key = items.get(Secret.class, "accounts-state-key");
         whileStopped(() -> server.client().resource(key).delete());
 
-        assertThat(items.await(item, "StateKeyMissing")).contains("Secret default/accounts-state-key");
+        assertThat(items.awaitReason(item, "StateKeyMissing")).contains("Secret default/accounts-state-key");
         server.client()
                 .resource(key.edit()
                         .withMetadata(Items.meta("accounts-state-key").build())
                         .build())
                 .create();
-        items.await(item, "Reconciled");
+        items.awaitReason(item, "Reconciled");
         assertThat(accountsOf(item)).hasSize(1);
     }
 
     @Test
     void reportsAResultThatIsTooLarge() {
         Item item = items.apply("accounts", "large", "large");
-        assertThat(items.await(item, "ResultNotStored")).contains("64 KiB");
+        assertThat(items.awaitReason(item, "ResultNotStored")).contains("64 KiB");
         delete(item);
         assertThat(accountsOf(item)).isEmpty();
     }
@@ -278,10 +282,10 @@ class ExternalWorkTest {
     void cleansUpAfterACallWhoseResponseWasLost() {
         FAULTS.add("unanswered lost");
         Item item = items.apply("keyed", "unanswered", "1");
-        items.await(item, "Failed");
+        items.awaitReason(item, "Failed");
         whileStopped(() -> server.client().resource(item).delete());
 
-        assertThat(items.await(items.get(Item.class, "unanswered"), "Failed"))
+        assertThat(items.awaitReason(items.get(Item.class, "unanswered"), "Failed"))
                 .contains("close: waits for the result of ids");
         assertThat(accountsOf(item)).hasSize(1);
         FAULTS.clear();
@@ -291,12 +295,12 @@ class ExternalWorkTest {
 
     @Test
     void startsOverWithANewKeyAfterLeavingTheSelector() {
-        Item item = items.reconcile("keyed", "returning", "1");
+        Item item = items.applyAndAwaitReconciled("keyed", "returning", "1");
         List<String> first = accountsOf(item);
         unselect(item);
         assertThat(accountsOf(item)).isEmpty();
 
-        items.reconcile("keyed", "returning", "2");
+        items.applyAndAwaitReconciled("keyed", "returning", "2");
         assertThat(accountsOf(item)).hasSize(1).doesNotContainAnyElementsOf(first);
         delete(item);
         assertThat(accountsOf(item)).isEmpty();
@@ -306,8 +310,8 @@ class ExternalWorkTest {
     void callsNothingForARejectedResourceEvenIfItHasTheFinalizer() {
         for (Item item : List.of(
                 items.apply("databases", "rejected", "billing"),
-                create("databases", "finalized", "billing", Map.of()))) {
-            items.await(item, "Reserved");
+                createItem("databases", "finalized", "billing", Map.of()))) {
+            items.awaitReason(item, "Reserved");
             delete(item);
             assertThat(callsOf(item)).isEmpty();
         }
@@ -315,11 +319,11 @@ class ExternalWorkTest {
 
     @Test
     void cleansUpInReverseOrderWithTheLastAcceptedSpec() {
-        Item item = items.reconcile("databases", "edited", "shop");
-        items.await(items.apply("databases", "edited", "billing"), "Reserved");
+        Item item = items.applyAndAwaitReconciled("databases", "edited", "shop");
+        items.awaitReason(items.apply("databases", "edited", "billing"), "Reserved");
         FAULTS.add("edited locked");
         server.client().resource(item).delete();
-        items.await(items.get(Item.class, "edited"), "Failed");
+        items.awaitReason(items.get(Item.class, "edited"), "Failed");
         whileStopped(FAULTS::clear);
 
         delete(item);
@@ -331,8 +335,8 @@ class ExternalWorkTest {
         FAULTS.add("half down");
         Item half = items.apply("databases", "half", "shop");
         Item none = items.apply("topics", "none", "missing");
-        items.await(half, "Failed");
-        items.await(none, "Missing");
+        items.awaitReason(half, "Failed");
+        items.awaitReason(none, "Missing");
         delete(half);
         delete(none);
 
@@ -343,7 +347,7 @@ class ExternalWorkTest {
     @Test
     void cleansUpAResourceOfAnEarlierRelease() {
         whileStopped(() -> server.client()
-                .resource(create("databases", "old", "shop", Map.of()))
+                .resource(createItem("databases", "old", "shop", Map.of()))
                 .delete());
 
         TestServer.await("the deletion", () -> items.find(Item.class, "old").isEmpty());
@@ -353,9 +357,9 @@ class ExternalWorkTest {
     @Test
     void cleansUpWithCredentialsThatWereDeletedFirst() {
         Secret login = login("deleted");
-        Item item = items.reconcile("topics", "orphaned", "deleted");
+        Item item = items.applyAndAwaitReconciled("topics", "orphaned", "deleted");
         whileStopped(() -> server.client().resource(login).delete());
-        items.await(item, "Missing");
+        items.awaitReason(item, "Missing");
 
         delete(item);
         assertThat(callsOf(item)).containsExactly("drop with s3cret");
@@ -363,10 +367,10 @@ class ExternalWorkTest {
 
     @Test
     void retainsAnExternalResourceAndDoesNotGuessAMisspelledPolicy() {
-        Item item = items.reconcile("accounts", "retained", "1");
+        Item item = items.applyAndAwaitReconciled("accounts", "retained", "1");
         annotate(item, "davit.io/deletion-policy", "Retian");
         server.client().resource(item).delete();
-        items.await(items.get(Item.class, "retained"), "InvalidDeletionPolicy");
+        items.awaitReason(items.get(Item.class, "retained"), "InvalidDeletionPolicy");
         annotate(item, "davit.io/deletion-policy", "Retain");
 
         delete(item);
@@ -377,20 +381,20 @@ class ExternalWorkTest {
     void releasesAResourceThatLeavesTheSelectorIfConfigured() {
         login("kept");
         for (String operator : List.of("topics", "migrated")) {
-            Item item = items.reconcile(operator, "released-" + operator, "kept");
+            Item item = items.applyAndAwaitReconciled(operator, "released-" + operator, "kept");
             unselect(item);
             assertThat(callsOf(item)).isEmpty();
         }
     }
 
     @Test
-    void leavesResourcesThatAreNotMigratedYet() {
+    void doesNotFinalizeResourcesOfTheFormerOperator() {
         Item item = items.apply("former", "unmigrated", "1");
         ConfigurableApplicationContext former = server.run(List.of(Former.class));
         try (former) {
             server.await(Item.class, "unmigrated", it -> !it.getFinalizers().isEmpty());
         }
-        Item stray = items.reconcile("successor", "stray", "1");
+        Item stray = items.applyAndAwaitReconciled("successor", "stray", "1");
         whileStopped(() -> items.apply("nobody", "stray", "1"));
         server.await(Item.class, "stray", it -> it.getFinalizers().isEmpty());
         TestServer.await("quiet", application.getBean(Operators.class)::isIdle);
@@ -407,7 +411,7 @@ class ExternalWorkTest {
     }
 
     /** Creates an item that has the finalizer from the start. */
-    private static Item create(String operator, String name, String value, Map<String, String> annotations) {
+    private static Item createItem(String operator, String name, String value, Map<String, String> annotations) {
         Item item = new Item();
         item.setMetadata(Items.meta(name)
                 .addToLabels("for", operator)
@@ -449,7 +453,7 @@ class ExternalWorkTest {
         }
     }
 
-    private static void log(Item item, String call) {
+    private static void recordCall(Item item, String call) {
         CALLS.add(Resources.name(item) + " " + call);
     }
 

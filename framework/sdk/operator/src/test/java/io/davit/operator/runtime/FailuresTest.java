@@ -54,7 +54,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 /** Failures show in conditions or Events, and methods affect only what they return. */
 class FailuresTest {
 
-    private static final AtomicInteger ERRORS = new AtomicInteger();
+    private static final AtomicInteger ERROR_COUNT = new AtomicInteger();
     private static final Set<String> BUCKETS = ConcurrentHashMap.newKeySet();
 
     @Operator(name = "failing", selector = "for=failing")
@@ -65,7 +65,7 @@ class FailuresTest {
                 case "odd" -> throw new Stalled("no such bucket!", "x".repeat(50_000));
                 case "url" -> throw new IllegalStateException("cannot reach postgres://admin:hunter2@db/shop");
                 case "error" -> {
-                    if (ERRORS.get() == 0) {
+                    if (ERROR_COUNT.get() == 0) {
                         throw new NoClassDefFoundError("org/postgresql/Driver");
                     }
                 }
@@ -222,7 +222,7 @@ class FailuresTest {
     @BeforeAll
     static void start() {
         server = new TestServer();
-        server.install(Item.class, Plain.class, Bare.class);
+        server.installCrds(Item.class, Plain.class, Bare.class);
         items = new Items(server);
         editCrd(
                 "plains",
@@ -267,10 +267,10 @@ class FailuresTest {
         server.close();
     }
 
-    private static Event awaitEvent(String about, String reason) throws InterruptedException {
+    private static Event awaitEvent(String objectName, String reason) throws InterruptedException {
         Supplier<Optional<Event>> event =
                 () -> server.client().v1().events().inNamespace("default").list().getItems().stream()
-                        .filter(it -> it.getInvolvedObject().getName().equals(about)
+                        .filter(it -> it.getInvolvedObject().getName().equals(objectName)
                                 && it.getReason().equals(reason))
                         .findFirst();
         TestServer.await("an Event " + reason, () -> event.get().isPresent());
@@ -280,35 +280,38 @@ class FailuresTest {
     @Test
     void repairsReasonsAndMessagesThatTheServerWouldReject() throws Exception {
         String longest = "o".repeat(253);
-        items.await(items.apply("failing", longest, "odd"), "NoSuchBucket");
+        items.awaitReason(items.apply("failing", longest, "odd"), "NoSuchBucket");
 
         Item item = items.get(Item.class, longest);
-        assertThat(Items.condition(item, "Stalled").orElseThrow().getMessage()).hasSizeLessThan(3000);
-        assertThat(Items.condition(item, "Redundant").orElseThrow().getStatus()).isEqualTo("True");
+        assertThat(Items.findCondition(item, "Stalled").orElseThrow().getMessage())
+                .hasSizeLessThan(3000);
+        assertThat(Items.findCondition(item, "Redundant").orElseThrow().getStatus())
+                .isEqualTo("True");
         assertThat(awaitEvent(longest, "NoSuchBucket").getMessage()).startsWith("work: xxx");
     }
 
     @Test
     void namesAConditionThatCannotBeStored() {
-        assertThat(items.await(items.apply("failing", "twice", "type Ready"), "InvalidStatus"))
+        assertThat(items.awaitReason(items.apply("failing", "twice", "type Ready"), "InvalidStatus"))
                 .contains("already a condition of type Ready");
-        assertThat(items.await(items.apply("failing", "spaced", "type not valid"), "InvalidStatus"))
+        assertThat(items.awaitReason(items.apply("failing", "spaced", "type not valid"), "InvalidStatus"))
                 .contains("not valid");
     }
 
     @Test
     void reportsAndRetriesAnError() {
         Item item = items.apply("failing", "error", "error");
-        assertThat(items.await(item, "Failed")).isEqualTo("work: NoClassDefFoundError: org/postgresql/Driver");
+        assertThat(items.awaitReason(item, "Failed")).isEqualTo("work: NoClassDefFoundError: org/postgresql/Driver");
 
-        ERRORS.incrementAndGet();
+        ERROR_COUNT.incrementAndGet();
 
-        items.await(item, "Reconciled");
+        items.awaitReason(item, "Reconciled");
     }
 
     @Test
     void redactsCredentials() throws Exception {
-        assertThat(items.await(items.apply("failing", "url", "url"), "Failed")).endsWith("postgres://***@db/shop");
+        assertThat(items.awaitReason(items.apply("failing", "url", "url"), "Failed"))
+                .endsWith("postgres://***@db/shop");
         assertThat(awaitEvent("url", "Failed").getMessage()).endsWith("postgres://***@db/shop");
     }
 
@@ -337,20 +340,20 @@ class FailuresTest {
     @Test
     void stallsOnAFailedJob() {
         Item item = items.apply("migrations", "migration", "x");
-        items.await(item, "Progressing");
+        items.awaitReason(item, "Progressing");
 
         items.patchStatus(items.get(Job.class, "migration"), """
                 {'startTime':'2026-01-01T00:00:00Z','failed':7,'conditions':[
                   {'type':'FailureTarget','status':'True','reason':'BackoffLimitExceeded'},
                   {'type':'Failed','status':'True','reason':'BackoffLimitExceeded'}]}""");
 
-        assertThat(items.await(item, "JobFailed")).contains("BackoffLimitExceeded");
-        assertThat(Items.condition(items.get(Item.class, "migration"), "Stalled"))
+        assertThat(items.awaitReason(item, "JobFailed")).contains("BackoffLimitExceeded");
+        assertThat(Items.findCondition(items.get(Item.class, "migration"), "Stalled"))
                 .isPresent();
     }
 
     @Test
-    void givesEachMethodItsOwnArguments() {
+    void eachMethodGetsCopiesOfItsArguments() {
         server.client()
                 .resource(new ConfigMapBuilder()
                         .withMetadata(Items.meta("base").build())
@@ -358,16 +361,16 @@ class FailuresTest {
                         .build())
                 .create();
 
-        items.reconcile("merging", "one", "a");
-        Item two = items.reconcile("merging", "two", "b");
+        items.applyAndAwaitReconciled("merging", "one", "a");
+        Item two = items.applyAndAwaitReconciled("merging", "two", "b");
 
         assertThat(items.get(Secret.class, "two").getData()).containsOnlyKeys("common", "two");
         assertThat(two.getStatus().note()).isEqualTo("[for]");
     }
 
     @Test
-    void cleansUpWithDefaults() throws Exception {
-        Item item = items.reconcile("buckets", "bucket", null);
+    void cleanupReceivesTheDefaultedSpec() throws Exception {
+        Item item = items.applyAndAwaitReconciled("buckets", "bucket", null);
         assertThat(BUCKETS).containsExactly("eu");
 
         server.client().resource(item).delete();
@@ -379,21 +382,21 @@ class FailuresTest {
 
     @Test
     void waitsForAResourceWhoseClassHasItsOwnConditions() {
-        items.await(items.apply("failing", "backend", "url"), "Failed");
+        items.awaitReason(items.apply("failing", "backend", "url"), "Failed");
         Item item = items.apply("waiting", "frontend", "backend");
-        assertThat(items.await(item, "Progressing")).contains("waits for Item default/backend");
+        assertThat(items.awaitReason(item, "Progressing")).contains("waits for Item default/backend");
         assertThat(items.find(ConfigMap.class, "frontend")).isEmpty();
 
         items.apply("failing", "backend", "fine");
 
-        items.await(item, "Reconciled");
+        items.awaitReason(item, "Reconciled");
     }
 
     @Test
     void switchesTheUpdateStrategyInBothDirections() {
-        items.reconcile("workloads", "store", "memory");
+        items.applyAndAwaitReconciled("workloads", "store", "memory");
 
-        items.reconcile("workloads", "store", "disk");
+        items.applyAndAwaitReconciled("workloads", "store", "disk");
         assertThat(items.get(Deployment.class, "store").getSpec().getStrategy().getType())
                 .isEqualTo("Recreate");
         assertThat(items.get(StatefulSet.class, "store")
@@ -402,7 +405,7 @@ class FailuresTest {
                         .getType())
                 .isEqualTo("OnDelete");
 
-        items.reconcile("workloads", "store", "memory");
+        items.applyAndAwaitReconciled("workloads", "store", "memory");
         assertThat(items.get(Deployment.class, "store").getSpec().getStrategy().getType())
                 .isEqualTo("RollingUpdate");
     }
@@ -410,7 +413,7 @@ class FailuresTest {
     @Test
     void defaultNamesAreValidForTheirKinds() {
         String name = "shop." + "a".repeat(70);
-        Item item = items.reconcile("workloads", name, "memory");
+        Item item = items.applyAndAwaitReconciled("workloads", name, "memory");
 
         assertThat(items.find(Deployment.class, name)).isPresent();
         assertThat(Resources.name(items.get(StatefulSet.class, Resources.name(item, "", StatefulSet.class))))
@@ -429,10 +432,10 @@ class FailuresTest {
         set.setMetadata(Items.meta(name).addToLabels("workloads/part", "").build());
         server.client().resource(set).create();
         // One that the watch reports later shows that the operator has seen the first.
-        items.reconcile("workloads", "later", "memory");
+        items.applyAndAwaitReconciled("workloads", "later", "memory");
         TestServer.await("quiet", application.getBean(Operators.class)::isIdle);
 
-        items.reconcile("workloads", name, "memory");
+        items.applyAndAwaitReconciled("workloads", name, "memory");
 
         assertThat(items.get(StatefulSet.class, name).hasOwnerReferenceFor(item))
                 .isTrue();

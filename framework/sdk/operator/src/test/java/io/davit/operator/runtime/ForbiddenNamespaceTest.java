@@ -37,7 +37,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 /** An operator that watches several namespaces through a RoleBinding in each. */
 class ForbiddenNamespaceTest {
 
-    private static final String OTHER = "kube-public";
+    private static final String OTHER_NAMESPACE = "kube-public";
 
     static class AsOperator implements Interceptor {
 
@@ -65,7 +65,7 @@ class ForbiddenNamespaceTest {
 
     static class Collector implements Controller {
 
-        final Set<Key> seen = ConcurrentHashMap.newKeySet();
+        final Set<Key> seenKeys = ConcurrentHashMap.newKeySet();
 
         @Override
         public String name() {
@@ -77,7 +77,7 @@ class ForbiddenNamespaceTest {
             cluster.watch(Item.class);
             cluster.cache(Secret.class);
             return key -> {
-                seen.add(key);
+                seenKeys.add(key);
                 return Result.done();
             };
         }
@@ -86,11 +86,11 @@ class ForbiddenNamespaceTest {
     @ControllerConfiguration
     static class JosdkCollector implements Reconciler<Item> {
 
-        final Set<String> seen = ConcurrentHashMap.newKeySet();
+        final Set<String> seenNames = ConcurrentHashMap.newKeySet();
 
         @Override
         public UpdateControl<Item> reconcile(Item item, Context<Item> context) {
-            seen.add(item.getMetadata().getName());
+            seenNames.add(item.getMetadata().getName());
             return UpdateControl.noUpdate();
         }
     }
@@ -100,7 +100,7 @@ class ForbiddenNamespaceTest {
 
     @BeforeEach
     void install() {
-        server.install(Item.class);
+        server.installCrds(Item.class);
     }
 
     @AfterEach
@@ -111,7 +111,7 @@ class ForbiddenNamespaceTest {
     private ConfigurableApplicationContext run() {
         return server.run(
                 List.of(AsOperator.class, Notes.class, Collector.class),
-                "davit.operator.namespaces=default,deleted," + OTHER);
+                "davit.operator.namespaces=default,deleted," + OTHER_NAMESPACE);
     }
 
     private void grant(String namespace, String... resources) {
@@ -141,7 +141,7 @@ class ForbiddenNamespaceTest {
     private void createOtherItem() {
         Item item = new Item();
         item.setMetadata(Items.meta("other")
-                .withNamespace(OTHER)
+                .withNamespace(OTHER_NAMESPACE)
                 .addToLabels("for", "notes")
                 .build());
         item.setSpec(new Item.Spec("1"));
@@ -151,7 +151,7 @@ class ForbiddenNamespaceTest {
     private Optional<ConfigMap> otherNote() {
         return Optional.ofNullable(server.client()
                 .configMaps()
-                .inNamespace(OTHER)
+                .inNamespace(OTHER_NAMESPACE)
                 .withName("other")
                 .get());
     }
@@ -159,25 +159,28 @@ class ForbiddenNamespaceTest {
     @Test
     void suspendsOnlyTheNamespacesWithIncompleteCachesAndResumesThem() {
         grant("default", "*");
-        grant(OTHER, "items", "items/status", "items/finalizers", "configmaps");
+        grant(OTHER_NAMESPACE, "items", "items/status", "items/finalizers", "configmaps");
         server.client()
                 .resource(new SecretBuilder()
-                        .withMetadata(Items.meta("secret").withNamespace(OTHER).build())
+                        .withMetadata(Items.meta("secret")
+                                .withNamespace(OTHER_NAMESPACE)
+                                .build())
                         .build())
                 .create();
         createOtherItem();
         try (var application = run()) {
             Operators operators = application.getBean(Operators.class);
-            Set<Key> seen = application.getBean(Collector.class).seen;
-            Item own = items.reconcile("notes", "own", "1");
+            Set<Key> seen = application.getBean(Collector.class).seenKeys;
+            Item own = items.applyAndAwaitReconciled("notes", "own", "1");
             TestServer.await("quiet", () -> !seen.isEmpty() && operators.isIdle());
 
             assertThat(seen).containsExactly(Key.of(own));
             assertThat(otherNote()).isEmpty();
             assertThat(operators.clusters().getFirst().isHealthy()).isTrue();
-            assertThat(operators.clusters().getFirst().forbiddenNamespaces()).containsExactly("deleted", OTHER);
+            assertThat(operators.clusters().getFirst().forbiddenNamespaces())
+                    .containsExactly("deleted", OTHER_NAMESPACE);
 
-            grant(OTHER, "*");
+            grant(OTHER_NAMESPACE, "*");
 
             TestServer.await("resumed", () -> otherNote().isPresent() && seen.size() == 2);
             assertThat(otherNote().orElseThrow().getData()).containsEntry("secret", "true");
@@ -187,17 +190,18 @@ class ForbiddenNamespaceTest {
     @Test
     void staysHealthyWhenItLosesANamespace() {
         grant("default", "*");
-        grant(OTHER, "*");
+        grant(OTHER_NAMESPACE, "*");
         try (var application = run()) {
             TestServer.await("started", application.getBean(Operators.class)::isStarted);
             OperatorCluster cluster =
                     application.getBean(Operators.class).clusters().getFirst();
 
-            grant(OTHER, "pods");
+            grant(OTHER_NAMESPACE, "pods");
             server.restart(); // an open watch is not authorized again
 
-            TestServer.await("healthy", () -> cluster.forbiddenNamespaces().contains(OTHER) && cluster.isHealthy());
-            items.reconcile("notes", "own", "1");
+            TestServer.await(
+                    "healthy", () -> cluster.forbiddenNamespaces().contains(OTHER_NAMESPACE) && cluster.isHealthy());
+            items.applyAndAwaitReconciled("notes", "own", "1");
         }
     }
 
@@ -209,7 +213,7 @@ class ForbiddenNamespaceTest {
                 "davit.operator.namespaces=default,deleted",
                 "davit.operator.sharding.enabled=true",
                 "davit.operator.leader-election.retry-period=100ms")) {
-            items.reconcile("notes", "own", "1");
+            items.applyAndAwaitReconciled("notes", "own", "1");
 
             assertThat(application.getBean(Operators.class).problem()).isEmpty();
         }
@@ -233,16 +237,17 @@ class ForbiddenNamespaceTest {
         createOtherItem();
         items.apply("nobody", "own", "1");
         try (var application = server.run(
-                List.of(AsOperator.class, JosdkCollector.class), "davit.operator.namespaces=default," + OTHER)) {
+                List.of(AsOperator.class, JosdkCollector.class),
+                "davit.operator.namespaces=default," + OTHER_NAMESPACE)) {
             Operators operators = application.getBean(Operators.class);
-            Set<String> seen = application.getBean(JosdkCollector.class).seen;
+            Set<String> seen = application.getBean(JosdkCollector.class).seenNames;
             TestServer.await("reconciled", () -> operators.isStarted() && seen.contains("own"));
-            assertThat(operators.clusters().getFirst().forbiddenNamespaces()).containsExactly(OTHER);
+            assertThat(operators.clusters().getFirst().forbiddenNamespaces()).containsExactly(OTHER_NAMESPACE);
 
-            grant(OTHER, "*");
+            grant(OTHER_NAMESPACE, "*");
 
             TestServer.await("resumed", () -> {
-                operators.advance(Duration.ofMinutes(1));
+                operators.advanceClock(Duration.ofMinutes(1));
                 return seen.contains("other");
             });
         }

@@ -23,25 +23,25 @@ record Items(TestServer server) {
     }
 
     /** Waits until {@code Ready} has this reason for the item's generation, and returns its message. */
-    String await(Item item, String reason) {
+    String awaitReason(Item item, String reason) {
         Item found = server.await(
                 Item.class,
                 Resources.name(item),
-                each -> condition(each, "Ready")
+                each -> findCondition(each, "Ready")
                         .filter(ready -> ready.getReason().equals(reason)
                                 && ready.getObservedGeneration()
                                         .equals(item.getMetadata().getGeneration()))
                         .isPresent());
-        return condition(found, "Ready").orElseThrow().getMessage();
+        return findCondition(found, "Ready").orElseThrow().getMessage();
     }
 
-    Item reconcile(String operator, String name, @Nullable String value) {
+    Item applyAndAwaitReconciled(String operator, String name, @Nullable String value) {
         Item item = apply(operator, name, value);
-        await(item, "Reconciled");
+        awaitReason(item, "Reconciled");
         return get(Item.class, name);
     }
 
-    static Optional<Condition> condition(Item item, String type) {
+    static Optional<Condition> findCondition(Item item, String type) {
         return Optional.ofNullable(item.getStatus()).map(Item.Status::conditions).stream()
                 .flatMap(List::stream)
                 .filter(each -> each.getType().equals(type))

@@ -197,7 +197,7 @@ class LifecycleTest {
     @BeforeAll
     static void start() {
         server = new TestServer();
-        server.install(Tool.class, Badge.class, Voyage.class, Lookout.class);
+        server.installCrds(Tool.class, Badge.class, Voyage.class, Lookout.class);
         application = server.run(
                 List.of(Tools.class, Badges.class, Keys.class, Voyages.class, Lookouts.class),
                 "davit.operator.retry.initial-interval=100ms");
@@ -454,9 +454,9 @@ class LifecycleTest {
                                 "ConfigMap default/key already exists and does not belong to Secret key")));
     }
 
-    private static Stream<String> events(String about) {
+    private static Stream<String> events(String objectName) {
         return server.client().v1().events().inNamespace("default").list().getItems().stream()
-                .filter(event -> event.getInvolvedObject().getName().equals(about))
+                .filter(event -> event.getInvolvedObject().getName().equals(objectName))
                 .map(Event::getMessage);
     }
 
@@ -485,7 +485,7 @@ class LifecycleTest {
         Operators operators = application.getBean(Operators.class);
         TestServer.await("quiet", operators::isIdle);
 
-        operators.advance(HOUR);
+        operators.advanceClock(HOUR);
 
         server.await(ConfigMap.class, "badge", card -> !card.getData().equals(first.getData()));
     }

@@ -98,7 +98,7 @@ class MessagesTest {
     @BeforeAll
     static void start() {
         server = new TestServer();
-        server.install(WebPage.class, Copy.class, CronJob.class);
+        server.installCrds(WebPage.class, Copy.class, CronJob.class);
         server.client()
                 .resource(new NamespaceBuilder()
                         .withNewMetadata()
@@ -150,10 +150,10 @@ class MessagesTest {
 
         TestServer.await(
                 "the condition says: " + message,
-                () -> message(server.client().resource(resource).get()).contains(message));
+                () -> conditionMessage(server.client().resource(resource).get()).contains(message));
     }
 
-    private static String message(CustomResource<?, ?> resource) {
+    private static String conditionMessage(CustomResource<?, ?> resource) {
         return ((ObservedMeta) resource.getMetadata())
                 .conditions().stream()
                         .filter(each -> each.getType().equals("Ready"))

@@ -54,7 +54,7 @@ class NamespacesTest {
     @BeforeAll
     static void start() {
         server = new TestServer();
-        server.install(Letter.class);
+        server.installCrds(Letter.class);
         application = server.run(List.of(Letters.class), "davit.operator.namespaces=default");
     }
 
@@ -64,7 +64,7 @@ class NamespacesTest {
         server.close();
     }
 
-    private static void apply(String namespace, String... to) {
+    private static void applyLetter(String namespace, String... to) {
         Letter letter = new Letter();
         letter.getMetadata().setName("hello");
         letter.getMetadata().setNamespace(namespace);
@@ -72,7 +72,7 @@ class NamespacesTest {
         server.client().resource(letter).serverSideApply();
     }
 
-    private static void write(String text) {
+    private static void writeConfigMap(String text) {
         server.client()
                 .resource(new ConfigMapBuilder()
                         .withNewMetadata()
@@ -84,7 +84,7 @@ class NamespacesTest {
                 .serverSideApply();
     }
 
-    private static Map<String, String> copyIn(String namespace) {
+    private static Map<String, String> copiedDataIn(String namespace) {
         ConfigMap copy = server.client()
                 .configMaps()
                 .inNamespace(namespace)
@@ -95,17 +95,20 @@ class NamespacesTest {
 
     @Test
     void watchesDependentsAndReferencesInOtherNamespaces() throws Exception {
-        apply("default", "kube-public", "kube-node-lease");
-        apply("kube-system", "kube-system");
-        write("Ahoy");
-        TestServer.await("the letter has come", () -> copyIn("kube-public").containsValue("Ahoy"));
+        applyLetter("default", "kube-public", "kube-node-lease");
+        applyLetter("kube-system", "kube-system");
+        writeConfigMap("Ahoy");
+        TestServer.await(
+                "the letter has come", () -> copiedDataIn("kube-public").containsValue("Ahoy"));
 
-        write("Moin");
-        TestServer.await("the new text has come", () -> copyIn("kube-public").containsValue("Moin"));
+        writeConfigMap("Moin");
+        TestServer.await(
+                "the new text has come", () -> copiedDataIn("kube-public").containsValue("Moin"));
 
-        apply("default", "kube-public");
-        TestServer.await("one copy is gone", () -> copyIn("kube-node-lease").isEmpty());
+        applyLetter("default", "kube-public");
+        TestServer.await(
+                "one copy is gone", () -> copiedDataIn("kube-node-lease").isEmpty());
         TestServer.await("quiet", application.getBean(Operators.class)::isIdle);
-        assertThat(copyIn("kube-system")).isEmpty();
+        assertThat(copiedDataIn("kube-system")).isEmpty();
     }
 }

@@ -254,13 +254,13 @@ class SchemaAgreementTest {
             Map.entry("rough", Float::valueOf),
             Map.entry("id", UUID::fromString),
             Map.entry("quantity", text -> text),
-            Map.entry("duration", SchemaAgreementTest::duration),
-            Map.entry("goDuration", SchemaAgreementTest::duration),
+            Map.entry("duration", SchemaAgreementTest::parseDuration),
+            Map.entry("goDuration", SchemaAgreementTest::parseDuration),
             Map.entry("period", Period::parse),
-            Map.entry("instant", SchemaAgreementTest::instant),
-            Map.entry("offsetDateTime", SchemaAgreementTest::instant),
-            Map.entry("zonedDateTime", SchemaAgreementTest::instant),
-            Map.entry("date", text -> instant(text).truncatedTo(ChronoUnit.MILLIS)),
+            Map.entry("instant", SchemaAgreementTest::parseInstant),
+            Map.entry("offsetDateTime", SchemaAgreementTest::parseInstant),
+            Map.entry("zonedDateTime", SchemaAgreementTest::parseInstant),
+            Map.entry("date", text -> parseInstant(text).truncatedTo(ChronoUnit.MILLIS)),
             Map.entry("localTime", LocalTime::parse),
             Map.entry("localDateTime", text -> LocalDateTime.parse(text.replace("Z", ""))),
             Map.entry("offsetTime", OffsetTime::parse),
@@ -276,7 +276,7 @@ class SchemaAgreementTest {
     @BeforeAll
     static void start() {
         server = new TestServer();
-        server.install(Sample.class);
+        server.installCrds(Sample.class);
         api = new ApiClient(server.client(), JSON, Duration.ofSeconds(30));
     }
 
@@ -290,22 +290,22 @@ class SchemaAgreementTest {
         return MAPPER.valueToTree(CrdGenerator.of(List.of(Sample.class)).getFirst())
                 .at("/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties")
                 .propertyStream()
-                .map(field -> dynamicTest(field.getKey(), () -> check(field.getKey(), field.getValue())));
+                .map(field -> dynamicTest(field.getKey(), () -> checkField(field.getKey(), field.getValue())));
     }
 
-    private static void check(String field, JsonNode schema) throws IOException {
+    private static void checkField(String field, JsonNode schema) throws IOException {
         SchemaValues values = new SchemaValues(SEED * 31 + field.hashCode());
         int accepted = 0;
         for (int attempt = 0; accepted < VALUE_COUNT && attempt < 20 * VALUE_COUNT; attempt++) {
             JsonNode stored;
             try {
-                stored = store(field, values.of(schema));
+                stored = storeSample(field, values.generate(schema));
             } catch (KubernetesClientException e) {
                 assertThat(e.getCode()).as(e.getMessage()).isEqualTo(422);
                 continue;
             }
             accepted++;
-            JsonNode read = MAPPER.readTree(MAPPER.writeValueAsString(spec(stored)));
+            JsonNode read = MAPPER.readTree(MAPPER.writeValueAsString(readSpec(stored)));
 
             assertThat(read.properties())
                     .as("the other fields stay absent")
@@ -331,9 +331,10 @@ class SchemaAgreementTest {
         "PT0.5S, PT0.5S",
         "P1DT2H, PT26H"
     })
-    void durationsAreReadInEachForm(String written, Duration meant) throws IOException {
-        assertThat(spec(store("duration", MAPPER.valueToTree(written))).duration())
-                .isEqualTo(meant);
+    void durationsAreReadInEachForm(String written, Duration expected) throws IOException {
+        assertThat(readSpec(storeSample("duration", MAPPER.valueToTree(written)))
+                        .duration())
+                .isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -351,12 +352,12 @@ class SchemaAgreementTest {
             source   | {"Git": {}, "Image": {}}                       | spec.source
             """)
     void valuesThatWouldBeMisreadAreRejected(String field, String value, String message) {
-        assertThatThrownBy(() -> store(field, MAPPER.readTree(value))).hasMessageContaining(message);
+        assertThatThrownBy(() -> storeSample(field, MAPPER.readTree(value))).hasMessageContaining(message);
     }
 
     @Test
     void anOffsetIsKeptAndAnAbsentOptionalIsEmpty() throws IOException {
-        Spec spec = spec(store("offsetDateTime", MAPPER.valueToTree("2026-01-02T03:04:05+02:00")));
+        Spec spec = readSpec(storeSample("offsetDateTime", MAPPER.valueToTree("2026-01-02T03:04:05+02:00")));
 
         assertThat(spec.offsetDateTime().getOffset()).isEqualTo(ZoneOffset.ofHours(2));
         assertThat(spec.optional()).isEmpty();
@@ -364,7 +365,7 @@ class SchemaAgreementTest {
     }
 
     /** The resource as the API server would store it. */
-    private static JsonNode store(String field, JsonNode value) {
+    private static JsonNode storeSample(String field, JsonNode value) {
         ObjectNode sample =
                 MAPPER.createObjectNode().put("apiVersion", "example.com/v1").put("kind", "Sample");
         sample.putObject("metadata").put("name", "a");
@@ -377,7 +378,7 @@ class SchemaAgreementTest {
                 JsonNode.class);
     }
 
-    private static Spec spec(JsonNode stored) throws IOException {
+    private static Spec readSpec(JsonNode stored) throws IOException {
         return MAPPER.readValue(stored.toString(), Sample.class).getSpec();
     }
 
@@ -391,7 +392,7 @@ class SchemaAgreementTest {
         return value.isNumber() ? value.decimalValue().stripTrailingZeros() : value;
     }
 
-    private static Duration duration(String text) {
+    private static Duration parseDuration(String text) {
         if (text.matches("[-+]?[Pp].*")) {
             return Duration.parse(text);
         }
@@ -414,7 +415,7 @@ class SchemaAgreementTest {
         return text.startsWith("-") ? sum.negated() : sum;
     }
 
-    private static Instant instant(String text) {
+    private static Instant parseInstant(String text) {
         String upper = text.toUpperCase(Locale.ROOT).replaceFirst("TX$", "").replace("Z", "+00:00");
         String offset = upper.substring(upper.length() - 6);
         String local = upper.substring(0, upper.length() - 6).replace(',', '.').replaceFirst("(\\.\\d{9})\\d+", "$1");

@@ -28,7 +28,7 @@ final class SchemaValues {
         random = new Random(seed);
     }
 
-    JsonNode of(JsonNode schema) {
+    JsonNode generate(JsonNode schema) {
         if (schema.has("enum") && withHighProbability()) {
             return schema.get("enum").get(random.nextInt(schema.get("enum").size()));
         }
@@ -46,7 +46,7 @@ final class SchemaValues {
             case "object" -> randomObject(schema);
             case "array" -> {
                 ArrayNode array = NODES.arrayNode();
-                IntStream.rangeClosed(0, random.nextInt(2)).forEach(any -> array.add(of(schema.path("items"))));
+                IntStream.rangeClosed(0, random.nextInt(2)).forEach(any -> array.add(generate(schema.path("items"))));
                 yield array;
             }
             case "string" -> randomString(schema);
@@ -66,11 +66,11 @@ final class SchemaValues {
                     .valueStream()
                     .anyMatch(name -> name.asText().equals(field.getKey()));
             if (required || random.nextInt(Math.max(2, fields.size() / 2)) == 0) {
-                object.set(field.getKey(), of(field.getValue()));
+                object.set(field.getKey(), generate(field.getValue()));
             }
         });
         if (schema.has("additionalProperties")) {
-            object.set(pick(WORDS), of(schema.get("additionalProperties")));
+            object.set(pick(WORDS), generate(schema.get("additionalProperties")));
         }
         if (schema.has("x-kubernetes-preserve-unknown-fields")) {
             object.set("other", randomValue(2));

@@ -100,27 +100,28 @@ public final class ScriptedServer implements AutoCloseable {
                                             .max()
                                             .orElse(1),
                                     objects.entrySet().stream()
-                                            .map(each -> object(each.getKey(), each.getValue()))
+                                            .map(each -> objectJson(each.getKey(), each.getValue()))
                                             .collect(Collectors.joining(","))));
         }
     }
 
     /** An event of an object, for all watches. */
     public void sendEvent(String type, String name, int revision) {
-        write("{\"type\": \"%s\", \"object\": %s}\n".formatted(type, object(name, revision)));
+        writeToWatches("{\"type\": \"%s\", \"object\": %s}\n".formatted(type, objectJson(name, revision)));
     }
 
     /** No watch may go on from where it is. */
     public void expireWatches() {
-        write("{\"type\": \"ERROR\", \"object\": {\"kind\": \"Status\", \"code\": 410, \"message\": \"too old\"}}\n");
+        writeToWatches(
+                "{\"type\": \"ERROR\", \"object\": {\"kind\": \"Status\", \"code\": 410, \"message\": \"too old\"}}\n");
     }
 
     /** Sends this text to all watches. */
-    public void write(String event) {
+    public void writeToWatches(String event) {
         openWatches.forEach(watch -> watch.write(event));
     }
 
-    private static String object(String name, int revision) {
+    private static String objectJson(String name, int revision) {
         return "{\"metadata\": {\"namespace\": \"default\", \"name\": \"%s\", \"uid\": \"%s\", \"resourceVersion\": \"%d\"}}"
                 .formatted(name, name, revision);
     }
@@ -132,7 +133,7 @@ public final class ScriptedServer implements AutoCloseable {
     }
 
     /** Does nothing at all for this time: it neither reads nor writes. */
-    public void freeze(long millis) {
+    public void blockEventLoop(long millis) {
         vertx.runOnContext(any -> {
             try {
                 Thread.sleep(millis);

@@ -68,7 +68,7 @@ class ShardedOperatorTest {
         return cluster(replica)
                 .operators()
                 .getFirst()
-                .watches()
+                .informerCaches()
                 .map(InformerCache::size)
                 .toList();
     }
@@ -76,7 +76,7 @@ class ShardedOperatorTest {
     /** Changes every resource, and returns how many of them each replica reconciled. */
     private static List<Integer> updateAll(Items items, String value, ConfigurableApplicationContext... replicas) {
         NAMES.stream().map(name -> items.apply("notes", name, value)).toList().forEach(item -> {
-            items.await(item, "Reconciled");
+            items.awaitReason(item, "Reconciled");
             assertThat(items.get(ConfigMap.class, Resources.name(item)).getData())
                     .containsEntry("value", value);
         });
@@ -93,7 +93,7 @@ class ShardedOperatorTest {
     @Test
     void replicasDivideTheResourcesThroughoutRollingUpgradesToAndFromSharding() {
         try (TestServer server = new TestServer()) {
-            server.install(Item.class);
+            server.installCrds(Item.class);
             Items items = new Items(server);
             ConfigurableApplicationContext elected = startReplica(server, false);
             TestServer.await("it leads", cluster(elected)::isLeading);

@@ -74,12 +74,12 @@ class ShardingOnKubernetesTest {
         }
     }
 
-    /** @param stop {@link Long#MAX_VALUE} while the task runs */
-    private record Task(String resource, long start, long stop) {
+    /** @param stopTime {@link Long#MAX_VALUE} while the task runs */
+    private record Task(String resource, long start, long stopTime) {
 
         /** A process does nothing after a SIGSTOP or SIGKILL, although its log shows the task as running. */
         Task truncateAt(long signal) {
-            return start < signal ? new Task(resource, start, Math.min(stop, signal)) : this;
+            return start < signal ? new Task(resource, start, Math.min(stopTime, signal)) : this;
         }
     }
 
@@ -105,15 +105,15 @@ class ShardingOnKubernetesTest {
             return tasks;
         }
 
-        List<String> resources() throws IOException {
+        List<String> activeResources() throws IOException {
             return tasks().stream()
-                    .filter(task -> task.stop() == Long.MAX_VALUE)
+                    .filter(task -> task.stopTime() == Long.MAX_VALUE)
                     .map(Task::resource)
                     .toList();
         }
 
         /** Returns the time by which the signal had been sent. */
-        long signal(String name) throws Exception {
+        long sendSignal(String name) throws Exception {
             run("sh", "-c", "kill -" + name + " " + process.pid());
             return System.nanoTime();
         }
@@ -161,7 +161,7 @@ class ShardingOnKubernetesTest {
     }
 
     /** Changes every resource, and waits until exactly these replicas have divided and reconciled them. */
-    private static void converge(KubernetesClient client, String value, Replica... active) {
+    private static void updateAllAndAwait(KubernetesClient client, String value, Replica... active) {
         for (String name : NAMES) {
             Item item = new Item();
             item.setMetadata(Items.meta(name).build());
@@ -171,10 +171,10 @@ class ShardingOnKubernetesTest {
         Await.atMost(TIMEOUT).pollInterval(Duration.ofMillis(200)).untilAsserted(() -> {
             List<String> all = new ArrayList<>();
             for (Replica replica : active) {
-                assertThat(replica.resources())
+                assertThat(replica.activeResources())
                         .as(Files.readString(replica.log()))
                         .isNotEmpty();
-                all.addAll(replica.resources());
+                all.addAll(replica.activeResources());
             }
             assertThat(all).containsExactlyInAnyOrderElementsOf(NAMES);
             assertThat(client.configMaps()
@@ -200,18 +200,18 @@ class ShardingOnKubernetesTest {
             Replica steady = start();
             Replica paused = start();
             Await.atMost(TIMEOUT).until(() -> Files.readString(steady.log()).contains("reconciles"));
-            converge(client, "two replicas", steady, paused);
+            updateAllAndAwait(client, "two replicas", steady, paused);
 
             Replica killed = start();
-            converge(client, "three replicas", steady, paused, killed);
+            updateAllAndAwait(client, "three replicas", steady, paused, killed);
 
-            long pausedAt = paused.signal("STOP");
-            converge(client, "one is paused", steady, killed);
-            paused.signal("CONT");
-            converge(client, "it has resumed", steady, paused, killed);
+            long pausedAt = paused.sendSignal("STOP");
+            updateAllAndAwait(client, "one is paused", steady, killed);
+            paused.sendSignal("CONT");
+            updateAllAndAwait(client, "it has resumed", steady, paused, killed);
 
-            long killedAt = killed.signal("KILL");
-            converge(client, "one was killed", steady, paused);
+            long killedAt = killed.sendSignal("KILL");
+            updateAllAndAwait(client, "one was killed", steady, paused);
 
             List<Task> tasks = Stream.of(
                             steady.tasks().stream(),
@@ -224,7 +224,7 @@ class ShardingOnKubernetesTest {
             for (Task task : tasks) {
                 Task before = latest.put(task.resource(), task);
                 if (before != null) {
-                    assertThat(task.start()).as("%s after %s", task, before).isGreaterThan(before.stop());
+                    assertThat(task.start()).as("%s after %s", task, before).isGreaterThan(before.stopTime());
                 }
             }
         }

@@ -81,7 +81,7 @@ class StandbyTest {
         }
     }
 
-    private static final String[] ELECTION = {
+    private static final String[] LEADER_ELECTION_PROPERTIES = {
         "davit.operator.leader-election.enabled=true",
         "davit.operator.leader-election.lease-duration=3s",
         "davit.operator.leader-election.renew-deadline=2s",
@@ -93,7 +93,7 @@ class StandbyTest {
     @BeforeEach
     void start() {
         server = new TestServer();
-        server.install(Lamp.class);
+        server.installCrds(Lamp.class);
     }
 
     @AfterEach
@@ -101,7 +101,7 @@ class StandbyTest {
         server.close();
     }
 
-    private void apply(String name, String color, String on) {
+    private void applyLamp(String name, String color, String on) {
         Lamp lamp = new Lamp();
         lamp.getMetadata().setName(name);
         lamp.getMetadata().setNamespace("default");
@@ -116,11 +116,11 @@ class StandbyTest {
 
     @Test
     void reconcilesNewAndChangedResourcesFirstAfterARestart() {
-        List.of("a", "b", "c").forEach(name -> apply(name, "red", "yes"));
+        List.of("a", "b", "c").forEach(name -> applyLamp(name, "red", "yes"));
         assertThat(reconcileAll()).containsExactly("a", "b", "c");
 
-        apply("c", "green", "yes");
-        apply("d", "red", "yes");
+        applyLamp("c", "green", "yes");
+        applyLamp("d", "red", "yes");
 
         assertThat(reconcileAll()).containsExactly("c", "d", "a", "b");
     }
@@ -137,28 +137,29 @@ class StandbyTest {
 
     @Test
     void theStandbyTakesOverWhenTheLeaderStops() throws Exception {
-        ConfigurableApplicationContext one = server.run(List.of(Lamps.class), ELECTION);
+        ConfigurableApplicationContext one = server.run(List.of(Lamps.class), LEADER_ELECTION_PROPERTIES);
         TestServer.await("one leads", () -> isLeading(one));
-        try (ConfigurableApplicationContext other = server.run(List.of(Lamps.class), ELECTION)) {
+        try (ConfigurableApplicationContext other = server.run(List.of(Lamps.class), LEADER_ELECTION_PROPERTIES)) {
             TestServer.await(
                     "the standby is ready", () -> other.getBean(Operators.class).isStarted());
             assertThat(isLeading(other)).isFalse();
-            apply("green", "green", "yes");
+            applyLamp("green", "green", "yes");
             server.await(ConfigMap.class, "green", any -> true);
 
             one.close();
             TestServer.await("the standby leads", () -> isLeading(other));
 
-            apply("red", "red", "yes");
+            applyLamp("red", "red", "yes");
             server.await(ConfigMap.class, "red", any -> true);
         }
     }
 
     @Test
     void stopsExternalWorkWhenTheLeaseIsLost() throws Exception {
-        try (ConfigurableApplicationContext application = server.run(List.of(Dimmers.class), ELECTION)) {
+        try (ConfigurableApplicationContext application =
+                server.run(List.of(Dimmers.class), LEADER_ELECTION_PROPERTIES)) {
             Dimmers dimmers = application.getBean(Dimmers.class);
-            apply("white", "white", "yes");
+            applyLamp("white", "white", "yes");
             assertThat(dimmers.started.await(30, TimeUnit.SECONDS)).isTrue();
 
             server.client()
@@ -179,14 +180,14 @@ class StandbyTest {
     }
 
     @Test
-    void finalizesResourcesThatLeftWhileTheOperatorWasDown() throws Exception {
+    void finalizesResourcesThatLeftTheSelectorDuringDowntime() throws Exception {
         try (ConfigurableApplicationContext first = server.run(List.of(Lamps.class))) {
-            apply("blue", "blue", "yes");
+            applyLamp("blue", "blue", "yes");
             server.await(ConfigMap.class, "blue", any -> true);
             TestServer.await("quiet", first.getBean(Operators.class)::isIdle);
         }
 
-        apply("blue", "blue", "no");
+        applyLamp("blue", "blue", "no");
 
         try (ConfigurableApplicationContext second = server.run(List.of(Lamps.class))) {
             server.await(

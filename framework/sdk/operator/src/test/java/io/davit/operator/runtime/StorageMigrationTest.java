@@ -16,18 +16,18 @@ import org.junit.jupiter.api.Test;
 
 class StorageMigrationTest {
 
-    private static final List<String> PATCHED = new CopyOnWriteArrayList<>();
-    private static final AtomicBoolean DENY = new AtomicBoolean(true);
+    private static final List<String> PATCHED_OBJECTS = new CopyOnWriteArrayList<>();
+    private static final AtomicBoolean DENY_PATCHES = new AtomicBoolean(true);
 
     static class Patches implements Interceptor {
         @Override
         public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
             if (request.method().equals("PATCH")) {
                 String name = Path.of(request.uri().getPath()).getFileName().toString();
-                if (name.equals("a") && DENY.get()) {
+                if (name.equals("a") && DENY_PATCHES.get()) {
                     builder.setHeader("Impersonate-User", "nobody");
                 }
-                PATCHED.add(name);
+                PATCHED_OBJECTS.add(name);
             }
         }
     }
@@ -35,7 +35,7 @@ class StorageMigrationTest {
     @Test
     void trimsStoredVersionsOnlyAfterEveryObjectWasRewritten() {
         try (TestServer server = new TestServer()) {
-            server.install(Item.class);
+            server.installCrds(Item.class);
             for (String name : List.of("a", "b")) {
                 Item item = new Item();
                 item.getMetadata().setName(name);
@@ -55,15 +55,15 @@ class StorageMigrationTest {
                     server.run(List.of(Patches.class), "davit.operator.storage-migration.crds=items.example.com")) {
                 Operators operators = application.getBean(Operators.class);
                 TestServer.await("a retry", () -> {
-                    operators.advance(Duration.ofSeconds(10));
-                    return Collections.frequency(PATCHED, "b") > 1;
+                    operators.advanceClock(Duration.ofSeconds(10));
+                    return Collections.frequency(PATCHED_OBJECTS, "b") > 1;
                 });
                 assertThat(crd.require().getStatus().getStoredVersions()).containsExactly("v1", "v2");
                 assertThat(second.require().getMetadata().getResourceVersion()).isNotEqualTo(before);
 
-                DENY.set(false);
+                DENY_PATCHES.set(false);
                 TestServer.await("the migration", () -> {
-                    operators.advance(Duration.ofMinutes(1));
+                    operators.advanceClock(Duration.ofMinutes(1));
                     return crd.require().getStatus().getStoredVersions().equals(List.of("v2"));
                 });
             }

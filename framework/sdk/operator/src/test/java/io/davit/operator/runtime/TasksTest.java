@@ -90,7 +90,7 @@ class TasksTest {
     @BeforeAll
     static void start() {
         server = new TestServer();
-        server.install(Item.class);
+        server.installCrds(Item.class);
         items = new Items(server);
         application = server.run(List.of(Exports.class, Mails.class), "davit.operator.retry.initial-interval=20ms");
     }
@@ -101,7 +101,7 @@ class TasksTest {
         server.close();
     }
 
-    private static void advance(Duration time) {
+    private static void advanceClock(Duration time) {
         application.getBean(OperatorClock.class).advance(time);
     }
 
@@ -111,16 +111,16 @@ class TasksTest {
 
     @Test
     void anOutcomeIsFinalThroughRestartsEditsAndPauses() {
-        Item done = items.reconcile("mails", "once", "1");
-        items.await(items.apply("exports", "stalled", "stalls"), "NoSuchTable");
+        Item done = items.applyAndAwaitReconciled("mails", "once", "1");
+        items.awaitReason(items.apply("exports", "stalled", "stalls"), "NoSuchTable");
         items.patch(done, "{'metadata':{'annotations':{'davit.io/paused':'true'}}}");
-        items.await(done, "Paused");
+        items.awaitReason(done, "Paused");
         operators().stop();
         items.patch(done, "{'metadata':{'annotations':null}}");
         operators().start();
 
-        items.reconcile("mails", "once", "2");
-        items.await(items.apply("exports", "stalled", "2"), "NoSuchTable");
+        items.applyAndAwaitReconciled("mails", "once", "2");
+        items.awaitReason(items.apply("exports", "stalled", "2"), "NoSuchTable");
         assertThat(calls("once")).containsExactly("send", "archive");
         assertThat(calls("stalled")).hasSize(1);
     }
@@ -128,13 +128,13 @@ class TasksTest {
     @Test
     void resumesFromACheckpointAfterAShutdownWithoutUsingAnAttempt() {
         startBlocked("resumed", "blocks");
-        assertThat(note("resumed")).isEqualTo("half");
+        assertThat(statusNote("resumed")).isEqualTo("half");
         operators().stop();
         Item item = items.apply("exports", "resumed", "1");
         operators().start();
 
-        items.await(item, "Reconciled");
-        assertThat(note("resumed")).isEqualTo("done");
+        items.awaitReason(item, "Reconciled");
+        assertThat(statusNote("resumed")).isEqualTo("done");
         assertThat(calls("resumed")).containsExactly("attempt 1 from null", "checkpoint", "attempt 1 from half");
     }
 
@@ -142,15 +142,15 @@ class TasksTest {
     void failsAfterThreeCrashes() {
         Item item = startBlocked("crashing", "blocks");
         for (int attempt = 2; attempt <= 3; attempt++) {
-            crash(item);
+            simulateCrash(item);
             int expected = attempt;
             TestServer.await("the next attempt", () -> calls("crashing").size() == 2 * expected);
-            assertThat(items.await(item, "Progressing")).contains("this is attempt " + attempt + " of 3");
+            assertThat(items.awaitReason(item, "Progressing")).contains("this is attempt " + attempt + " of 3");
         }
-        crash(item);
+        simulateCrash(item);
 
-        assertThat(items.await(item, "OperatorRestarted")).contains("OOMKilled");
-        assertThat(note("crashing")).isEqualTo("OperatorRestarted after 3");
+        assertThat(items.awaitReason(item, "OperatorRestarted")).contains("OOMKilled");
+        assertThat(statusNote("crashing")).isEqualTo("OperatorRestarted after 3");
     }
 
     @Test
@@ -159,13 +159,13 @@ class TasksTest {
         server.await(
                 Item.class,
                 "queued",
-                it -> Items.condition(it, "ExportSucceeded")
+                it -> Items.findCondition(it, "ExportSucceeded")
                         .filter(each -> each.getReason().equals("Pending"))
                         .isPresent());
-        crash(item);
+        simulateCrash(item);
         PERMITS.release();
 
-        items.await(item, "Reconciled");
+        items.awaitReason(item, "Reconciled");
         assertThat(calls("queued")).containsExactly("attempt 1 from null", "attempt 1 from null");
     }
 
@@ -176,13 +176,13 @@ class TasksTest {
         operators().stop();
         operators().start();
 
-        items.await(item, "OperatorRestarted");
+        items.awaitReason(item, "OperatorRestarted");
         assertThat(calls("single")).containsExactly("send");
     }
 
     @Test
-    void retriesAnExceptionFromTheLastReport() {
-        assertThat(items.await(items.apply("exports", "failing", "fails"), "BackoffLimitExceeded"))
+    void aRetryResumesFromTheLastReportedProgress() {
+        assertThat(items.awaitReason(items.apply("exports", "failing", "fails"), "BackoffLimitExceeded"))
                 .contains("disk full");
         assertThat(calls("failing"))
                 .containsExactly("attempt 1 from null", "attempt 2 from try 1", "attempt 3 from try 2");
@@ -194,21 +194,23 @@ class TasksTest {
         Item waiting = items.apply("exports", "waiting", "waits");
         TestServer.await("more calls than attempts", () -> calls("waiting").size() > 3);
 
-        advance(Duration.ofMinutes(5));
-        items.await(running, "DeadlineExceeded");
-        advance(Duration.ofHours(1));
-        assertThat(items.await(waiting, "DeadlineExceeded")).contains("last error: locked");
+        advanceClock(Duration.ofMinutes(5));
+        items.awaitReason(running, "DeadlineExceeded");
+        advanceClock(Duration.ofHours(1));
+        assertThat(items.awaitReason(waiting, "DeadlineExceeded")).contains("last error: locked");
     }
 
     @Test
     void isCancelledByAnAnnotationOrADeletion() {
         Item item = startBlocked("cancelled", "blocks");
         items.patch(item, "{'metadata':{'annotations':{'davit.io/cancel':'true'}}}");
-        items.await(item, "Cancelled");
+        items.awaitReason(item, "Cancelled");
         server.client().resource(startBlocked("deleted", "blocks")).delete();
 
         TestServer.await("both threads to stop", operators()::isIdle);
-        assertThat(items.reconcile("exports", "deleted", "1").getStatus().note())
+        assertThat(items.applyAndAwaitReconciled("exports", "deleted", "1")
+                        .getStatus()
+                        .note())
                 .isEqualTo("done");
     }
 
@@ -216,7 +218,10 @@ class TasksTest {
     void doesNotRunIfTheStatusHasAnOutcome() {
         items.patchStatus(items.apply("nobody", "old", "1"), "{'note':'imported'}");
 
-        assertThat(items.reconcile("exports", "old", "1").getStatus().note()).isEqualTo("imported");
+        assertThat(items.applyAndAwaitReconciled("exports", "old", "1")
+                        .getStatus()
+                        .note())
+                .isEqualTo("imported");
         assertThat(calls("old")).isEmpty();
     }
 
@@ -227,14 +232,14 @@ class TasksTest {
     }
 
     /** Restarts the operators, and undoes what they write during a graceful shutdown. */
-    private static void crash(Item item) {
+    private static void simulateCrash(Item item) {
         Item.Status before = items.get(Item.class, Resources.name(item)).getStatus();
         operators().stop();
         items.patchStatus(item, server.client().getKubernetesSerialization().asJson(before));
         operators().start();
     }
 
-    private static String note(String name) {
+    private static String statusNote(String name) {
         return items.get(Item.class, name).getStatus().note();
     }
 

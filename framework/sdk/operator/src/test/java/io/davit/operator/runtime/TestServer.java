@@ -63,7 +63,7 @@ public final class TestServer implements AutoCloseable {
         return client;
     }
 
-    public void install(Class<?>... kinds) {
+    public void installCrds(Class<?>... kinds) {
         CrdGenerator.of(List.of(kinds)).forEach(definition -> {
             client.resource(definition).serverSideApply();
             client.resource(definition)

@@ -93,7 +93,7 @@ class UnreadableObjectsTest {
 
         @Cleanup
         void cleanUp(Note note) {
-            CLEANED.add(note.getMetadata().getName());
+            CLEANED_UP_NAMES.add(note.getMetadata().getName());
         }
     }
 
@@ -115,9 +115,9 @@ class UnreadableObjectsTest {
                             .text()));
             return key -> {
                 try {
-                    SEEN.put(key.name(), sources.get(key).isPresent() ? "present" : "absent");
+                    OBSERVED_STATES.put(key.name(), sources.get(key).isPresent() ? "present" : "absent");
                 } catch (KubernetesClientException e) {
-                    SEEN.put(key.name(), e.getStatus().getReason());
+                    OBSERVED_STATES.put(key.name(), e.getStatus().getReason());
                 }
                 return Result.done();
             };
@@ -132,15 +132,15 @@ class UnreadableObjectsTest {
 
         @Override
         public UpdateControl<Memo> reconcile(Memo memo, Context<Memo> context) {
-            SEEN.put(memo.getMetadata().getName(), "reconciled");
+            OBSERVED_STATES.put(memo.getMetadata().getName(), "reconciled");
             return UpdateControl.noUpdate();
         }
     }
 
     private static final String READABLE_SPEC = "{\"word\": {\"text\": \"a\"}}";
     private static final String UNREADABLE_SPEC = "{\"word\": {\"text\": \"a b\"}}";
-    private static final List<String> CLEANED = new CopyOnWriteArrayList<>();
-    private static final Map<String, String> SEEN = new ConcurrentHashMap<>();
+    private static final List<String> CLEANED_UP_NAMES = new CopyOnWriteArrayList<>();
+    private static final Map<String, String> OBSERVED_STATES = new ConcurrentHashMap<>();
     private static final KubernetesJson JSON = new KubernetesJson();
 
     private static TestServer server;
@@ -150,7 +150,7 @@ class UnreadableObjectsTest {
     @BeforeAll
     static void start() throws IOException {
         server = new TestServer();
-        server.install(Note.class, Source.class, Copy.class, Memo.class);
+        server.installCrds(Note.class, Source.class, Copy.class, Memo.class);
         api = ClusterClient.of(server.client(), Duration.ofSeconds(30));
         apply(Note.class, "early", UNREADABLE_SPEC);
         apply(Source.class, "early", UNREADABLE_SPEC);
@@ -178,18 +178,18 @@ class UnreadableObjectsTest {
         apply(Memo.class, "watched-memo", UNREADABLE_SPEC);
         apply(Memo.class, "good-memo", READABLE_SPEC);
 
-        TestServer.await("the neighbor", () -> SEEN.containsKey("good-memo"));
+        TestServer.await("the neighbor", () -> OBSERVED_STATES.containsKey("good-memo"));
         for (String name : List.of("listed-memo", "watched-memo")) {
             String message = "Memo default/" + name + " cannot be read: spec.word is not valid: it has a space";
             TestServer.await(
                     "an Event",
                     () -> server.client().v1().events().list().getItems().stream()
                             .anyMatch(event -> event.getMessage().equals(message)));
-            assertThat(SEEN).doesNotContainKey(name);
+            assertThat(OBSERVED_STATES).doesNotContainKey(name);
 
             apply(Memo.class, name, READABLE_SPEC);
 
-            TestServer.await("the recovery", () -> SEEN.containsKey(name));
+            TestServer.await("the recovery", () -> OBSERVED_STATES.containsKey(name));
         }
     }
 
@@ -212,7 +212,7 @@ class UnreadableObjectsTest {
         apply(Note.class, "status", READABLE_SPEC);
         awaitCondition("status", "Ready", "");
 
-        merge(path(Note.class, "status") + "/status", "{\"status\": " + UNREADABLE_SPEC + "}");
+        mergePatch(path(Note.class, "status") + "/status", "{\"status\": " + UNREADABLE_SPEC + "}");
 
         awaitCondition("status", "Stalled", "status.word");
         assertThat(read(Note.class, "status").at("/status/word/text").asText()).isEqualTo("a b");
@@ -226,11 +226,11 @@ class UnreadableObjectsTest {
         api.send("DELETE", path(Note.class, "deleted"), "application/json", null);
 
         awaitCondition("deleted", "Stalled", "cleanUp: Note default/deleted cannot be read");
-        assertThat(CLEANED).doesNotContain("deleted");
+        assertThat(CLEANED_UP_NAMES).doesNotContain("deleted");
         apply(Note.class, "deleted", READABLE_SPEC);
 
         TestServer.await("the deletion", () -> read(Note.class, "deleted").isMissingNode());
-        assertThat(CLEANED).contains("deleted");
+        assertThat(CLEANED_UP_NAMES).contains("deleted");
     }
 
     @Test
@@ -247,30 +247,30 @@ class UnreadableObjectsTest {
     }
 
     @Test
-    void repairsManagedFieldsOfADependentAndReportsOthers() throws Exception {
+    void repairsUnreadableOwnedFieldsAndStallsOnUnownedOnes() throws Exception {
         apply(Note.class, "owner", READABLE_SPEC);
         awaitCondition("owner", "Ready", "");
         String uid = read(Copy.class, "owner").at("/metadata/uid").asText();
 
-        merge(path(Copy.class, "owner"), "{\"spec\": " + UNREADABLE_SPEC + "}");
+        mergePatch(path(Copy.class, "owner"), "{\"spec\": " + UNREADABLE_SPEC + "}");
         TestServer.await(
                 "the repair",
                 () -> read(Copy.class, "owner").at("/spec/word/text").asText().equals("a"));
-        merge(path(Copy.class, "owner"), "{\"spec\": {\"other\": {\"text\": \"a b\"}}}");
+        mergePatch(path(Copy.class, "owner"), "{\"spec\": {\"other\": {\"text\": \"a b\"}}}");
 
         awaitCondition("owner", "Stalled", "Copy default/owner cannot be read: spec.other");
         assertThat(read(Copy.class, "owner").at("/metadata/uid").asText()).isEqualTo(uid);
     }
 
     @Test
-    void aControllerContinuesAndSeesTheDeletion() throws Exception {
+    void aControllerToleratesAnUnreadableObjectAndSeesItsDeletion() throws Exception {
         apply(Source.class, "late", READABLE_SPEC);
-        TestServer.await("both", () -> SEEN.containsKey("early") && SEEN.containsKey("late"));
-        assertThat(SEEN).containsEntry("early", "Unreadable").containsEntry("late", "present");
+        TestServer.await("both", () -> OBSERVED_STATES.containsKey("early") && OBSERVED_STATES.containsKey("late"));
+        assertThat(OBSERVED_STATES).containsEntry("early", "Unreadable").containsEntry("late", "present");
 
         api.send("DELETE", path(Source.class, "early"), "application/json", null);
 
-        TestServer.await("the deletion", () -> "absent".equals(SEEN.get("early")));
+        TestServer.await("the deletion", () -> "absent".equals(OBSERVED_STATES.get("early")));
     }
 
     private static String path(Class<? extends HasMetadata> type, String name) {
@@ -287,7 +287,7 @@ class UnreadableObjectsTest {
                 JSON.mapper().readTree(object));
     }
 
-    private static void merge(String path, String patch) throws IOException {
+    private static void mergePatch(String path, String patch) throws IOException {
         api.send("PATCH", path, "application/merge-patch+json", JSON.mapper().readTree(patch));
     }
 

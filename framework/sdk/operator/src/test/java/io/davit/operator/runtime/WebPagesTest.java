@@ -101,7 +101,7 @@ class WebPagesTest {
     @BeforeAll
     static void start() {
         server = new TestServer();
-        server.install(WebPage.class);
+        server.installCrds(WebPage.class);
         application = server.run(List.of(WebPages.class));
     }
 

@@ -70,7 +70,7 @@ public final class WebhookAutoConfiguration {
             WebhookProperties properties,
             Environment environment) {
         ConversionReviews conversions = new ConversionReviews(json.mapper());
-        beans.getBeansOfType(Conversion.class).values().forEach(bean -> add(bean, conversions));
+        beans.getBeansOfType(Conversion.class).values().forEach(bean -> registerConversion(bean, conversions));
         String application = environment.getProperty("spring.application.name", "operator");
         return new WebhookFactory(
                         properties,
@@ -104,11 +104,12 @@ public final class WebhookAutoConfiguration {
 
     private static List<AdmissionWebhook> admissionWebhooks(ListableBeanFactory beans, Environment environment) {
         List<String> errors = new ArrayList<>();
-        Map<OperatorPlan, Object> operators = read(
+        Map<OperatorPlan, Object> operators = readPlans(
                 beans.getBeansWithAnnotation(Operator.class),
                 type -> OperatorPlan.of(type, environment::resolveRequiredPlaceholders),
                 errors);
-        Map<WebhookPlan, Object> webhooks = read(beans.getBeansWithAnnotation(Webhook.class), WebhookPlan::of, errors);
+        Map<WebhookPlan, Object> webhooks =
+                readPlans(beans.getBeansWithAnnotation(Webhook.class), WebhookPlan::of, errors);
         if (errors.isEmpty()) {
             try {
                 return AdmissionWebhook.of(operators, webhooks);
@@ -121,7 +122,7 @@ public final class WebhookAutoConfiguration {
                 "Correct the methods as described in each line.");
     }
 
-    private static <P> Map<P, Object> read(
+    private static <P> Map<P, Object> readPlans(
             Map<String, Object> beans, Function<Class<?>, P> reader, List<String> errors) {
         Map<P, Object> plans = new LinkedHashMap<>();
         beans.values().forEach(bean -> {
@@ -135,12 +136,12 @@ public final class WebhookAutoConfiguration {
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"}) // The interface's type parameters guarantee the types.
-    private static void add(Conversion bean, ConversionReviews conversions) {
+    private static void registerConversion(Conversion bean, ConversionReviews conversions) {
         Class<?>[] versions = Objects.requireNonNull(
                 GenericTypeResolver.resolveTypeArguments(
                         ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean)), Conversion.class),
                 () -> bean.getClass().getName() + " does not declare the type arguments of Conversion");
-        conversions.add(
+        conversions.register(
                 bean,
                 (Class) versions[0].asSubclass(CustomResource.class),
                 versions[1].asSubclass(CustomResource.class));

@@ -91,20 +91,20 @@ record WebhookFactory(
                                 mapper,
                                 name(),
                                 namespace(),
-                                address(port),
-                                () -> entries(webhooks, endpoints),
+                                webhookLocation(port),
+                                () -> webhookEntries(webhooks, endpoints),
                                 properties.conversions() ? conversions.crdNames() : Set.of()));
         endpoints.forEach(endpoint -> endpoint.onEntriesChanged(created::refresh));
         return created;
     }
 
-    private List<WebhookEntry> entries(List<AdmissionWebhook> webhooks, List<ReviewEndpoint> endpoints) {
+    private List<WebhookEntry> webhookEntries(List<AdmissionWebhook> webhooks, List<ReviewEndpoint> endpoints) {
         NamespaceScope scope = NamespaceScope.of(operators.namespaces(), properties.uncheckedNamespaces(namespace()));
         List<WebhookEntry> entries = new ArrayList<>();
-        webhooks.forEach(webhook -> entries.addAll(WebhookEntries.of(webhook, scope)));
-        endpoints.forEach(endpoint -> entries.addAll(WebhookEntries.of(endpoint, scope)));
+        webhooks.forEach(webhook -> entries.addAll(WebhookEntries.create(webhook, scope)));
+        endpoints.forEach(endpoint -> entries.addAll(WebhookEntries.create(endpoint, scope)));
         if (properties.watchdog()) {
-            entries.add(WebhookEntries.probe(name(), namespace()));
+            entries.add(WebhookEntries.probeEntry(name(), namespace()));
         }
         return entries;
     }
@@ -126,7 +126,7 @@ record WebhookFactory(
         return Objects.requireNonNullElse(client.get().getNamespace(), "default");
     }
 
-    private WebhookLocation address(int port) {
+    private WebhookLocation webhookLocation(int port) {
         return properties.service() == null
                 ? new WebhookLocation.Beside(properties.host(), port)
                 : new WebhookLocation.InCluster(namespace(), properties.service(), properties.servicePort(), pod);
@@ -139,7 +139,7 @@ record WebhookFactory(
                     ? new MountedCertificates(properties.certificates(), ROTATION_OVERLAP, Clock.systemUTC())
                     : MountedCertificates.withoutCaBundle(properties.certificates(), Clock.systemUTC());
         }
-        HostNames hosts = HostNames.of(address(0).hosts());
+        HostNames hosts = HostNames.of(webhookLocation(0).hosts());
         if (properties.service() == null) {
             return new InMemoryCertificates(
                     ServerIdentity.create(name(), hosts, Clock.systemUTC()),

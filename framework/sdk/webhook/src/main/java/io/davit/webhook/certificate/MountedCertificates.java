@@ -53,7 +53,7 @@ public final class MountedCertificates implements Certificates {
         this.directory = directory;
         this.overlap = overlap;
         this.clock = clock;
-        this.held = read();
+        this.held = readState();
     }
 
     @Override
@@ -68,10 +68,10 @@ public final class MountedCertificates implements Certificates {
 
     @Override
     public void refresh() {
-        held = next(held, read());
+        held = nextState(held, readState());
     }
 
-    private Held next(Held now, Held read) {
+    private Held nextState(Held now, Held read) {
         if (!now.authorities().containsAll(read.authorities())) {
             List<X509Certificate> both = Stream.concat(read.authorities().stream(), now.authorities().stream())
                     .distinct()
@@ -91,7 +91,7 @@ public final class MountedCertificates implements Certificates {
                 : new Held(now.serving(), read.authorities(), read.since());
     }
 
-    private Held read() {
+    private Held readState() {
         try {
             Path generation = resolveDataDirectory();
             return new Held(

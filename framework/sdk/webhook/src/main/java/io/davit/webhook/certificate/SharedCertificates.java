@@ -72,9 +72,9 @@ public final class SharedCertificates implements Certificates {
     @Override
     public void refresh() {
         Secret secret = client.secrets().inNamespace(namespace).withName(name).get();
-        ServerIdentity stored = read(secret);
-        ServerIdentity next = next(stored);
-        if (next.equals(stored) || write(secret, next)) {
+        ServerIdentity stored = readIdentity(secret);
+        ServerIdentity next = nextIdentity(stored);
+        if (next.equals(stored) || tryWriteSecret(secret, next)) {
             if (!next.equals(identity)) {
                 identity = next;
             }
@@ -84,12 +84,12 @@ public final class SharedCertificates implements Certificates {
     }
 
     /** An emptied or deleted Secret is restored with the certificates that the API server already trusts. */
-    private ServerIdentity next(@Nullable ServerIdentity stored) {
+    private ServerIdentity nextIdentity(@Nullable ServerIdentity stored) {
         ServerIdentity existing = stored == null ? identity : stored;
         return existing == null ? ServerIdentity.create(name, hosts, clock) : existing.renewed(hosts, overlap, clock);
     }
 
-    private @Nullable ServerIdentity read(@Nullable Secret secret) {
+    private @Nullable ServerIdentity readIdentity(@Nullable Secret secret) {
         if (secret == null || secret.getData() == null || secret.getData().isEmpty()) {
             return null;
         }
@@ -106,7 +106,7 @@ public final class SharedCertificates implements Certificates {
     }
 
     /** Writes the Secret, and returns false if another replica wrote it first. */
-    private boolean write(@Nullable Secret before, ServerIdentity next) {
+    private boolean tryWriteSecret(@Nullable Secret before, ServerIdentity next) {
         SecretBuilder secret = before == null
                 ? new SecretBuilder()
                         .withNewMetadata()

@@ -50,7 +50,7 @@ record ConnectivityCheck(
     }
 
     private boolean isReachable(String bundle) {
-        configurations.writeTrial(List.of(probe.entry().toWebhook(address, bundle)));
+        configurations.writeTrial(List.of(probe.toWebhookEntry().toWebhook(address, bundle)));
         return switch (probe.send(client)) {
             case Probe.Reached ignored -> true;
             case Probe.NotCalled ignored -> false;

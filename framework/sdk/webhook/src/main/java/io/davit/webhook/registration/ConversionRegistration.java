@@ -37,7 +37,7 @@ final class ConversionRegistration {
         this.webhookLocation = webhookLocation;
     }
 
-    void write(String bundle) {
+    void patchCrds(String bundle) {
         ObjectNode patch = mapper.createObjectNode();
         ObjectNode webhook = patch.putObject("spec")
                 .putObject("conversion")

@@ -49,7 +49,7 @@ public final class DeclaredWebhooks {
             }
         }
         return declared.stream()
-                .flatMap(webhook -> WebhookEntries.of(webhook, scope).stream())
+                .flatMap(webhook -> WebhookEntries.create(webhook, scope).stream())
                 .toList();
     }
 

@@ -23,8 +23,10 @@ public final class InstallationRole {
         try {
             ClusterRole role = client.rbac().clusterRoles().withName(name).get();
             if (role != null) {
-                object.getMetadata().setLabels(ownership(role.getMetadata().getLabels()));
-                object.getMetadata().setAnnotations(ownership(role.getMetadata().getAnnotations()));
+                object.getMetadata()
+                        .setLabels(helmOwnershipEntries(role.getMetadata().getLabels()));
+                object.getMetadata()
+                        .setAnnotations(helmOwnershipEntries(role.getMetadata().getAnnotations()));
                 object.addOwnerReference(role);
             }
         } catch (KubernetesClientException e) {
@@ -35,8 +37,8 @@ public final class InstallationRole {
     }
 
     /** Copies only the ownership keys. One that contains a version would conflict in Helm's next upgrade. */
-    private static Map<String, String> ownership(Map<String, String> marks) {
-        Map<String, String> retained = new TreeMap<>(marks);
+    private static Map<String, String> helmOwnershipEntries(Map<String, String> entries) {
+        Map<String, String> retained = new TreeMap<>(entries);
         retained.keySet()
                 .removeIf(key -> !key.equals("app.kubernetes.io/managed-by") && !key.startsWith("meta.helm.sh/"));
         return retained;

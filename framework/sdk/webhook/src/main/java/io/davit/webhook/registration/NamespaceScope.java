@@ -52,7 +52,7 @@ public record NamespaceScope(Set<String> included, Set<String> excluded) {
                 .build();
     }
 
-    static LabelSelector of(String namespace) {
+    static LabelSelector selectorFor(String namespace) {
         return new LabelSelectorBuilder()
                 .addToMatchLabels(NAME_LABEL, namespace)
                 .build();

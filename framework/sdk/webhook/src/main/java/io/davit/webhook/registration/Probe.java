@@ -61,7 +61,7 @@ record Probe(String webhook, String namespace, String label) {
         return new Probe(webhook, namespace, UUID.randomUUID().toString());
     }
 
-    WebhookEntry entry() {
+    WebhookEntry toWebhookEntry() {
         return new WebhookEntry(
                 false,
                 WebhookPaths.PROBE,
@@ -76,7 +76,7 @@ record Probe(String webhook, String namespace, String label) {
                         .endRule()
                         .withMatchPolicy("Equivalent")
                         .withFailurePolicy("Fail")
-                        .withNamespaceSelector(NamespaceScope.of(namespace))
+                        .withNamespaceSelector(NamespaceScope.selectorFor(namespace))
                         .withObjectSelector(new LabelSelectorBuilder()
                                 .withMatchLabels(Map.of(LABEL, label))
                                 .build())

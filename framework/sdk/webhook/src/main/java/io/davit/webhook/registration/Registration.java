@@ -102,7 +102,7 @@ public final class Registration {
         if (!tried || (existing.isWithdrawn() && !entries.isEmpty())) {
             check.run(bundle);
             configurations.write(entries, webhookLocation, bundle);
-            converted.write(bundle);
+            converted.patchCrds(bundle);
             if (webhookLocation instanceof WebhookLocation.Beside) {
                 // The caller that started this process may send its first request immediately.
                 check.awaitPropagation(bundle);
@@ -113,14 +113,16 @@ public final class Registration {
         }
         // A replica that agreed with the writer need not wait for it when the entries change.
         if (!existing.trusts(bundle)
-                || (!existing.has(entries) && (existing.has(previous) || !isAnotherReplica(existing.writer())))) {
+                || (!existing.hasEntries(entries)
+                        && (existing.hasEntries(previous) || !isAnotherReplica(existing.writer())))) {
             configurations.write(entries, webhookLocation, bundle);
         }
         previous = entries;
         if (!converted.usesCaBundle(bundle)) {
-            converted.write(bundle);
+            converted.patchCrds(bundle);
         }
-        if (entries.contains(probe.entry()) && probe.send(client) instanceof Probe.Unreachable(String reason)) {
+        if (entries.contains(probe.toWebhookEntry())
+                && probe.send(client) instanceof Probe.Unreachable(String reason)) {
             throw new ConnectivityCheckException("the connectivity check failed: " + reason);
         }
     }

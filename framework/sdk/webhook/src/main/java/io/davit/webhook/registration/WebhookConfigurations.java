@@ -56,9 +56,9 @@ record WebhookConfigurations(KubernetesClient client, String name) {
                     .allMatch(entry -> bundle.equals(entry.getClientConfig().getCaBundle()));
         }
 
-        boolean has(List<WebhookEntry> entries) {
-            return comparableFields(mutating.stream()).equals(comparableFields(webhooks(entries, true)))
-                    && comparableFields(validating.stream()).equals(comparableFields(webhooks(entries, false)))
+        boolean hasEntries(List<WebhookEntry> entries) {
+            return comparableFields(mutating.stream()).equals(comparableFields(selectWebhooks(entries, true)))
+                    && comparableFields(validating.stream()).equals(comparableFields(selectWebhooks(entries, false)))
                     && entries.stream().allMatch(this::hasConditions);
         }
 
@@ -73,7 +73,7 @@ record WebhookConfigurations(KubernetesClient client, String name) {
                             .allMatch(existing -> existing.isEmpty() || existing.equals(conditions));
         }
 
-        private static Stream<ValidatingWebhook> webhooks(List<WebhookEntry> entries, boolean mutates) {
+        private static Stream<ValidatingWebhook> selectWebhooks(List<WebhookEntry> entries, boolean mutates) {
             return entries.stream().filter(entry -> entry.mutates() == mutates).map(WebhookEntry::webhook);
         }
 
@@ -86,9 +86,9 @@ record WebhookConfigurations(KubernetesClient client, String name) {
 
     LiveState read() {
         MutatingWebhookConfiguration mutating =
-                client.resource(mutating(List.of())).get();
+                client.resource(mutatingConfiguration(List.of())).get();
         ValidatingWebhookConfiguration validating =
-                client.resource(validating(List.of())).get();
+                client.resource(validatingConfiguration(List.of())).get();
         return new LiveState(
                 mutating != null && validating != null,
                 validating == null
@@ -119,12 +119,12 @@ record WebhookConfigurations(KubernetesClient client, String name) {
 
     void write(List<WebhookEntry> entries, WebhookLocation webhookLocation, String bundle) {
         apply(
-                mutating(entries.stream()
+                mutatingConfiguration(entries.stream()
                         .filter(WebhookEntry::mutates)
-                        .map(entry -> mutating(entry, webhookLocation, bundle))
+                        .map(entry -> toMutatingWebhook(entry, webhookLocation, bundle))
                         .toList()),
                 FIELD_MANAGER);
-        ValidatingWebhookConfiguration validating = validating(entries.stream()
+        ValidatingWebhookConfiguration validating = validatingConfiguration(entries.stream()
                 .filter(entry -> !entry.mutates())
                 .map(entry -> entry.toWebhook(webhookLocation, bundle))
                 .toList());
@@ -134,7 +134,7 @@ record WebhookConfigurations(KubernetesClient client, String name) {
         apply(validating, FIELD_MANAGER);
     }
 
-    private MutatingWebhook mutating(WebhookEntry entry, WebhookLocation webhookLocation, String bundle) {
+    private MutatingWebhook toMutatingWebhook(WebhookEntry entry, WebhookLocation webhookLocation, String bundle) {
         MutatingWebhook webhook = convert(entry.toWebhook(webhookLocation, bundle), MutatingWebhook.class);
         webhook.setReinvocationPolicy(entry.reinvoked() ? "IfNeeded" : "Never");
         return webhook;
@@ -142,7 +142,7 @@ record WebhookConfigurations(KubernetesClient client, String name) {
 
     /** Writes the entries of a connectivity check, keeping the others. */
     void writeTrial(List<ValidatingWebhook> entries) {
-        apply(validating(entries), FIELD_MANAGER + "-trial");
+        apply(validatingConfiguration(entries), FIELD_MANAGER + "-trial");
     }
 
     /**
@@ -160,7 +160,8 @@ record WebhookConfigurations(KubernetesClient client, String name) {
     }
 
     private void patch(String patch) {
-        for (HasMetadata each : List.<HasMetadata>of(mutating(List.of()), validating(List.of()))) {
+        for (HasMetadata each :
+                List.<HasMetadata>of(mutatingConfiguration(List.of()), validatingConfiguration(List.of()))) {
             try {
                 client.resource(each).patch(PatchContext.of(PatchType.JSON_MERGE), patch);
             } catch (KubernetesClientException e) {
@@ -172,12 +173,13 @@ record WebhookConfigurations(KubernetesClient client, String name) {
     }
 
     void delete() {
-        client.resource(mutating(List.of())).delete();
-        client.resource(validating(List.of())).delete();
+        client.resource(mutatingConfiguration(List.of())).delete();
+        client.resource(validatingConfiguration(List.of())).delete();
     }
 
     void createMissing(WebhookLocation webhookLocation) {
-        for (HasMetadata each : List.<HasMetadata>of(mutating(List.of()), validating(List.of()))) {
+        for (HasMetadata each :
+                List.<HasMetadata>of(mutatingConfiguration(List.of()), validatingConfiguration(List.of()))) {
             if (client.resource(each).get() == null) {
                 if (webhookLocation instanceof WebhookLocation.InCluster) {
                     InstallationRole.adopt(client, name + "-webhook", each);
@@ -201,7 +203,7 @@ record WebhookConfigurations(KubernetesClient client, String name) {
         return client.getKubernetesSerialization().convertValue(entry, type);
     }
 
-    private MutatingWebhookConfiguration mutating(List<MutatingWebhook> entries) {
+    private MutatingWebhookConfiguration mutatingConfiguration(List<MutatingWebhook> entries) {
         return new MutatingWebhookConfigurationBuilder()
                 .withNewMetadata()
                 .withName(name)
@@ -210,7 +212,7 @@ record WebhookConfigurations(KubernetesClient client, String name) {
                 .build();
     }
 
-    private ValidatingWebhookConfiguration validating(List<ValidatingWebhook> entries) {
+    private ValidatingWebhookConfiguration validatingConfiguration(List<ValidatingWebhook> entries) {
         return new ValidatingWebhookConfigurationBuilder()
                 .withNewMetadata()
                 .withName(name)

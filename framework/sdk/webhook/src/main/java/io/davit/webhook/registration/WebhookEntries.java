@@ -37,25 +37,25 @@ public final class WebhookEntries {
     private WebhookEntries() {}
 
     /** Returns the entries for {@code @Check} and {@code @Defaults} methods. */
-    public static List<WebhookEntry> of(AdmissionWebhook webhook, NamespaceScope scope) {
-        ValidatingWebhook entry = withScope(describe(webhook), scope, NOT_BEING_DELETED);
+    public static List<WebhookEntry> create(AdmissionWebhook webhook, NamespaceScope scope) {
+        ValidatingWebhook entry = withScope(webhookBuilder(webhook), scope, NOT_BEING_DELETED);
         WebhookEntry check = new WebhookEntry(false, WebhookPaths.CHECK + webhook.name(), entry);
         return webhook.defaults().isEmpty()
                 ? List.of(check)
                 : List.of(new WebhookEntry(true, WebhookPaths.DEFAULTS + webhook.name(), entry), check);
     }
 
-    public static List<WebhookEntry> of(ReviewEndpoint endpoint, NamespaceScope scope) {
+    public static List<WebhookEntry> create(ReviewEndpoint endpoint, NamespaceScope scope) {
         return endpoint.entries().stream()
                 .map(entry -> new WebhookEntry(
                         endpoint.mutates(),
-                        WebhookPaths.of(endpoint),
+                        WebhookPaths.pathFor(endpoint),
                         withScope(new ValidatingWebhookBuilder(entry), scope, IS_NOT_FINALIZED),
                         endpoint.isReinvoked()))
                 .toList();
     }
 
-    private static ValidatingWebhookBuilder describe(AdmissionWebhook webhook) {
+    private static ValidatingWebhookBuilder webhookBuilder(AdmissionWebhook webhook) {
         String apiVersion = webhook.kind().apiVersion();
         int slash = apiVersion.indexOf('/');
         return new ValidatingWebhookBuilder()
@@ -89,8 +89,8 @@ public final class WebhookEntries {
     }
 
     /** Returns the entry through which a {@link Watchdog} probes the webhooks. */
-    public static WebhookEntry probe(String name, String namespace) {
-        return Probe.ofWatchdog(name, namespace).entry();
+    public static WebhookEntry probeEntry(String name, String namespace) {
+        return Probe.ofWatchdog(name, namespace).toWebhookEntry();
     }
 
     static ValidatingWebhookBuilder withDefaults(ValidatingWebhookBuilder entry) {

@@ -12,7 +12,7 @@ public final class WebhookPaths {
 
     private WebhookPaths() {}
 
-    public static String of(ReviewEndpoint endpoint) {
+    public static String pathFor(ReviewEndpoint endpoint) {
         return (endpoint.mutates() ? DEFAULTS : CHECK) + endpoint.name();
     }
 }

@@ -27,25 +27,25 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AdmissionReviews {
 
-    private static final String VERSION = "admission.k8s.io/v1";
+    private static final String API_VERSION = "admission.k8s.io/v1";
     private static final String KIND = "AdmissionReview";
     private static final int UNPROCESSABLE_ENTITY = 422;
 
     /** A message that begins with a field, as those of Kubernetes do: {@code spec.schedule: …}. */
-    private static final Pattern CAUSE =
+    private static final Pattern CAUSE_PATTERN =
             Pattern.compile("(?s)(?<field>(?:spec|metadata|data)[-\\w.\\[\\]]*): (?<message>.+)");
 
     private final ObjectMapper mapper;
     private final ConstraintCheck constraints;
-    private final Predicate<JsonNode> exempt;
+    private final Predicate<JsonNode> isExempt;
 
     public AdmissionReviews(ObjectMapper mapper, ConstraintCheck constraints) {
         this(mapper, constraints, request -> false);
     }
 
-    /** @param exempt selects the requests that are admitted unchanged */
-    public AdmissionReviews(ObjectMapper mapper, ConstraintCheck constraints, Predicate<JsonNode> exempt) {
-        this.exempt = exempt;
+    /** @param isExempt selects the requests that are admitted unchanged */
+    public AdmissionReviews(ObjectMapper mapper, ConstraintCheck constraints, Predicate<JsonNode> isExempt) {
+        this.isExempt = isExempt;
         this.mapper = mapper;
         this.constraints = constraints;
     }
@@ -65,26 +65,26 @@ public final class AdmissionReviews {
      */
     public Answer mutate(AdmissionWebhook webhook, byte[] body) throws Exception {
         ObjectNode request = parseRequest(body);
-        if (exempt.test(request)) {
-            return respond(request, response(true));
+        if (isExempt.test(request)) {
+            return respond(request, newResponse(true));
         }
         HasMetadata object;
         try {
-            object = read(webhook, request.path("object"));
+            object = readObject(webhook, request.path("object"));
         } catch (Unreadable e) {
             // The validating webhook reports the error.
-            return respond(request, response(true));
+            return respond(request, newResponse(true));
         }
         JsonNode before = mapper.valueToTree(object);
-        ObjectNode response = response(true);
+        ObjectNode response = newResponse(true);
         try {
             JsonNode after = mapper.valueToTree(applyDefaults(webhook, object));
-            ArrayNode patch = FieldPatch.of(request.path("object"), before, after);
+            ArrayNode patch = FieldPatch.compute(request.path("object"), before, after);
             if (!patch.isEmpty()) {
                 response.put("patchType", "JSONPatch").put("patch", mapper.writeValueAsBytes(patch));
             }
         } catch (Stalled e) {
-            return respond(request, rejection(request, List.of(String.valueOf(e.getMessage()))));
+            return respond(request, denialResponse(request, List.of(String.valueOf(e.getMessage()))));
         } catch (Waiting e) {
             response.putArray("warnings").add(String.valueOf(e.getMessage()));
         }
@@ -99,16 +99,16 @@ public final class AdmissionReviews {
      */
     public Answer check(AdmissionWebhook webhook, byte[] body) throws Exception {
         ObjectNode request = parseRequest(body);
-        if (exempt.test(request)) {
-            return respond(request, response(true));
+        if (isExempt.test(request)) {
+            return respond(request, newResponse(true));
         }
         HasMetadata object;
         HasMetadata old;
         try {
-            object = read(webhook, request.path("object"));
-            old = request.path("oldObject").isObject() ? readOld(webhook, request.path("oldObject")) : null;
+            object = readObject(webhook, request.path("object"));
+            old = request.path("oldObject").isObject() ? readOldObject(webhook, request.path("oldObject")) : null;
         } catch (Unreadable e) {
-            return respond(request, rejection(request, List.of(String.valueOf(e.getMessage()))));
+            return respond(request, denialResponse(request, List.of(String.valueOf(e.getMessage()))));
         }
         Admission<HasMetadata> admission = new Admission<>(
                 old,
@@ -116,9 +116,9 @@ public final class AdmissionReviews {
                 request.path("dryRun").asBoolean());
         List<String> problems = new ArrayList<>(constraints.violations(object));
         if (problems.isEmpty()) {
-            problems.addAll(problems(webhook, object, admission));
+            problems.addAll(findViolations(webhook, object, admission));
         }
-        ObjectNode response = problems.isEmpty() ? response(true) : rejection(request, problems);
+        ObjectNode response = problems.isEmpty() ? newResponse(true) : denialResponse(request, problems);
         if (!admission.warnings().isEmpty()) {
             ArrayNode warnings = response.putArray("warnings");
             admission.warnings().forEach(warnings::add);
@@ -137,11 +137,11 @@ public final class AdmissionReviews {
      */
     public Answer reject(byte[] body, String message) {
         ObjectNode request = parseRequest(body);
-        return respond(request, rejection(request, List.of(message)));
+        return respond(request, denialResponse(request, List.of(message)));
     }
 
-    private static List<String> problems(AdmissionWebhook webhook, HasMetadata object, Admission<HasMetadata> admission)
-            throws Exception {
+    private static List<String> findViolations(
+            AdmissionWebhook webhook, HasMetadata object, Admission<HasMetadata> admission) throws Exception {
         List<String> problems = new ArrayList<>();
         HasMetadata complete;
         try {
@@ -173,7 +173,7 @@ public final class AdmissionReviews {
     }
 
     private ObjectNode parseRequest(byte[] body) {
-        ObjectNode request = ReviewEnvelope.parseRequest(body, VERSION, KIND, mapper);
+        ObjectNode request = ReviewEnvelope.parseRequest(body, API_VERSION, KIND, mapper);
         if (!request.path("object").isObject()) {
             throw new MalformedReviewException(
                     "the AdmissionReview has no request.object; only CREATE and UPDATE are supported");
@@ -192,7 +192,8 @@ public final class AdmissionReviews {
     }
 
     /** A third-party kind may be newer than its class here, which does not make the object invalid. */
-    private HasMetadata read(AdmissionWebhook webhook, JsonNode object) throws Unreadable, JsonProcessingException {
+    private HasMetadata readObject(AdmissionWebhook webhook, JsonNode object)
+            throws Unreadable, JsonProcessingException {
         try {
             return mapper.treeToValue(object, webhook.kind().type());
         } catch (JsonProcessingException e) {
@@ -204,26 +205,27 @@ public final class AdmissionReviews {
     }
 
     /** An unreadable stored object must not block the update that corrects it. */
-    private @Nullable HasMetadata readOld(AdmissionWebhook webhook, JsonNode object) throws JsonProcessingException {
+    private @Nullable HasMetadata readOldObject(AdmissionWebhook webhook, JsonNode object)
+            throws JsonProcessingException {
         try {
-            return read(webhook, object);
+            return readObject(webhook, object);
         } catch (Unreadable e) {
             return null;
         }
     }
 
-    private ObjectNode response(boolean allowed) {
+    private ObjectNode newResponse(boolean allowed) {
         return mapper.createObjectNode().put("allowed", allowed);
     }
 
     /** Builds a denial in the format of a schema validation error, so that clients display both alike. */
-    private ObjectNode rejection(ObjectNode request, List<String> problems) {
-        ObjectNode response = response(false);
+    private ObjectNode denialResponse(ObjectNode request, List<String> problems) {
+        ObjectNode response = newResponse(false);
         ObjectNode status = response.putObject("status")
                 .put("code", UNPROCESSABLE_ENTITY)
                 .put("reason", "Invalid")
                 .put("message", String.join("; ", problems));
-        List<Matcher> causes = problems.stream().map(CAUSE::matcher).toList();
+        List<Matcher> causes = problems.stream().map(CAUSE_PATTERN::matcher).toList();
         // If a Status has details, kubectl shows only the causes.
         if (causes.stream().allMatch(Matcher::matches)) {
             ArrayNode list = status.putObject("details")
@@ -242,6 +244,6 @@ public final class AdmissionReviews {
     private Answer respond(ObjectNode request, ObjectNode response) {
         return new Answer(
                 response.path("allowed").asBoolean(),
-                ReviewEnvelope.serializeResponse(VERSION, KIND, request, response, mapper));
+                ReviewEnvelope.serializeResponse(API_VERSION, KIND, request, response, mapper));
     }
 }

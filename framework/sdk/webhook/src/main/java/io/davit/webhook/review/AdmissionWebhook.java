@@ -38,7 +38,7 @@ public record AdmissionWebhook(
         operators.forEach((plan, bean) -> {
             MethodInvoker methods = new MethodInvoker(plan.type(), plan.steps(), bean);
             plan.steps()
-                    .forEach(step -> add(
+                    .forEach(step -> addStep(
                             all, name(plan), plan.resource(), plan.selector(), FailurePolicy.Ignore, methods, step));
         });
         webhooks.forEach((plan, bean) -> {
@@ -47,13 +47,13 @@ public record AdmissionWebhook(
                 Class<? extends HasMetadata> kind =
                         step.method().getParameterTypes()[0].asSubclass(HasMetadata.class);
                 String name = name(plan.settings().name(), kind);
-                add(all, name, kind, "", plan.settings().failurePolicy(), methods, step);
+                addStep(all, name, kind, "", plan.settings().failurePolicy(), methods, step);
             });
         });
         return List.copyOf(all.values());
     }
 
-    private static void add(
+    private static void addStep(
             Map<String, AdmissionWebhook> all,
             String name,
             Class<? extends HasMetadata> kind,

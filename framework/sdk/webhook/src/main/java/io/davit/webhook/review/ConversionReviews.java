@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConversionReviews {
 
-    private static final String VERSION = "apiextensions.k8s.io/v1";
+    private static final String API_VERSION = "apiextensions.k8s.io/v1";
     private static final String KIND = "ConversionReview";
 
     /** The status fields that the operator runtime writes, whether or not the class declares them. */
@@ -50,7 +50,7 @@ public final class ConversionReviews {
 
     /** Adds a bean, for the two classes that it converts between. */
     @SuppressWarnings("unchecked") // The classes are those of the bean's type parameters.
-    public <S extends CustomResource<?, ?>, O extends CustomResource<?, ?>> void add(
+    public <S extends CustomResource<?, ?>, O extends CustomResource<?, ?>> void register(
             Conversion<S, O> bean, Class<S> stored, Class<O> other) {
         String storedVersion = HasMetadata.getApiVersion(stored);
         String otherVersion = HasMetadata.getApiVersion(other);
@@ -72,7 +72,7 @@ public final class ConversionReviews {
      * @throws MalformedReviewException if the body is not a valid review
      */
     public byte[] handle(byte[] body) {
-        ObjectNode request = ReviewEnvelope.parseRequest(body, VERSION, KIND, mapper);
+        ObjectNode request = ReviewEnvelope.parseRequest(body, API_VERSION, KIND, mapper);
         String desired = request.path("desiredAPIVersion").asText();
         ObjectNode response = mapper.createObjectNode();
         ArrayNode converted = response.putArray("convertedObjects");
@@ -86,7 +86,7 @@ public final class ConversionReviews {
                 break;
             }
         }
-        return ReviewEnvelope.serializeResponse(VERSION, KIND, request, response, mapper);
+        return ReviewEnvelope.serializeResponse(API_VERSION, KIND, request, response, mapper);
     }
 
     /** Converts an object to another version of its kind. */

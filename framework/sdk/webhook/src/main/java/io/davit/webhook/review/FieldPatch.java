@@ -26,7 +26,7 @@ final class FieldPatch {
      * @param after the mutated object
      * @return the patch operations, which are empty if nothing changed
      */
-    static ArrayNode of(JsonNode object, JsonNode before, JsonNode after) {
+    static ArrayNode compute(JsonNode object, JsonNode before, JsonNode after) {
         FieldPatch patch = new FieldPatch();
         patch.diff("", object, before, after);
         return patch.operations;
@@ -47,7 +47,7 @@ final class FieldPatch {
                 && object.size() == before.size()) {
             diffElements(path, object, before, after);
         } else {
-            add("replace", path, after);
+            addOperation("replace", path, after);
         }
     }
 
@@ -61,11 +61,11 @@ final class FieldPatch {
             JsonNode desired = after.get(name);
             if (desired == null) {
                 if (existing != null) {
-                    add("remove", field, null);
+                    addOperation("remove", field, null);
                 }
             } else if (existing == null) {
                 if (!desired.equals(before.get(name))) {
-                    add("add", field, desired);
+                    addOperation("add", field, desired);
                 }
             } else {
                 diff(field, existing, before.get(name), desired);
@@ -93,10 +93,10 @@ final class FieldPatch {
             }
         }
         for (int i = before.size() - last - 1; i >= changed; i--) {
-            add("remove", path + "/" + i, null);
+            addOperation("remove", path + "/" + i, null);
         }
         for (int i = changed; i < after.size() - last; i++) {
-            add("add", path + "/" + i, after.get(i));
+            addOperation("add", path + "/" + i, after.get(i));
         }
     }
 
@@ -106,7 +106,7 @@ final class FieldPatch {
                 || before.hasNonNull("name") && before.get("name").equals(after.get("name"));
     }
 
-    private void add(String operation, String path, @Nullable JsonNode value) {
+    private void addOperation(String operation, String path, @Nullable JsonNode value) {
         ObjectNode added = operations.addObject().put("op", operation).put("path", path);
         if (value != null) {
             added.set("value", value);

@@ -141,9 +141,9 @@ public final class ReviewServer implements AutoCloseable {
 
     /** Rejects the request without reading the rest of its body. */
     private static void reject(
-            HttpServerRequest request, InFlightBytes.Reservation share, WebhookResponse webhookResponse) {
+            HttpServerRequest request, InFlightBytes.Reservation reservation, WebhookResponse webhookResponse) {
         request.handler(null);
-        share.close();
+        reservation.close();
         HttpServerResponse response = request.response();
         if (!response.ended()) {
             response.putHeader("Connection", "close");
@@ -151,7 +151,8 @@ public final class ReviewServer implements AutoCloseable {
         }
     }
 
-    private void respond(HttpServerRequest request, WebhookRequest webhookRequest, InFlightBytes.Reservation share) {
+    private void respond(
+            HttpServerRequest request, WebhookRequest webhookRequest, InFlightBytes.Reservation reservation) {
         Duration time = limits.deadline(Objects.requireNonNullElse(request.getParam("timeout"), ""));
         HttpServerResponse response = request.response();
         AtomicReference<@Nullable Thread> at = new AtomicReference<>();
@@ -175,7 +176,7 @@ public final class ReviewServer implements AutoCloseable {
             at.set(Thread.currentThread());
             try {
                 WebhookResponse webhookResponse;
-                try (share) {
+                try (reservation) {
                     webhookResponse = responded.get() ? null : handler.apply(webhookRequest);
                 }
                 if (webhookResponse != null && responded.compareAndSet(false, true)) {

@@ -44,7 +44,7 @@ class ApplicationTest {
     @BeforeAll
     static void start() {
         server = new ApiServer();
-        server.install(Boat.class, BoatV2.class);
+        server.installCrds(Boat.class, BoatV2.class);
     }
 
     @AfterAll

@@ -58,7 +58,7 @@ class OlmTest {
         void all(Pod pod) {}
     }
 
-    private Path bundle(Class<?>... classes) throws IOException {
+    private Path generateBundle(Class<?>... classes) throws IOException {
         for (Class<?> type : classes) {
             String file = type.getName().replace('.', '/') + ".class";
             Path copy = directory.resolve("classes").resolve(file);
@@ -73,8 +73,9 @@ class OlmTest {
 
     @Test
     void declaresConversionForAllNamespacesOnly() throws IOException {
-        JsonNode spec =
-                YAML.readTree(bundle(Boats.class, BoatVersions.class).toFile()).get("spec");
+        JsonNode spec = YAML.readTree(
+                        generateBundle(Boats.class, BoatVersions.class).toFile())
+                .get("spec");
 
         assertThat(spec.get("webhookdefinitions").findValuesAsText("type"))
                 .containsExactly("MutatingAdmissionWebhook", "ValidatingAdmissionWebhook", "ConversionWebhook");
@@ -92,13 +93,13 @@ class OlmTest {
 
     @Test
     void bundlesNoWebhookThatWouldBlockItsOwnPod() throws IOException {
-        assertThat(bundle(Pods.class)).doesNotExist();
+        assertThat(generateBundle(Pods.class)).doesNotExist();
         assertThat(warnings).anyMatch(warning -> warning.contains("pods.pods.core rejects all pods while it is down"));
     }
 
     @Test
     void servesTheDeclaredWebhooksWithoutRegisteringThem() throws IOException {
-        JsonNode declared = YAML.readTree(bundle(Boats.class).toFile()).at("/spec/webhookdefinitions/1");
+        JsonNode declared = YAML.readTree(generateBundle(Boats.class).toFile()).at("/spec/webhookdefinitions/1");
         Map<String, String> pem = ServerIdentity.create("olm", HostNames.of(List.of("127.0.0.1")), Clock.systemUTC())
                 .toPem();
         for (String file : List.of("tls.crt", "tls.key")) {
@@ -139,7 +140,7 @@ class OlmTest {
     }
 
     private ConfigurableApplicationContext run(ApiServer server, int port) {
-        server.install(Boat.class, BoatV2.class);
+        server.installCrds(Boat.class, BoatV2.class);
         return new SpringApplicationBuilder(ApplicationTest.Application.class)
                 .web(WebApplicationType.NONE)
                 .properties(

@@ -43,16 +43,16 @@ class MountedCertificatesTest {
             return now;
         }
     };
-    private final ServerIdentity first = identity();
-    private final ServerIdentity second = identity();
+    private final ServerIdentity firstIdentity = newIdentity();
+    private final ServerIdentity secondIdentity = newIdentity();
 
-    private ServerIdentity identity() {
+    private ServerIdentity newIdentity() {
         return ServerIdentity.create("pages", HostNames.of(List.of("pages.web.svc")), clock);
     }
 
     @BeforeEach
     void mount() throws IOException {
-        mount(first);
+        mount(firstIdentity);
     }
 
     private void mount(ServerIdentity identity) throws IOException {
@@ -63,20 +63,20 @@ class MountedCertificatesTest {
 
     @Test
     void publishesANewCaBeforeServingItsCertificate() throws IOException {
-        X509Certificate old = first.authorities().getFirst();
-        X509Certificate next = second.authorities().getFirst();
+        X509Certificate old = firstIdentity.authorities().getFirst();
+        X509Certificate next = secondIdentity.authorities().getFirst();
         MountedCertificates certificates = new MountedCertificates(directory, OVERLAP, clock);
-        mount(second);
+        mount(secondIdentity);
 
         certificates.refresh();
         certificates.refresh();
         assertThat(certificates.caBundle()).containsExactly(next, old);
-        assertThat(certificates.servingCertificate()).isEqualTo(first.serving());
+        assertThat(certificates.servingCertificate()).isEqualTo(firstIdentity.serving());
 
         now = now.plus(OVERLAP);
         certificates.refresh();
         certificates.refresh();
-        assertThat(certificates.servingCertificate()).isEqualTo(second.serving());
+        assertThat(certificates.servingCertificate()).isEqualTo(secondIdentity.serving());
         assertThat(certificates.caBundle()).containsExactly(next, old);
 
         now = now.plus(OVERLAP);
@@ -88,7 +88,7 @@ class MountedCertificatesTest {
     void servesANewCertificateOfTheSameCaImmediately() throws IOException {
         MountedCertificates certificates = new MountedCertificates(directory, OVERLAP, clock);
         now = now.plus(Duration.ofDays(306));
-        ServerIdentity renewed = first.renewed(HostNames.of(List.of("pages.web.svc")), OVERLAP, clock);
+        ServerIdentity renewed = firstIdentity.renewed(HostNames.of(List.of("pages.web.svc")), OVERLAP, clock);
         mount(renewed);
         certificates.refresh();
         assertThat(certificates.servingCertificate()).isEqualTo(renewed.serving());

@@ -45,7 +45,7 @@ class RotationTest {
     private static final int REVIEWS_PER_CONNECTION = 25;
 
     private final Certificates certificates = expiringCertificates();
-    private volatile List<X509Certificate> trusted = certificates.caBundle();
+    private volatile List<X509Certificate> trustedCas = certificates.caBundle();
     private final Queue<String> failures = new ConcurrentLinkedQueue<>();
     private final AtomicInteger responseCount = new AtomicInteger();
     private volatile boolean finished;
@@ -74,14 +74,14 @@ class RotationTest {
                 ExecutorService senders = Executors.newVirtualThreadPerTaskExecutor()) {
             URI url = URI.create("https://127.0.0.1:" + server.port() + "/check");
             for (int i = 0; i < SENDERS; i++) {
-                senders.submit(() -> send(url));
+                senders.submit(() -> sendReviews(url));
             }
             List<X509Certificate> first = certificates.caBundle();
             while (certificates.caBundle().size() > 1 || certificates.caBundle().equals(first)) {
                 shown.add(certificates.servingCertificate().certificate());
                 // As the webhooks do: the API server hears of the authorities first, and a little late.
                 TimeUnit.MILLISECONDS.sleep(100);
-                trusted = certificates.caBundle();
+                trustedCas = certificates.caBundle();
                 certificates.refresh();
             }
             finished = true;
@@ -91,12 +91,12 @@ class RotationTest {
         assertThat(responseCount).hasPositiveValue();
     }
 
-    private void send(URI url) {
+    private void sendReviews(URI url) {
         HttpRequest review =
                 HttpRequest.newBuilder(url).POST(BodyPublishers.ofString("{}")).build();
         while (!finished) {
             try (HttpClient client = HttpClient.newBuilder()
-                    .sslContext(ClientTls.trusting(trusted, null))
+                    .sslContext(ClientTls.trusting(trustedCas, null))
                     .version(HttpClient.Version.HTTP_1_1)
                     .build()) {
                 for (int i = 0; i < REVIEWS_PER_CONNECTION && !finished; i++) {

@@ -31,7 +31,7 @@ class ReplicasTest {
     private static final WebhookLocation SERVICE =
             new WebhookLocation.InCluster("default", "pages-webhook", 443, "pages-1");
     private static final NamespaceScope SCOPE = NamespaceScope.of(Set.of(), List.of("default"));
-    private static final List<WebhookEntry> ENTRIES = WebhookEntries.of(
+    private static final List<WebhookEntry> ENTRIES = WebhookEntries.create(
             new AdmissionWebhook("pages.pods.core", Kind.of(Pod.class), "", FailurePolicy.Fail, List.of(), List.of()),
             SCOPE);
 

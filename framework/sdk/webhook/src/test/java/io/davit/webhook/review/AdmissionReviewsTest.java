@@ -16,11 +16,11 @@ class AdmissionReviewsTest {
 
     private final ObjectMapper mapper = new KubernetesJson().mapper();
     private final AdmissionReviews reviews = new AdmissionReviews(mapper, ConstraintCheck.none());
-    private final AdmissionWebhook boats = AdmissionWebhook.of(
+    private final AdmissionWebhook boatWebhook = AdmissionWebhook.of(
                     Map.of(OperatorPlan.of(Boats.class), new Boats()), Map.of())
             .getFirst();
 
-    private static byte[] review(String user, String old, String spec) {
+    private static byte[] reviewJson(String user, String old, String spec) {
         return """
                 {"apiVersion":"admission.k8s.io/v1","kind":"AdmissionReview","request":{"uid":"1","name":"ada",
                  "kind":{"group":"harbour.example.com","version":"v1","kind":"Boat"},"dryRun":true,
@@ -29,7 +29,8 @@ class AdmissionReviewsTest {
     }
 
     private JsonNode check(String user, String old, String spec) throws Exception {
-        return mapper.readTree(reviews.check(boats, review(user, old, spec)).body())
+        return mapper.readTree(
+                        reviews.check(boatWebhook, reviewJson(user, old, spec)).body())
                 .path("response");
     }
 
@@ -49,7 +50,7 @@ class AdmissionReviewsTest {
     @Test
     void omitsFieldsFromObjectLevelViolations() throws Exception {
         byte[] rejection =
-                reviews.reject(review("joe", "null", "{}"), "not today").body();
+                reviews.reject(reviewJson("joe", "null", "{}"), "not today").body();
         assertThat(mapper.readTree(rejection).path("response").path("status"))
                 .hasToString("{\"code\":422,\"reason\":\"Invalid\",\"message\":\"not today\"}");
     }
@@ -78,15 +79,15 @@ class AdmissionReviewsTest {
     @Test
     void appliesDefaultsAndKeepsUnknownFields() throws Exception {
         JsonNode response = mapper.readTree(
-                        reviews.mutate(boats, review("joe", "null", "{\"name\":\"Ada\",\"newer\":1}"))
+                        reviews.mutate(boatWebhook, reviewJson("joe", "null", "{\"name\":\"Ada\",\"newer\":1}"))
                                 .body())
                 .path("response");
         assertThat(response.path("patchType").asText()).isEqualTo("JSONPatch");
         assertThat(new String(response.path("patch").binaryValue(), StandardCharsets.UTF_8))
                 .isEqualTo("[{\"op\":\"add\",\"path\":\"/spec/colour\",\"value\":\"white\"}]");
 
-        byte[] complete = review("joe", "null", "{\"name\":\"Ada\",\"colour\":\"red\"}");
-        assertThat(mapper.readTree(reviews.mutate(boats, complete).body()).path("response"))
+        byte[] complete = reviewJson("joe", "null", "{\"name\":\"Ada\",\"colour\":\"red\"}");
+        assertThat(mapper.readTree(reviews.mutate(boatWebhook, complete).body()).path("response"))
                 .hasToString("{\"allowed\":true,\"uid\":\"1\"}");
     }
 
@@ -104,7 +105,8 @@ class AdmissionReviewsTest {
     }
 
     private void assertMalformed(String body, String message) {
-        assertThatThrownBy(() -> reviews.check(boats, body.replace('\'', '"').getBytes(StandardCharsets.UTF_8)))
+        assertThatThrownBy(
+                        () -> reviews.check(boatWebhook, body.replace('\'', '"').getBytes(StandardCharsets.UTF_8)))
                 .isInstanceOf(MalformedReviewException.class)
                 .hasMessageContaining(message);
     }

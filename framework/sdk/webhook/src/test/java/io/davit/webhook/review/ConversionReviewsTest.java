@@ -19,8 +19,8 @@ class ConversionReviewsTest {
     private final ConversionReviews conversions = new ConversionReviews(mapper);
 
     @BeforeEach
-    void add() {
-        conversions.add(new BoatVersions(), Boat.class, BoatV2.class);
+    void registerConversion() {
+        conversions.register(new BoatVersions(), Boat.class, BoatV2.class);
     }
 
     private JsonNode convert(String to, String object) throws IOException {

@@ -13,14 +13,14 @@ class FieldPatchTest {
         return new ObjectMapper().readTree(text.replace('\'', '"'));
     }
 
-    private static void patch(String object, String before, String after, String operations)
+    private static void assertPatch(String object, String before, String after, String operations)
             throws JsonProcessingException {
-        assertThat(FieldPatch.of(json(object), json(before), json(after))).isEqualTo(json(operations));
+        assertThat(FieldPatch.compute(json(object), json(before), json(after))).isEqualTo(json(operations));
     }
 
     @Test
     void patchesChangedFields() throws JsonProcessingException {
-        patch(
+        assertPatch(
                 "{'spec':{'a':1,'newer':true}}",
                 "{'spec':{'a':1}}",
                 "{'spec':{'a':2,'b':[3]}}",
@@ -29,22 +29,22 @@ class FieldPatchTest {
 
     @Test
     void ignoresFieldsAddedOnlyBySerialization() throws JsonProcessingException {
-        patch("{'spec':{}}", "{'spec':{'suspend':false}}", "{'spec':{'suspend':false}}", "[]");
+        assertPatch("{'spec':{}}", "{'spec':{'suspend':false}}", "{'spec':{'suspend':false}}", "[]");
     }
 
     @Test
     void removesOnlyExistingFields() throws JsonProcessingException {
-        patch("{'a':1}", "{'a':1,'b':0}", "{}", "[{'op':'remove','path':'/a'}]");
+        assertPatch("{'a':1}", "{'a':1,'b':0}", "{}", "[{'op':'remove','path':'/a'}]");
     }
 
     @Test
     void addsAMissingParentObject() throws JsonProcessingException {
-        patch("{}", "{}", "{'spec':{'a':1}}", "[{'op':'add','path':'/spec','value':{'a':1}}]");
+        assertPatch("{}", "{}", "{'spec':{'a':1}}", "[{'op':'add','path':'/spec','value':{'a':1}}]");
     }
 
     @Test
     void keepsUnknownFieldsOfElements() throws JsonProcessingException {
-        patch(
+        assertPatch(
                 "{'list':[{'a':1,'newer':1},{'a':2}]}",
                 "{'list':[{'a':1},{'a':2}]}",
                 "{'list':[{'a':3},{'a':2}]}",
@@ -53,17 +53,17 @@ class FieldPatchTest {
 
     @Test
     void keepsUnknownFieldsBesideElementsThatAreAddedOrRemoved() throws JsonProcessingException {
-        patch(
+        assertPatch(
                 "{'list':[{'a':1,'newer':1}]}",
                 "{'list':[{'a':1}]}",
                 "{'list':[{'a':1},{'a':2},{'a':3}]}",
                 "[{'op':'add','path':'/list/1','value':{'a':2}},{'op':'add','path':'/list/2','value':{'a':3}}]");
-        patch(
+        assertPatch(
                 "{'list':[{'name':'x','newer':1},{'name':'y','newer':2}]}",
                 "{'list':[{'name':'x'},{'name':'y'}]}",
                 "{'list':[{'name':'first'},{'name':'x','a':1},{'name':'y'}]}",
                 "[{'op':'add','path':'/list/0/a','value':1},{'op':'add','path':'/list/0','value':{'name':'first'}}]");
-        patch(
+        assertPatch(
                 "{'list':[{'a':1},{'a':2},{'a':3},{'a':4,'newer':4}]}",
                 "{'list':[{'a':1},{'a':2},{'a':3},{'a':4}]}",
                 "{'list':[{'a':1},{'a':4}]}",
@@ -72,6 +72,6 @@ class FieldPatchTest {
 
     @Test
     void escapesNames() throws JsonProcessingException {
-        patch("{}", "{}", "{'example.com/a~b':1}", "[{'op':'add','path':'/example.com~1a~0b','value':1}]");
+        assertPatch("{}", "{}", "{'example.com/a~b':1}", "[{'op':'add','path':'/example.com~1a~0b','value':1}]");
     }
 }

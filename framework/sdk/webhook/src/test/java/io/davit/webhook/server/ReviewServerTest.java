@@ -41,21 +41,21 @@ class ReviewServerTest {
                 .build();
     }
 
-    private static HttpRequest post(ReviewServer server, String path, int bytes) {
+    private static HttpRequest postRequest(ReviewServer server, String path, int bytes) {
         return HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + server.port() + path))
                 .POST(BodyPublishers.ofByteArray(new byte[bytes]))
                 .build();
     }
 
-    private static WebhookResponse length(WebhookRequest webhookRequest) {
+    private static WebhookResponse echoPathAndLength(WebhookRequest webhookRequest) {
         return WebhookResponse.text(200, webhookRequest.path() + " " + webhookRequest.body().length);
     }
 
     @Test
     void respondsToAPostedReview() throws IOException, InterruptedException {
-        try (ReviewServer server = start(ReviewLimits.DEFAULT, ReviewServerTest::length);
+        try (ReviewServer server = start(ReviewLimits.DEFAULT, ReviewServerTest::echoPathAndLength);
                 HttpClient client = client()) {
-            assertThat(client.send(post(server, "/check/a?timeout=3s", 100_000), BodyHandlers.ofString())
+            assertThat(client.send(postRequest(server, "/check/a?timeout=3s", 100_000), BodyHandlers.ofString())
                             .body())
                     .isEqualTo("/check/a 100000\n");
             HttpRequest get = HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + server.port() + "/"))
@@ -66,13 +66,13 @@ class ReviewServerTest {
 
     @Test
     void rejectsAnOversizedBody() throws IOException, InterruptedException {
-        try (ReviewServer server =
-                        start(new ReviewLimits(1000, 2000, Duration.ofSeconds(10)), ReviewServerTest::length);
+        try (ReviewServer server = start(
+                        new ReviewLimits(1000, 2000, Duration.ofSeconds(10)), ReviewServerTest::echoPathAndLength);
                 HttpClient client = client()) {
-            HttpResponse<String> response = client.send(post(server, "/", 1001), BodyHandlers.ofString());
+            HttpResponse<String> response = client.send(postRequest(server, "/", 1001), BodyHandlers.ofString());
             assertThat(response.statusCode()).isEqualTo(413);
             assertThat(response.body()).isEqualTo("the request body exceeds 1000 bytes\n");
-            assertThat(client.send(post(server, "/", 1000), BodyHandlers.ofString())
+            assertThat(client.send(postRequest(server, "/", 1000), BodyHandlers.ofString())
                             .statusCode())
                     .isEqualTo(200);
         }
@@ -91,22 +91,22 @@ class ReviewServerTest {
                     return WebhookResponse.text(500, "interrupted");
                 }
             }
-            return length(webhookRequest);
+            return echoPathAndLength(webhookRequest);
         };
         try (ReviewServer server = start(new ReviewLimits(1000, 1500, Duration.ofSeconds(60)), slow);
                 HttpClient client = client()) {
             CompletableFuture<HttpResponse<String>> first =
-                    client.sendAsync(post(server, "/slow", 1000), BodyHandlers.ofString());
+                    client.sendAsync(postRequest(server, "/slow", 1000), BodyHandlers.ofString());
             asked.await();
-            HttpResponse<String> second = client.send(post(server, "/", 501), BodyHandlers.ofString());
+            HttpResponse<String> second = client.send(postRequest(server, "/", 501), BodyHandlers.ofString());
             assertThat(second.statusCode()).isEqualTo(503);
             assertThat(second.headers().firstValue("Retry-After")).contains("1");
-            assertThat(client.send(post(server, "/", 500), BodyHandlers.ofString())
+            assertThat(client.send(postRequest(server, "/", 500), BodyHandlers.ofString())
                             .statusCode())
                     .isEqualTo(200);
             goOn.countDown();
             assertThat(first.get().statusCode()).isEqualTo(200);
-            assertThat(client.send(post(server, "/", 1000), BodyHandlers.ofString())
+            assertThat(client.send(postRequest(server, "/", 1000), BodyHandlers.ofString())
                             .statusCode())
                     .isEqualTo(200);
         }
@@ -125,7 +125,8 @@ class ReviewServerTest {
         };
         try (ReviewServer server = start(ReviewLimits.DEFAULT, endless);
                 HttpClient client = client()) {
-            HttpResponse<String> response = client.send(post(server, "/?timeout=1s", 0), BodyHandlers.ofString());
+            HttpResponse<String> response =
+                    client.send(postRequest(server, "/?timeout=1s", 0), BodyHandlers.ofString());
             assertThat(response.statusCode()).isEqualTo(504);
             assertThat(response.body()).isEqualTo("the webhook did not respond within 900 ms\n");
             assertThat(end.get()).isEqualTo("interrupted");
@@ -134,19 +135,19 @@ class ReviewServerTest {
 
     @Test
     void rotatesTheCertificateWithoutClosingConnections() throws IOException, InterruptedException {
-        try (ReviewServer server = start(ReviewLimits.DEFAULT, ReviewServerTest::length);
+        try (ReviewServer server = start(ReviewLimits.DEFAULT, ReviewServerTest::echoPathAndLength);
                 HttpClient before = client()) {
-            assertThat(before.send(post(server, "/", 1), BodyHandlers.ofString())
+            assertThat(before.send(postRequest(server, "/", 1), BodyHandlers.ofString())
                             .statusCode())
                     .isEqualTo(200);
             identity = ServerIdentity.create("webhooks", HOSTS, Clock.systemUTC());
             try (HttpClient after = client()) {
-                assertThat(after.send(post(server, "/", 1), BodyHandlers.ofString())
+                assertThat(after.send(postRequest(server, "/", 1), BodyHandlers.ofString())
                                 .statusCode())
                         .isEqualTo(200);
             }
             // It could not connect again: it trusts the first authority alone.
-            assertThat(before.send(post(server, "/", 1), BodyHandlers.ofString())
+            assertThat(before.send(postRequest(server, "/", 1), BodyHandlers.ofString())
                             .statusCode())
                     .isEqualTo(200);
         }
@@ -154,13 +155,13 @@ class ReviewServerTest {
 
     @Test
     void reportsAPortInUse() {
-        try (ReviewServer server = start(ReviewLimits.DEFAULT, ReviewServerTest::length)) {
+        try (ReviewServer server = start(ReviewLimits.DEFAULT, ReviewServerTest::echoPathAndLength)) {
             assertThatThrownBy(() -> ReviewServer.start(
                             "127.0.0.1",
                             server.port(),
                             new ServingKeyManager(() -> identity.serving()),
                             ReviewLimits.DEFAULT,
-                            ReviewServerTest::length))
+                            ReviewServerTest::echoPathAndLength))
                     .hasMessageContaining("the webhook server cannot listen on 127.0.0.1:" + server.port());
         }
     }

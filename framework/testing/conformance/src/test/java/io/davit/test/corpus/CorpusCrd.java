@@ -27,7 +27,7 @@ record CorpusCrd(
         List<CorpusCase> cases = new ArrayList<>();
         List<String> unused = new ArrayList<>();
         Optional<ObjectNode> before = Optional.empty();
-        for (Path file : list(folder)) {
+        for (Path file : listFiles(folder)) {
             String name = file.getFileName().toString();
             if (name.matches("(accepted|rejected)-[a-z0-9-]+\\.yaml")) {
                 cases.add(new CorpusCase(name.substring(0, name.length() - ".yaml".length()), readYaml(file)));
@@ -44,7 +44,7 @@ record CorpusCrd(
                 folder.getFileName().toString(), readYaml(folder.resolve("crd.yaml")), before, cases, unused);
     }
 
-    static List<Path> list(Path folder) throws IOException {
+    static List<Path> listFiles(Path folder) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
             return files.sorted().toList();
         }
@@ -55,7 +55,7 @@ record CorpusCrd(
     }
 
     /** The path of its objects in that version. */
-    String path(String version) {
+    String collectionPath(String version) {
         JsonNode spec = crd.path("spec");
         String namespace = spec.path("scope").asString().equals("Namespaced") ? "namespaces/corpus/" : "";
         return "/apis/" + spec.path("group").asString() + "/" + version + "/" + namespace

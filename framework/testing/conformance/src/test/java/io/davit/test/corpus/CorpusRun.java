@@ -29,7 +29,7 @@ final class CorpusRun {
 
     /** The differences of each case, by its file. */
     Map<String, List<String>> run() throws IOException, InterruptedException {
-        install();
+        installCrd();
         Map<String, List<String>> found = new LinkedHashMap<>();
         for (CorpusCase each : definition.cases()) {
             found.put(each.file(), run(each));
@@ -37,7 +37,7 @@ final class CorpusRun {
         return found;
     }
 
-    private void install() throws IOException, InterruptedException {
+    private void installCrd() throws IOException, InterruptedException {
         String all = definition.crdPath().substring(0, definition.crdPath().lastIndexOf('/'));
         Reply created = client.post(all, definition.previousCrd().orElse(definition.crd()));
         expectStatus(201, created);
@@ -79,24 +79,26 @@ final class CorpusRun {
         List<String> found =
                 new ArrayList<>(ResponseComparison.differences(corpusCase.expectedResponse(), send(corpusCase)));
         if (corpusCase.readAs().isPresent()) {
-            Reply read = client.get(definition.path(corpusCase.readAs().get()) + "/" + corpusCase.name());
+            Reply read =
+                    client.get(definition.collectionPath(corpusCase.readAs().get()) + "/" + corpusCase.name());
             ResponseComparison.differences(corpusCase.expectedResponse().path("read"), read)
                     .forEach(each -> found.add("read: " + each));
         }
-        client.delete(definition.path(definition.storageVersion()) + "/" + corpusCase.name());
+        client.delete(definition.collectionPath(definition.storageVersion()) + "/" + corpusCase.name());
         return found;
     }
 
     private void create(JsonNode object) throws IOException, InterruptedException {
-        expectStatus(201, client.post(definition.path(CorpusCase.version(object)), object));
+        expectStatus(201, client.post(definition.collectionPath(CorpusCase.version(object)), object));
     }
 
     private Reply send(CorpusCase corpusCase) throws IOException, InterruptedException {
         JsonNode body = corpusCase.body();
         String query = corpusCase.query().isEmpty() ? "" : "?" + corpusCase.query();
-        String one = definition.path(corpusCase.version()) + "/" + corpusCase.name() + corpusCase.subresource();
+        String one =
+                definition.collectionPath(corpusCase.version()) + "/" + corpusCase.name() + corpusCase.subresource();
         return switch (corpusCase.verb()) {
-            case "create" -> client.post(definition.path(corpusCase.version()) + query, body);
+            case "create" -> client.post(definition.collectionPath(corpusCase.version()) + query, body);
             case "update" -> {
                 ObjectNode metadata = (ObjectNode) body.path("metadata");
                 if (!metadata.has("resourceVersion")) {

@@ -54,12 +54,12 @@ class CorpusTest {
     private static List<CorpusCrd> definitions;
 
     @BeforeAll
-    static void read(RunningDavit running) throws Exception {
-        root = folder();
+    static void loadCorpus(RunningDavit running) throws Exception {
+        root = corpusDirectory();
         knownFailures = new TreeSet<>(Files.readAllLines(root.resolve("known-differences.txt")));
         knownFailures.removeIf(line -> line.isBlank() || line.startsWith("#"));
         definitions = new ArrayList<>();
-        for (Path each : CorpusCrd.list(root)) {
+        for (Path each : CorpusCrd.listFiles(root)) {
             if (Files.isDirectory(each)) {
                 definitions.add(CorpusCrd.read(each));
             }
@@ -87,7 +87,7 @@ class CorpusTest {
     @TestFactory
     Stream<DynamicTest> rejectsAsRecorded(RunningDavit running) throws Exception {
         CorpusClient wire = new CorpusClient(running);
-        return CorpusCrd.list(root.resolveSibling("corpus-refused")).stream()
+        return CorpusCrd.listFiles(root.resolveSibling("corpus-refused")).stream()
                 .map(file -> dynamicTest(file.getFileName().toString(), () -> {
                     ObjectNode rejected = CorpusCrd.readYaml(file);
                     String name = "refused/" + file.getFileName().toString().replace(".yaml", "");
@@ -158,7 +158,7 @@ class CorpusTest {
         return Stream.of(System.getProperty("corpus", "").split(",")).anyMatch(definition.name()::contains);
     }
 
-    private static Path folder() throws URISyntaxException {
+    private static Path corpusDirectory() throws URISyntaxException {
         URL url = Objects.requireNonNull(CorpusTest.class.getResource("/corpus/known-differences.txt"));
         return Objects.requireNonNull(Path.of(url.toURI()).getParent());
     }

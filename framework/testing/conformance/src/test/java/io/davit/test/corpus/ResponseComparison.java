@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class ResponseComparison {
 
     /** What Kubernetes answers to some mistakes of clients. Any code that says whose mistake it is does better. */
-    private static final int UNCLASSIFIED = 500;
+    private static final int INTERNAL_SERVER_ERROR = 500;
 
     private static final List<String> VOLATILE_FIELDS =
             List.of("uid", "resourceVersion", "creationTimestamp", "managedFields");
@@ -27,7 +27,7 @@ final class ResponseComparison {
     /** What differs, in words; nothing where all is as recorded. */
     static List<String> differences(JsonNode response, Reply reply) {
         List<String> found = new ArrayList<>();
-        if (response.path("code").asInt() == UNCLASSIFIED) {
+        if (response.path("code").asInt() == INTERNAL_SERVER_ERROR) {
             boolean clientsError = reply.code() >= 400 && reply.code() < 500;
             return clientsError ? found : List.of("recorded an error of the server, now " + reply);
         }
@@ -55,8 +55,8 @@ final class ResponseComparison {
         }
         compare(
                 "causes",
-                causes(recorded.path("causes")),
-                causes(body.path("details").path("causes")),
+                formatCauses(recorded.path("causes")),
+                formatCauses(body.path("details").path("causes")),
                 found);
     }
 
@@ -66,7 +66,7 @@ final class ResponseComparison {
         return new String(all);
     }
 
-    private static List<String> causes(JsonNode causes) {
+    private static List<String> formatCauses(JsonNode causes) {
         List<String> all = new ArrayList<>();
         causes.forEach(each -> all.add("%s %s: %s"
                 .formatted(

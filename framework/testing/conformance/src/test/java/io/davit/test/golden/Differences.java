@@ -12,44 +12,44 @@ import tools.jackson.databind.node.ObjectNode;
 final class Differences {
 
     private final List<String> differences = new ArrayList<>();
-    private final Set<String> loose;
+    private final Set<String> looseFields;
 
-    private Differences(Set<String> loose) {
-        this.loose = loose;
+    private Differences(Set<String> looseFields) {
+        this.looseFields = looseFields;
     }
 
     /** What differs; empty when nothing does. Texts at a path ending in {@code .message} are not compared when that is loose. */
-    static List<String> between(JsonNode want, @Nullable JsonNode actual, Set<String> loose) {
+    static List<String> between(JsonNode expected, @Nullable JsonNode actual, Set<String> loose) {
         Differences differences = new Differences(loose);
-        differences.compare(want, actual == null ? Json.object() : actual, "");
+        differences.compare(expected, actual == null ? Json.object() : actual, "");
         return differences.differences;
     }
 
-    private void compare(JsonNode want, JsonNode actual, String at) {
-        if (isWildcard(want)) {
+    private void compare(JsonNode expected, JsonNode actual, String at) {
+        if (isWildcard(expected)) {
             return;
         }
-        if (want.isObject() && want.path("code").asString("").equals("4xx")) {
+        if (expected.isObject() && expected.path("code").asString("").equals("4xx")) {
             int code = actual.path("code").asInt(0);
             if (code < 400 || code >= 500) {
                 differences.add(at + ".code: want a 4xx, got " + code);
             }
             return;
         }
-        if (at.endsWith(".message") && loose.contains("message") && want.isString() && actual.isString()) {
+        if (at.endsWith(".message") && looseFields.contains("message") && expected.isString() && actual.isString()) {
             return;
         }
-        if (want.isObject() && actual.isObject()) {
-            compareFields(want, actual, at);
-        } else if (want.isArray() && actual.isArray()) {
-            compareElements(want, actual, at);
-        } else if (!isEqual(want, actual)) {
-            differences.add(at + ": want " + truncate(want) + ", got " + truncate(actual));
+        if (expected.isObject() && actual.isObject()) {
+            compareFields(expected, actual, at);
+        } else if (expected.isArray() && actual.isArray()) {
+            compareElements(expected, actual, at);
+        } else if (!isEqual(expected, actual)) {
+            differences.add(at + ": want " + truncate(expected) + ", got " + truncate(actual));
         }
     }
 
-    private void compareFields(JsonNode want, JsonNode actual, String at) {
-        want.properties().forEach(e -> {
+    private void compareFields(JsonNode expected, JsonNode actual, String at) {
+        expected.properties().forEach(e -> {
             JsonNode other = actual.get(e.getKey());
             if (other != null) {
                 compare(e.getValue(), other, at + "." + e.getKey());
@@ -58,32 +58,33 @@ final class Differences {
             }
         });
         actual.properties().forEach(e -> {
-            if (!((ObjectNode) want).has(e.getKey())) {
+            if (!((ObjectNode) expected).has(e.getKey())) {
                 differences.add(at + "." + e.getKey() + ": not expected, got " + truncate(e.getValue()));
             }
         });
     }
 
-    private void compareElements(JsonNode want, JsonNode actual, String at) {
-        if (want.size() != actual.size()) {
-            differences.add(at + ": want " + want.size() + " elements, got " + actual.size() + ": " + truncate(actual));
+    private void compareElements(JsonNode expected, JsonNode actual, String at) {
+        if (expected.size() != actual.size()) {
+            differences.add(
+                    at + ": want " + expected.size() + " elements, got " + actual.size() + ": " + truncate(actual));
         }
-        for (int i = 0; i < Math.min(want.size(), actual.size()); i++) {
-            compare(want.get(i), actual.get(i), at + "[" + i + "]");
+        for (int i = 0; i < Math.min(expected.size(), actual.size()); i++) {
+            compare(expected.get(i), actual.get(i), at + "[" + i + "]");
         }
     }
 
-    private static boolean isEqual(JsonNode want, JsonNode actual) {
-        if (want.isNumber() && actual.isNumber()) {
-            return want.isIntegralNumber() && actual.isIntegralNumber()
-                    ? want.bigIntegerValue().equals(actual.bigIntegerValue())
-                    : want.doubleValue() == actual.doubleValue();
+    private static boolean isEqual(JsonNode expected, JsonNode actual) {
+        if (expected.isNumber() && actual.isNumber()) {
+            return expected.isIntegralNumber() && actual.isIntegralNumber()
+                    ? expected.bigIntegerValue().equals(actual.bigIntegerValue())
+                    : expected.doubleValue() == actual.doubleValue();
         }
-        return want.equals(actual);
+        return expected.equals(actual);
     }
 
-    private static boolean isWildcard(JsonNode want) {
-        return want.isString() && want.stringValue().equals("<any>");
+    private static boolean isWildcard(JsonNode expected) {
+        return expected.isString() && expected.stringValue().equals("<any>");
     }
 
     private static String truncate(JsonNode value) {

@@ -122,7 +122,7 @@ final class GoldenRun {
         try {
             prepare();
             for (ObjectNode step : goldenCase.steps()) {
-                JsonNode response = attempt(step);
+                JsonNode response = tryPerformStep(step);
                 if (response != null) {
                     normalizer.register(response);
                     responses.put(goldenCase.stepId(step), response);
@@ -137,9 +137,9 @@ final class GoldenRun {
         return problems;
     }
 
-    private @Nullable JsonNode attempt(ObjectNode step) throws IOException, InterruptedException {
+    private @Nullable JsonNode tryPerformStep(ObjectNode step) throws IOException, InterruptedException {
         try {
-            return perform(step);
+            return performStep(step);
         } catch (CaseFailed e) {
             problems.add(new Problem(goldenCase.stepId(step), ": " + e.getMessage()));
             return null;
@@ -162,41 +162,41 @@ final class GoldenRun {
         List<JsonNode> desired =
                 counted.stream().map(step -> step.path("answer")).toList();
         List<JsonNode> actual =
-                counted.stream().map(step -> required(shaped, step)).toList();
+                counted.stream().map(step -> requireResponse(shaped, step)).toList();
         boolean anew = counted.size() < goldenCase.recordedResponseCount();
         if (anew) {
-            desired = Renumbering.of(desired);
-            actual = Renumbering.of(actual);
+            desired = Renumbering.renumberAll(desired);
+            actual = Renumbering.renumberAll(actual);
         }
         for (int i = 0; i < counted.size(); i++) {
             compare(counted.get(i), desired.get(i), actual.get(i));
         }
         for (ObjectNode step : off) {
-            compare(step, step.path("answer"), required(shaped, step));
+            compare(step, step.path("answer"), requireResponse(shaped, step));
         }
     }
 
-    private JsonNode required(Map<String, JsonNode> shaped, ObjectNode step) {
-        return Objects.requireNonNull(shaped.get(goldenCase.stepId(step)));
+    private JsonNode requireResponse(Map<String, JsonNode> responses, ObjectNode step) {
+        return Objects.requireNonNull(responses.get(goldenCase.stepId(step)));
     }
 
-    private void compare(ObjectNode step, JsonNode want, JsonNode actual) {
+    private void compare(ObjectNode step, JsonNode expected, JsonNode actual) {
         Set<String> loose = toStrings(
                 step.has("loose") ? step.path("loose") : goldenCase.content().path("loose"));
         UnaryOperator<JsonNode> neutral =
                 step.has("kubectl") ? Kubectl::withoutVersionDifferences : UnaryOperator.identity();
-        Differences.between(neutral.apply(want), neutral.apply(actual), loose)
+        Differences.between(neutral.apply(expected), neutral.apply(actual), loose)
                 .forEach(problem -> problems.add(new Problem(goldenCase.stepId(step), problem)));
     }
 
     // ------------------------------------------------------------------ steps
 
-    private @Nullable JsonNode perform(ObjectNode step) throws IOException, InterruptedException, CaseFailed {
+    private @Nullable JsonNode performStep(ObjectNode step) throws IOException, InterruptedException, CaseFailed {
         if (step.has("open")) {
             return openWatch(step);
         }
         if (step.has("collect")) {
-            return collect(step);
+            return collectWatchEvents(step);
         }
         if (step.has("kubectl")) {
             return runKubectl(step);
@@ -211,25 +211,25 @@ final class GoldenRun {
     }
 
     private @Nullable JsonNode openWatch(ObjectNode step) throws IOException, InterruptedException, CaseFailed {
-        Watch watch = server.openWatch(text(step.path("open")), headers(step), user(step));
+        Watch watch = server.openWatch(substituteToText(step.path("open")), requestHeaders(step), user(step));
         watches.put(goldenCase.stepId(step), watch);
-        if (watch.code() == 200) {
+        if (watch.statusCode() == 200) {
             return null;
         }
         watch.awaitEnd(timeout(step));
-        return Json.object().put("code", watch.code()).set("events", watch.drainEvents());
+        return Json.object().put("code", watch.statusCode()).set("events", watch.drainEvents());
     }
 
-    private JsonNode collect(ObjectNode step) throws InterruptedException, CaseFailed {
+    private JsonNode collectWatchEvents(ObjectNode step) throws InterruptedException, CaseFailed {
         Watch watch = watches.get(step.path("collect").asString());
         if (watch == null) {
             throw new CaseFailed("no watch " + step.path("collect"));
         }
-        Duration within = seconds(step, "within", 5);
+        Duration within = durationField(step, "within", 5);
         Integer count = step.has("count") ? Integer.valueOf(step.path("count").asInt()) : null;
         // The recorded times fit the recording machine. What arrived there may take longer here.
         watch.awaitEvents(step.path("answer").path("events").size(), timeout(step));
-        ArrayNode events = watch.collect(count, within, seconds(step, "settle", 0.3));
+        ArrayNode events = watch.collectEvents(count, within, durationField(step, "settle", 0.3));
         ObjectNode response = Json.object();
         response.set("events", events);
         rawResponses.put(goldenCase.stepId(step), response.deepCopy());
@@ -247,15 +247,15 @@ final class GoldenRun {
                         server,
                         user(step),
                         variables.getOrDefault("ns", ""),
-                        ShellWords.of(text(step.path("kubectl"))),
+                        ShellWords.split(substituteToText(step.path("kubectl"))),
                         stdin.isString() ? stdin.stringValue() : Json.text(stdin))
-                .json();
+                .toJson();
     }
 
     /** Asks, again and again where the step says until when. */
     private ObjectNode execute(ObjectNode step) throws IOException, InterruptedException, CaseFailed {
         JsonNode until = step.has("until") ? substitute(step.path("until")) : Json.object();
-        Duration within = seconds(step, "within", 10);
+        Duration within = durationField(step, "within", 10);
         long end = System.nanoTime() + timeout(step).toNanos();
         boolean waitsForTheClock = within.compareTo(MINUTE) > 0;
         while (true) {
@@ -280,9 +280,9 @@ final class GoldenRun {
     }
 
     private ObjectNode executeOnce(ObjectNode step) throws IOException, CaseFailed {
-        String[] request = text(step.path("do")).split(" ", 2);
-        Map<String, List<String>> headers = headers(step);
-        byte[] body = body(step);
+        String[] request = substituteToText(step.path("do")).split(" ", 2);
+        Map<String, List<String>> headers = requestHeaders(step);
+        byte[] body = requestBody(step);
         if (body != null && headers.keySet().stream().noneMatch("content-type"::equalsIgnoreCase)) {
             headers.put("Content-Type", List.of("application/json"));
         }
@@ -312,19 +312,19 @@ final class GoldenRun {
         return response;
     }
 
-    private byte @Nullable [] body(ObjectNode step) throws CaseFailed {
+    private byte @Nullable [] requestBody(ObjectNode step) throws CaseFailed {
         if (step.has("body")) {
             return SPACED_JSON_WRITER.writeValueAsBytes(substitute(step.path("body")));
         }
         if (step.has("text")) {
-            return text(step.path("text")).getBytes(StandardCharsets.UTF_8);
+            return substituteToText(step.path("text")).getBytes(StandardCharsets.UTF_8);
         }
         return step.has("base64")
                 ? Base64.getDecoder().decode(step.path("base64").asString())
                 : null;
     }
 
-    private Map<String, List<String>> headers(ObjectNode step) throws CaseFailed {
+    private Map<String, List<String>> requestHeaders(ObjectNode step) throws CaseFailed {
         Map<String, List<String>> headers = new LinkedHashMap<>();
         for (Map.Entry<String, JsonNode> each : substitute(step.path("headers")).properties()) {
             List<String> values = new ArrayList<>();
@@ -342,7 +342,7 @@ final class GoldenRun {
         return step.path("as").asString("admin");
     }
 
-    private Duration seconds(ObjectNode step, String field, double fallback) {
+    private Duration durationField(ObjectNode step, String field, double fallback) {
         Duration asked = Duration.ofMillis((long) (step.path(field).asDouble(fallback) * 1000));
         Duration max = timeout(step);
         return asked.compareTo(max) > 0 ? max : asked;
@@ -355,7 +355,7 @@ final class GoldenRun {
 
     // ------------------------------------------------------------------ variables
 
-    private String text(JsonNode value) throws CaseFailed {
+    private String substituteToText(JsonNode value) throws CaseFailed {
         return Path.toText(substitute(value));
     }
 
@@ -435,7 +435,8 @@ final class GoldenRun {
         ObjectNode picked = Json.object();
         boolean any = false;
         for (JsonNode path : step.path("pick")) {
-            JsonNode found = Path.of(normalizer.normalizeString(text(path))).get(body);
+            JsonNode found =
+                    Path.of(normalizer.normalizeString(substituteToText(path))).get(body);
             picked.set(path.asString(), found == null ? NullNode.instance : found);
             any = any || found != null;
         }
@@ -450,23 +451,23 @@ final class GoldenRun {
         }
         List<JsonNode> all = new ArrayList<>();
         list.forEach(all::add);
-        all.sort(Comparator.comparing(each -> Json.text(sortedKeys(each))));
+        all.sort(Comparator.comparing(each -> Json.text(withSortedKeys(each))));
         ArrayNode out = Json.array();
         all.forEach(out::add);
         return out;
     }
 
-    private static JsonNode sortedKeys(JsonNode value) {
+    private static JsonNode withSortedKeys(JsonNode value) {
         if (value.isArray()) {
             ArrayNode out = Json.array();
-            value.forEach(each -> out.add(sortedKeys(each)));
+            value.forEach(each -> out.add(withSortedKeys(each)));
             return out;
         }
         if (!value.isObject()) {
             return value;
         }
         Map<String, JsonNode> sorted = new TreeMap<>();
-        value.properties().forEach(e -> sorted.put(e.getKey(), sortedKeys(e.getValue())));
+        value.properties().forEach(e -> sorted.put(e.getKey(), withSortedKeys(e.getValue())));
         ObjectNode out = Json.object();
         sorted.forEach(out::set);
         return out;
@@ -484,7 +485,7 @@ final class GoldenRun {
         String text = goldenCase.text();
         for (String name : List.of("ns", "ns2")) {
             if (text.contains("${" + name + "}") || name.equals("ns") && goldenCase.usesKubectl()) {
-                ObjectNode namespace = namespace(name);
+                ObjectNode namespace = namespaceManifest(name);
                 if (goldenCase.content().get("namespaceLabels") instanceof ObjectNode labels) {
                     ((ObjectNode) namespace.path("metadata")).set("labels", labels);
                 }
@@ -509,7 +510,7 @@ final class GoldenRun {
         watches.values().forEach(Watch::close);
         for (JsonNode line : goldenCase.content().path("finally")) {
             try {
-                String[] request = text(line).split(" ", 2);
+                String[] request = substituteToText(line).split(" ", 2);
                 server.send(request[0], request[1], Map.of(), null, "admin");
             } catch (CaseFailed e) {
                 continue; // nothing was made that the line could name
@@ -519,13 +520,13 @@ final class GoldenRun {
             String path = "/api/v1/namespaces/" + variables.get(name);
             server.send("DELETE", path, Map.of(), null, "admin");
             // No controller ends a namespace on a bare API layer.
-            ObjectNode namespace = namespace(name);
+            ObjectNode namespace = namespaceManifest(name);
             namespace.putObject("spec").putArray("finalizers");
             send("PUT", path + "/finalize", namespace);
         }
     }
 
-    private ObjectNode namespace(String variable) {
+    private ObjectNode namespaceManifest(String variable) {
         ObjectNode namespace = Json.object().put("apiVersion", "v1").put("kind", "Namespace");
         namespace.putObject("metadata").put("name", variables.get(variable));
         return namespace;

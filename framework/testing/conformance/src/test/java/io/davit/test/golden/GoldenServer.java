@@ -74,7 +74,7 @@ final class GoldenServer implements AutoCloseable {
     }
 
     /** Moves the time of server and controllers, for a case that waits for it. No other may run meanwhile. */
-    void advance(Duration by) {
+    void advanceClock(Duration by) {
         clock.advance(by);
     }
 

@@ -81,7 +81,7 @@ public class GoldenTest {
 
     @BeforeAll
     void start() throws Exception {
-        root = folder();
+        root = goldenDirectory();
         List<String> listed = new ArrayList<>(Files.readAllLines(root.resolve("known-failures.txt")));
         listed.addAll(storeSpecificDifferences());
         knownFailures = KnownFailures.of(listed);
@@ -155,7 +155,7 @@ public class GoldenTest {
                     davit.server(),
                     golden,
                     TIMEOUT,
-                    lone ? davit::advance : by -> {},
+                    lone ? davit::advanceClock : by -> {},
                     step -> knownFailures.contains(golden.name(), step));
         } finally {
             PERMITS.release(required);
@@ -187,7 +187,7 @@ public class GoldenTest {
     }
 
     private void reportUnexpectedPasses(GoldenCase golden, List<Problem> problems) {
-        List<String> passing = new ArrayList<>(knownFailures.steps(golden.name()));
+        List<String> passing = new ArrayList<>(knownFailures.failingSteps(golden.name()));
         problems.forEach(each -> passing.remove(each.step()));
         if (!passing.isEmpty()) {
             String advice = golden.name() + " passes now at " + passing + ": delete it from known-failures.txt";
@@ -214,7 +214,7 @@ public class GoldenTest {
         return names;
     }
 
-    private static Path folder() throws URISyntaxException, IOException {
+    private static Path goldenDirectory() throws URISyntaxException, IOException {
         URI users = Objects.requireNonNull(GoldenTest.class.getResource("/golden/users.csv"))
                 .toURI();
         if (users.getScheme().equals("jar")) {

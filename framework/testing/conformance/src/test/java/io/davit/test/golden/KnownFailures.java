@@ -13,7 +13,7 @@ import java.util.TreeMap;
  */
 final class KnownFailures {
 
-    private static final String ALL = "*";
+    private static final String ALL_STEPS = "*";
 
     /** Reasons by case, then by step. */
     private final Map<String, Map<String, String>> reasons;
@@ -41,17 +41,17 @@ final class KnownFailures {
 
     boolean contains(String name, String step) {
         Map<String, String> steps = reasons.getOrDefault(name, Map.of());
-        return steps.containsKey(step) || steps.containsKey(ALL);
+        return steps.containsKey(step) || steps.containsKey(ALL_STEPS);
     }
 
     boolean containsAllSteps(String name) {
-        return reasons.getOrDefault(name, Map.of()).containsKey(ALL);
+        return reasons.getOrDefault(name, Map.of()).containsKey(ALL_STEPS);
     }
 
     /** Steps of a case that are listed one by one. */
-    List<String> steps(String name) {
+    List<String> failingSteps(String name) {
         return reasons.getOrDefault(name, Map.of()).keySet().stream()
-                .filter(step -> !step.equals(ALL))
+                .filter(step -> !step.equals(ALL_STEPS))
                 .toList();
     }
 
@@ -67,7 +67,9 @@ final class KnownFailures {
                 continue;
             }
             List<String> ids = golden.steps().stream().map(golden::stepId).toList();
-            steps(name).stream().filter(step -> !ids.contains(step)).forEach(step -> strangers.add(name + " " + step));
+            failingSteps(name).stream()
+                    .filter(step -> !ids.contains(step))
+                    .forEach(step -> strangers.add(name + " " + step));
         }
         return strangers;
     }

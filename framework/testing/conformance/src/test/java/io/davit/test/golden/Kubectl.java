@@ -36,7 +36,7 @@ final class Kubectl {
     /** What kubectl printed, with what differs from run to run replaced. */
     record Output(int exitCode, String out, String err) {
 
-        ObjectNode json() {
+        ObjectNode toJson() {
             ObjectNode response = Json.object().put("exit", exitCode).put("out", out);
             return err.isEmpty() ? response : response.put("err", err);
         }
@@ -46,7 +46,7 @@ final class Kubectl {
             throws IOException, InterruptedException {
         Path folder = Files.createTempDirectory("kubectl");
         try {
-            Files.writeString(folder.resolve("config"), config(server, user, namespace));
+            Files.writeString(folder.resolve("config"), kubeconfig(server, user, namespace));
             Files.writeString(folder.resolve("stdin"), stdin);
             List<String> command = new ArrayList<>(List.of("kubectl", "--cache-dir", folder.toString()));
             command.addAll(arguments);
@@ -74,7 +74,7 @@ final class Kubectl {
                     normalizeText(Files.readString(folder.resolve("out"), StandardCharsets.UTF_8), folder),
                     normalizeText(Files.readString(folder.resolve("err"), StandardCharsets.UTF_8), folder));
         } finally {
-            delete(folder);
+            deleteRecursively(folder);
         }
     }
 
@@ -114,7 +114,7 @@ final class Kubectl {
                 : text;
     }
 
-    private static String config(Server server, String user, String namespace) {
+    private static String kubeconfig(Server server, String user, String namespace) {
         ObjectNode config = Json.object().put("apiVersion", "v1").put("kind", "Config");
         config.put("current-context", "golden");
         config.putArray("clusters")
@@ -134,7 +134,7 @@ final class Kubectl {
         return Json.text(config);
     }
 
-    private static void delete(Path folder) throws IOException {
+    private static void deleteRecursively(Path folder) throws IOException {
         try (Stream<Path> all = Files.walk(folder)) {
             for (Path each : all.sorted(Comparator.reverseOrder()).toList()) {
                 Files.deleteIfExists(each);

@@ -12,7 +12,7 @@ import tools.jackson.databind.JsonNode;
 class NormalizerTest {
 
     private static final String UID = "11111111-2222-4333-8444-555555555555";
-    private static final String OTHER = "99999999-2222-4333-8444-555555555555";
+    private static final String OTHER_UID = "99999999-2222-4333-8444-555555555555";
 
     private final Normalizer normalizer = new Normalizer(
             "{\"generateName\":\"pod-\",\"port\":30007,\"given\":\"10.0.9.9\"}",
@@ -31,7 +31,7 @@ class NormalizerTest {
 
     @Test
     void numbersUidsByFirstAppearance() {
-        assertThat(normalize("[\"" + UID + "\",\"" + OTHER + "\",\"of " + UID + "\"]"))
+        assertThat(normalize("[\"" + UID + "\",\"" + OTHER_UID + "\",\"of " + UID + "\"]"))
                 .isEqualTo("[\"<uid:1>\",\"<uid:2>\",\"of <uid:1>\"]");
     }
 

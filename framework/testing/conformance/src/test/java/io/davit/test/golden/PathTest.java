@@ -44,7 +44,7 @@ class PathTest {
                 "**.name|{\"a\":{\"x/y\":1,\"n\":null},\"l\":[{\"name\":\"!\",\"v\":1},{\"name\":\"!\",\"v\":2,\"on\":true}]}",
                 "z.y|{\"a\":{\"x/y\":1,\"n\":null},\"l\":[{\"name\":\"p\",\"v\":1},{\"name\":\"q\",\"v\":2,\"on\":true}]}"
             })
-    void changesACopy(String path, String changed) {
+    void transformReplacesTheValueAtAPath(String path, String changed) {
         assertThat(Json.text(Path.of(path).transform(value, old -> StringNode.valueOf("!"))))
                 .isEqualTo(changed);
     }

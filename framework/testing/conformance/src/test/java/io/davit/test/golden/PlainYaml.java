@@ -62,16 +62,16 @@ public final class PlainYaml {
                     keys.push("\0" + scalar.getValue());
                     continue;
                 }
-                created = scalar(scalar);
+                created = parseScalar(scalar);
             }
-            if (created != null && !add(open.peek(), keys, created)) {
+            if (created != null && !addChild(open.peek(), keys, created)) {
                 root = created;
             }
         }
         return root;
     }
 
-    private static boolean add(@Nullable JsonNode parent, Deque<String> keys, JsonNode created) {
+    private static boolean addChild(@Nullable JsonNode parent, Deque<String> keys, JsonNode created) {
         if (parent instanceof ObjectNode object) {
             object.set(keys.pop().substring(1), created);
             keys.push("");
@@ -81,7 +81,7 @@ public final class PlainYaml {
         return parent != null;
     }
 
-    private static JsonNode scalar(ScalarEvent event) {
+    private static JsonNode parseScalar(ScalarEvent event) {
         String text = event.getValue();
         if (event.getScalarStyle() != ScalarStyle.PLAIN) {
             return StringNode.valueOf(text);

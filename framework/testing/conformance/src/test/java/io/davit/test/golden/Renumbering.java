@@ -17,7 +17,7 @@ import tools.jackson.databind.node.StringNode;
 /** Numbers placeholders such as {@code <uid:3>} anew, as if the given answers were the only ones of their case. */
 final class Renumbering {
 
-    private static final Pattern NUMBERED = Pattern.compile("<(uid|ip|port|rand|rv):(\\d+)>");
+    private static final Pattern NUMBERED_PLACEHOLDER = Pattern.compile("<(uid|ip|port|rand|rv):(\\d+)>");
 
     private final Map<String, String> placeholders = new HashMap<>();
     private final Map<String, Integer> counts = new HashMap<>();
@@ -25,7 +25,7 @@ final class Renumbering {
 
     private Renumbering() {}
 
-    static List<JsonNode> of(List<JsonNode> responses) {
+    static List<JsonNode> renumberAll(List<JsonNode> responses) {
         Renumbering renumbering = new Renumbering();
         responses.forEach(renumbering::register);
         List<JsonNode> out = new ArrayList<>();
@@ -49,7 +49,7 @@ final class Renumbering {
     }
 
     private void register(String text) {
-        Matcher matcher = NUMBERED.matcher(text);
+        Matcher matcher = NUMBERED_PLACEHOLDER.matcher(text);
         while (matcher.find()) {
             String word = matcher.group(1);
             if (word.equals("rv")) {
@@ -79,7 +79,8 @@ final class Renumbering {
     }
 
     private String renumberText(String text) {
-        return NUMBERED.matcher(text)
+        return NUMBERED_PLACEHOLDER
+                .matcher(text)
                 .replaceAll(m -> m.group(1).equals("rv")
                         ? "<rv:"
                                 + versions.headSet(Integer.parseInt(m.group(2)), true)

@@ -75,7 +75,7 @@ final class Server {
             byte @Nullable [] body,
             String user)
             throws IOException {
-        connection.send(method, encodePath(path), headers(headers, user), body == null ? EMPTY_BODY : body);
+        connection.send(method, encodePath(path), requestHeaders(headers, user), body == null ? EMPTY_BODY : body);
         RawResponse response = connection.readResponse(method);
         if (connection.reusable() && response.code() != 101) {
             idleConnections.push(connection);
@@ -88,11 +88,11 @@ final class Server {
     /** Begins a watch on a connection of its own. */
     Watch openWatch(String path, Map<String, List<String>> headers, String user) throws IOException {
         Connection connection = new Connection(url, tls, TIMEOUT);
-        connection.send("GET", encodePath(path), headers(headers, user), EMPTY_BODY);
+        connection.send("GET", encodePath(path), requestHeaders(headers, user), EMPTY_BODY);
         return new Watch(connection);
     }
 
-    private Map<String, List<String>> headers(Map<String, List<String>> own, String user) {
+    private Map<String, List<String>> requestHeaders(Map<String, List<String>> own, String user) {
         Map<String, List<String>> all = new LinkedHashMap<>();
         all.put("User-Agent", List.of("golden"));
         all.put("Accept", List.of("application/json"));

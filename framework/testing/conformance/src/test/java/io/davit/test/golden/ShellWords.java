@@ -8,7 +8,7 @@ final class ShellWords {
 
     private ShellWords() {}
 
-    static List<String> of(String line) {
+    static List<String> split(String line) {
         List<String> words = new ArrayList<>();
         StringBuilder word = new StringBuilder();
         boolean started = false;
@@ -26,7 +26,7 @@ final class ShellWords {
                     word.setLength(0);
                     started = false;
                 }
-            } else if (c == '\\' && escapes(quote, line, i)) {
+            } else if (c == '\\' && isEscape(quote, line, i)) {
                 word.append(line.charAt(++i));
                 started = true;
             } else {
@@ -40,7 +40,7 @@ final class ShellWords {
         return words;
     }
 
-    private static boolean escapes(char quote, String line, int at) {
+    private static boolean isEscape(char quote, String line, int at) {
         if (at + 1 == line.length() || quote == '\'') {
             return false;
         }

@@ -8,17 +8,17 @@ class ShellWordsTest {
 
     @Test
     void splitsAtBlanks() {
-        assertThat(ShellWords.of(" get  pods -o wide ")).containsExactly("get", "pods", "-o", "wide");
+        assertThat(ShellWords.split(" get  pods -o wide ")).containsExactly("get", "pods", "-o", "wide");
     }
 
     @Test
     void keepsQuotedTextTogether() {
-        assertThat(ShellWords.of("patch -p '{\"a\": \"b\\n\"}' --x=\"y \\\"z\" ''"))
+        assertThat(ShellWords.split("patch -p '{\"a\": \"b\\n\"}' --x=\"y \\\"z\" ''"))
                 .containsExactly("patch", "-p", "{\"a\": \"b\\n\"}", "--x=y \"z", "");
     }
 
     @Test
     void treatsBackslashesAsEscapesOutsideQuotes() {
-        assertThat(ShellWords.of("a\\ b \"c\\d\"")).containsExactly("a b", "c\\d");
+        assertThat(ShellWords.split("a\\ b \"c\\d\"")).containsExactly("a b", "c\\d");
     }
 }

@@ -24,19 +24,19 @@ final class Watch implements AutoCloseable {
         this.connection = connection;
         this.head = connection.readHead();
         connection.disableReadTimeout();
-        Thread.ofVirtual().name("watch").start(this::read);
+        Thread.ofVirtual().name("watch").start(this::readEvents);
     }
 
-    int code() {
+    int statusCode() {
         return head.code();
     }
 
-    private void read() {
+    private void readEvents() {
         try (BufferedReader lines =
                 new BufferedReader(new InputStreamReader(connection.openBody(head), StandardCharsets.UTF_8))) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (!line.isBlank()) {
-                    add(Json.parse(line));
+                    addEvent(Json.parse(line));
                 }
             }
         } catch (IOException e) {
@@ -46,7 +46,7 @@ final class Watch implements AutoCloseable {
         }
     }
 
-    private synchronized void add(JsonNode event) {
+    private synchronized void addEvent(JsonNode event) {
         events.add(event);
         notifyAll();
     }
@@ -62,7 +62,7 @@ final class Watch implements AutoCloseable {
      * @param count waits for so many; null waits for the whole time
      * @param settle how long to wait for one too many
      */
-    ArrayNode collect(@Nullable Integer count, Duration within, Duration settle) throws InterruptedException {
+    ArrayNode collectEvents(@Nullable Integer count, Duration within, Duration settle) throws InterruptedException {
         awaitEvents(count == null ? Integer.MAX_VALUE : count, within);
         if (count != null && !isClosed()) {
             Thread.sleep(settle);

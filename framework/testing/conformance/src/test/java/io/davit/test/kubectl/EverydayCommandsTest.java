@@ -31,20 +31,21 @@ class EverydayCommandsTest {
     @TempDir
     static Path folder;
 
-    private static KubectlSession root;
+    private static KubectlSession rootSession;
 
     private KubectlSession kubectl;
 
     @BeforeAll
     static void start() throws IOException {
-        root = KubectlSession.of(davit.running(), folder);
+        rootSession = KubectlSession.of(davit.running(), folder);
     }
 
     @BeforeEach
     void createNamespace(TestInfo test) {
         String name = test.getTestMethod().orElseThrow().getName().toLowerCase(Locale.ROOT);
-        assertThat(root.run("create", "namespace", name).lines()).containsExactly("namespace/" + name + " created");
-        kubectl = root.inNamespace(name);
+        assertThat(rootSession.run("create", "namespace", name).lines())
+                .containsExactly("namespace/" + name + " created");
+        kubectl = rootSession.inNamespace(name);
     }
 
     @Test
@@ -53,16 +54,16 @@ class EverydayCommandsTest {
             kubectl.run("create", "configmap", name, "--from-literal=k=" + name).assertSuccess();
         }
         kubectl.run("label", "configmap", "a", "b", "set=one").assertSuccess();
-        assertThat(names("get", "configmaps")).containsExactly("a", "b", "c");
-        assertThat(names("get", "configmaps", "--sort-by={.data.k}")).containsExactly("a", "b", "c");
-        assertThat(names("get", "configmaps", "--sort-by={.metadata.creationTimestamp}"))
+        assertThat(listedNames("get", "configmaps")).containsExactly("a", "b", "c");
+        assertThat(listedNames("get", "configmaps", "--sort-by={.data.k}")).containsExactly("a", "b", "c");
+        assertThat(listedNames("get", "configmaps", "--sort-by={.metadata.creationTimestamp}"))
                 .containsExactlyInAnyOrder("a", "b", "c");
-        assertThat(names("get", "configmaps", "-l", "set=one")).containsExactly("a", "b");
-        assertThat(names("get", "configmaps", "-l", "set!=one")).containsExactly("c");
-        assertThat(names("get", "configmaps", "-l", "set in (one,two)")).containsExactly("a", "b");
-        assertThat(names("get", "configmaps", "--field-selector=metadata.name=c"))
+        assertThat(listedNames("get", "configmaps", "-l", "set=one")).containsExactly("a", "b");
+        assertThat(listedNames("get", "configmaps", "-l", "set!=one")).containsExactly("c");
+        assertThat(listedNames("get", "configmaps", "-l", "set in (one,two)")).containsExactly("a", "b");
+        assertThat(listedNames("get", "configmaps", "--field-selector=metadata.name=c"))
                 .containsExactly("c");
-        assertThat(names("get", "configmaps", "--chunk-size=1")).containsExactly("a", "b", "c");
+        assertThat(listedNames("get", "configmaps", "--chunk-size=1")).containsExactly("a", "b", "c");
         assertThat(kubectl.run("get", "configmaps", "--show-labels").lines().get(1))
                 .endsWith("|set=one");
         assertThat(kubectl.run("get", "cm", "-A", "-o", "name").lines()).contains("configmap/a");
@@ -77,14 +78,14 @@ class EverydayCommandsTest {
     }
 
     @Test
-    void getWatches() throws Exception {
+    void getWatchPrintsChanges() throws Exception {
         kubectl.run("create", "configmap", "first").assertSuccess();
         Path run = Files.createTempDirectory(folder, "watch");
         Process watch = kubectl.start(Map.of(), "", run, "get", "configmaps", "-w");
         try {
-            await(run, "first");
+            awaitOutput(run, "first");
             kubectl.run("create", "configmap", "second", "--from-literal=k=v").assertSuccess();
-            await(run, "second");
+            awaitOutput(run, "second");
             kubectl.run("delete", "configmap", "second").assertSuccess();
             assertThat(Files.readString(run.resolve("out"))).startsWith("NAME ").contains("\nsecond ");
         } finally {
@@ -111,7 +112,7 @@ class EverydayCommandsTest {
     }
 
     @Test
-    void labelsAndAnnotationsChange() {
+    void labelAndAnnotateUpdateMetadata() {
         kubectl.run("create", "configmap", "a").assertSuccess();
         assertThat(kubectl.run("label", "configmap", "a", "x=1").lines()).containsExactly("configmap/a labeled");
         KubectlSession.Output taken = kubectl.run("label", "configmap", "a", "x=2");
@@ -248,28 +249,29 @@ class EverydayCommandsTest {
 
     @Test
     void createSupportsCommonKinds() {
-        assertThat(created("configmap", "c", "--from-literal=a=1")).isEqualTo("configmap/c");
-        assertThat(created("secret", "generic", "s", "--from-literal=p=w")).isEqualTo("secret/s");
-        assertThat(created("deployment", "d", "--image=nginx:1", "--port=80")).isEqualTo("deployment.apps/d");
-        assertThat(created("service", "clusterip", "ci", "--tcp=80:8080")).isEqualTo("service/ci");
-        assertThat(created("service", "nodeport", "np", "--tcp=80")).isEqualTo("service/np");
-        assertThat(created("service", "loadbalancer", "lb", "--tcp=443")).isEqualTo("service/lb");
-        assertThat(created("service", "externalname", "en", "--external-name=db.example.com"))
+        assertThat(runCreate("configmap", "c", "--from-literal=a=1")).isEqualTo("configmap/c");
+        assertThat(runCreate("secret", "generic", "s", "--from-literal=p=w")).isEqualTo("secret/s");
+        assertThat(runCreate("deployment", "d", "--image=nginx:1", "--port=80")).isEqualTo("deployment.apps/d");
+        assertThat(runCreate("service", "clusterip", "ci", "--tcp=80:8080")).isEqualTo("service/ci");
+        assertThat(runCreate("service", "nodeport", "np", "--tcp=80")).isEqualTo("service/np");
+        assertThat(runCreate("service", "loadbalancer", "lb", "--tcp=443")).isEqualTo("service/lb");
+        assertThat(runCreate("service", "externalname", "en", "--external-name=db.example.com"))
                 .isEqualTo("service/en");
-        assertThat(created("serviceaccount", "robot")).isEqualTo("serviceaccount/robot");
-        assertThat(created("job", "j", "--image=busybox", "--", "true")).isEqualTo("job.batch/j");
-        assertThat(created("cronjob", "cj", "--image=busybox", "--schedule=@daily"))
+        assertThat(runCreate("serviceaccount", "robot")).isEqualTo("serviceaccount/robot");
+        assertThat(runCreate("job", "j", "--image=busybox", "--", "true")).isEqualTo("job.batch/j");
+        assertThat(runCreate("cronjob", "cj", "--image=busybox", "--schedule=@daily"))
                 .isEqualTo("cronjob.batch/cj");
-        assertThat(created("ingress", "i", "--rule=a.example.com/*=ci:80")).isEqualTo("ingress.networking.k8s.io/i");
-        assertThat(created("quota", "q", "--hard=pods=9")).isEqualTo("resourcequota/q");
-        assertThat(created("poddisruptionbudget", "pdb", "--selector=app=d", "--min-available=1"))
+        assertThat(runCreate("ingress", "i", "--rule=a.example.com/*=ci:80")).isEqualTo("ingress.networking.k8s.io/i");
+        assertThat(runCreate("quota", "q", "--hard=pods=9")).isEqualTo("resourcequota/q");
+        assertThat(runCreate("poddisruptionbudget", "pdb", "--selector=app=d", "--min-available=1"))
                 .isEqualTo("poddisruptionbudget.policy/pdb");
-        assertThat(created("role", "r", "--verb=get", "--resource=pods")).isEqualTo("role.rbac.authorization.k8s.io/r");
-        assertThat(created("rolebinding", "rb", "--role=r", "--user=jane"))
+        assertThat(runCreate("role", "r", "--verb=get", "--resource=pods"))
+                .isEqualTo("role.rbac.authorization.k8s.io/r");
+        assertThat(runCreate("rolebinding", "rb", "--role=r", "--user=jane"))
                 .isEqualTo("rolebinding.rbac.authorization.k8s.io/rb");
-        assertThat(created("clusterrole", "everyday", "--verb=get", "--resource=nodes"))
+        assertThat(runCreate("clusterrole", "everyday", "--verb=get", "--resource=nodes"))
                 .isEqualTo("clusterrole.rbac.authorization.k8s.io/everyday");
-        assertThat(created("priorityclass", "everyday", "--value=7"))
+        assertThat(runCreate("priorityclass", "everyday", "--value=7"))
                 .isEqualTo("priorityclass.scheduling.k8s.io/everyday");
         assertThat(kubectl.run("run", "p", "--image=nginx:1").lines()).containsExactly("pod/p created");
         assertThat(kubectl.run("get", "services").lines().getFirst())
@@ -296,7 +298,7 @@ class EverydayCommandsTest {
                 .contains("Status:       Active");
     }
 
-    private String created(String... arguments) {
+    private String runCreate(String... arguments) {
         String[] all = new String[arguments.length + 1];
         all[0] = "create";
         System.arraycopy(arguments, 0, all, 1, arguments.length);
@@ -305,7 +307,7 @@ class EverydayCommandsTest {
         return line.substring(0, line.length() - " created".length());
     }
 
-    private List<String> names(String... arguments) {
+    private List<String> listedNames(String... arguments) {
         List<String> lines = kubectl.run(arguments).lines();
         assertThat(lines.getFirst()).startsWith("NAME|");
         return lines.stream()
@@ -318,7 +320,7 @@ class EverydayCommandsTest {
         return kubectl.run("get", object, "-o", "jsonpath=" + path).assertSuccess();
     }
 
-    private static void await(Path run, String text) {
+    private static void awaitOutput(Path run, String text) {
         Await.atMost(Duration.ofSeconds(10))
                 .pollInterval(Duration.ofMillis(50))
                 .untilAsserted(

@@ -53,7 +53,7 @@ class DependentResourcesTest {
                     .create();
             awaitGeneration(backup, 1);
             int created = awaitIdle();
-            Map<String, String> versions = versions(backup);
+            Map<String, String> versions = resourceVersions(backup);
             assertThat(versions).hasSize(4);
 
             // looking again changes nothing
@@ -66,7 +66,7 @@ class DependentResourcesTest {
                 return existing;
             });
             awaitIdle();
-            assertThat(versions(backup)).isEqualTo(versions);
+            assertThat(resourceVersions(backup)).isEqualTo(versions);
 
             // one change is one update of what it concerns
             resource(backup).edit(existing -> {
@@ -82,7 +82,7 @@ class DependentResourcesTest {
                             .getSpec()
                             .getReplicas())
                     .isEqualTo(3);
-            assertThat(changes(versions, versions(backup))).containsExactly("workers");
+            assertThat(changedObjects(versions, resourceVersions(backup))).containsExactly("workers");
             assertThat(created).as("reconciliations to make everything").isLessThan(15);
             assertThat(changed - created)
                     .as("reconciliations for three changes")
@@ -112,11 +112,11 @@ class DependentResourcesTest {
         AtomicInteger last = new AtomicInteger(-1);
         return Await.atMost(TIMEOUT)
                 .during(IDLE_PERIOD)
-                .until(reconciler::count, count -> last.getAndSet(count) == count);
+                .until(reconciler::reconcileCount, count -> last.getAndSet(count) == count);
     }
 
     /** The resource versions of the dependents by what they are. */
-    private Map<String, String> versions(Backup backup) {
+    private Map<String, String> resourceVersions(Backup backup) {
         Map<String, String> versions = new TreeMap<>();
         String prefix = backup.getMetadata().getName() + "-";
         List<HasMetadata> all = List.of(
@@ -130,7 +130,7 @@ class DependentResourcesTest {
         return versions;
     }
 
-    private static List<String> changes(Map<String, String> before, Map<String, String> after) {
+    private static List<String> changedObjects(Map<String, String> before, Map<String, String> after) {
         return after.keySet().stream()
                 .filter(name -> !after.get(name).equals(before.get(name)))
                 .toList();

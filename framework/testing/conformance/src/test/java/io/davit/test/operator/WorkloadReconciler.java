@@ -19,11 +19,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 @ControllerConfiguration
 public class WorkloadReconciler implements Reconciler<Backup> {
 
-    private final AtomicInteger count = new AtomicInteger();
+    private final AtomicInteger reconcileCount = new AtomicInteger();
 
     @Override
     public UpdateControl<Backup> reconcile(Backup backup, Context<Backup> context) {
-        count.incrementAndGet();
+        reconcileCount.incrementAndGet();
         Backup.Status status = new Backup.Status();
         status.phase = "Kept";
         status.observedGeneration = backup.getMetadata().getGeneration();
@@ -31,7 +31,7 @@ public class WorkloadReconciler implements Reconciler<Backup> {
         return UpdateControl.patchStatus(backup);
     }
 
-    int count() {
-        return count.get();
+    int reconcileCount() {
+        return reconcileCount.get();
     }
 }

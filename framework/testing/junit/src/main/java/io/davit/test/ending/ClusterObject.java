@@ -12,7 +12,7 @@ import java.util.TreeMap;
 /** Extracts the comparable state of an object, omitting the fields that the API server generates. */
 public final class ClusterObject {
 
-    private static final Set<String> METADATA = Set.of("labels", "annotations", "finalizers");
+    private static final Set<String> METADATA_FIELDS = Set.of("labels", "annotations", "finalizers");
 
     private ClusterObject() {}
 
@@ -35,10 +35,10 @@ public final class ClusterObject {
                                         ".data." + each.getKey(),
                                         decode(each.getValue().asText())));
                     } else {
-                        add(".data", field.getValue(), fields);
+                        addFields(".data", field.getValue(), fields);
                     }
                 }
-                default -> add("." + field.getKey(), field.getValue(), fields);
+                default -> addFields("." + field.getKey(), field.getValue(), fields);
             }
         });
         // The ciphertext is random, and a crash is meant to use up an attempt of a task.
@@ -50,8 +50,8 @@ public final class ClusterObject {
 
     private static void addMetadata(JsonNode metadata, Map<String, String> fields) {
         metadata.properties().stream()
-                .filter(field -> METADATA.contains(field.getKey()))
-                .forEach(field -> add(".metadata." + field.getKey(), field.getValue(), fields));
+                .filter(field -> METADATA_FIELDS.contains(field.getKey()))
+                .forEach(field -> addFields(".metadata." + field.getKey(), field.getValue(), fields));
         metadata.path("ownerReferences")
                 .forEach(owner -> fields.put(
                         ".metadata.ownerReferences[%s]"
@@ -62,11 +62,11 @@ public final class ClusterObject {
         }
     }
 
-    private static void add(String path, JsonNode value, Map<String, String> fields) {
+    private static void addFields(String path, JsonNode value, Map<String, String> fields) {
         if (value.isObject()) {
             value.properties().forEach(field -> {
                 if (!field.getKey().equals("observedGeneration")) {
-                    add(path + "." + field.getKey(), field.getValue(), fields);
+                    addFields(path + "." + field.getKey(), field.getValue(), fields);
                 }
             });
         } else if (value.isArray()) {
@@ -74,7 +74,7 @@ public final class ClusterObject {
             for (JsonNode each : value) {
                 String type =
                         path.equals(".status.conditions") ? each.path("type").asText() : "";
-                add(path + "[" + (type.isEmpty() ? index : type) + "]", each, fields);
+                addFields(path + "[" + (type.isEmpty() ? index : type) + "]", each, fields);
                 index++;
             }
         } else {

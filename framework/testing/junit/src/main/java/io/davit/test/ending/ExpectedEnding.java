@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ExpectedEnding {
 
-    private final Ending first;
-    private final Ending second;
-    private final List<String> ignored;
+    private final Ending firstBaseline;
+    private final Ending secondBaseline;
+    private final List<String> ignoredFields;
     private final Map<FieldKey, String> firstValues;
     private final Map<FieldKey, String> secondValues;
 
@@ -30,13 +30,13 @@ public final class ExpectedEnding {
         this(first, second, List.of());
     }
 
-    /** @param ignored paths of fields that may differ */
-    public ExpectedEnding(Ending first, Ending second, List<String> ignored) {
-        this.first = first;
-        this.second = second;
-        this.ignored = List.copyOf(ignored);
-        this.firstValues = fieldValues(itemsByLabel(first));
-        this.secondValues = fieldValues(itemsByLabel(second));
+    /** @param ignoredFields paths of fields that may differ */
+    public ExpectedEnding(Ending firstBaseline, Ending secondBaseline, List<String> ignoredFields) {
+        this.firstBaseline = firstBaseline;
+        this.secondBaseline = secondBaseline;
+        this.ignoredFields = List.copyOf(ignoredFields);
+        this.firstValues = fieldValues(itemsByLabel(firstBaseline));
+        this.secondValues = fieldValues(itemsByLabel(secondBaseline));
     }
 
     /**
@@ -58,7 +58,7 @@ public final class ExpectedEnding {
 
     /** Returns one line per difference, or none if the run ended as expected. */
     public List<String> differences(Ending state) {
-        Map<String, Item> expected = itemsByLabel(first);
+        Map<String, Item> expected = itemsByLabel(firstBaseline);
         Map<String, Item> existing = itemsByLabel(state);
         List<String> differences = new ArrayList<>(countDifferences(state));
         if (differences.isEmpty()) {
@@ -80,7 +80,7 @@ public final class ExpectedEnding {
 
     /** Describes the groups whose number of items differs. */
     private List<String> countDifferences(Ending state) {
-        Map<String, List<Item>> expected = itemsByGroup(first);
+        Map<String, List<Item>> expected = itemsByGroup(firstBaseline);
         Map<String, List<Item>> existing = itemsByGroup(state);
         return Stream.of(expected, existing)
                 .flatMap(groups -> groups.keySet().stream())
@@ -143,10 +143,10 @@ public final class ExpectedEnding {
         return diverged;
     }
 
-    /** Returns the names of the items that are in {@code of} but not in {@code without}. */
-    private static List<String> namesOnlyIn(Map<String, Item> of, Map<String, Item> without) {
-        return of.entrySet().stream()
-                .filter(each -> !without.containsKey(each.getKey()))
+    /** Returns the names of the items that are in {@code items} but not in {@code excluded}. */
+    private static List<String> namesOnlyIn(Map<String, Item> items, Map<String, Item> excluded) {
+        return items.entrySet().stream()
+                .filter(each -> !excluded.containsKey(each.getKey()))
                 .map(each -> each.getValue().toString())
                 .toList();
     }
@@ -159,8 +159,10 @@ public final class ExpectedEnding {
     /** Returns the items by stable labels. Items with random names are numbered in creation order. */
     private Map<String, Item> itemsByLabel(Ending state) {
         Map<String, Item> labelled = new LinkedHashMap<>();
-        for (Item item : state.ignoring(ignored).items()) {
-            String label = contains(first, item) && contains(second, item) ? item.toString() : "one " + item.group();
+        for (Item item : state.ignoring(ignoredFields).items()) {
+            String label = contains(firstBaseline, item) && contains(secondBaseline, item)
+                    ? item.toString()
+                    : "one " + item.group();
             String unique = label;
             for (int i = 2; labelled.containsKey(unique); i++) {
                 unique = label + " (" + i + ")";

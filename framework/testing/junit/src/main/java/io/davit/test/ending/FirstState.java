@@ -92,12 +92,12 @@ public final class FirstState {
         }
         Object first = OutsideWorld.readField(field, owner);
         if (!Modifier.isFinal(field.getModifiers())) {
-            restoreActions.add(() -> set(field, owner, first));
+            restoreActions.add(() -> setField(field, owner, first));
         }
         capture(first);
     }
 
-    private static void set(Field field, Object owner, @Nullable Object first) {
+    private static void setField(Field field, Object owner, @Nullable Object first) {
         try {
             field.set(owner, first);
         } catch (IllegalAccessException e) {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OutsideWorld {
 
-    static final String ENTRY = "entry of ";
+    static final String ENTRY_PREFIX = "entry of ";
 
     private static final int MAX_DEPTH = 4;
 
@@ -31,26 +31,27 @@ public final class OutsideWorld {
         List<Item> items = new ArrayList<>();
         for (Object bean : beans) {
             for (Field field : fields(bean.getClass())) {
-                add(bean.getClass().getSimpleName() + "." + field.getName(), read(field, bean), items);
+                addItems(bean.getClass().getSimpleName() + "." + field.getName(), readIfAccessible(field, bean), items);
             }
         }
         return items;
     }
 
-    private static void add(String field, @Nullable Object value, List<Item> items) {
+    private static void addItems(String field, @Nullable Object value, List<Item> items) {
         switch (value) {
             case null -> {}
             case Map<?, ?> map ->
                 map.entrySet().stream()
                         .map(entry -> new Item(
-                                ENTRY + field,
+                                ENTRY_PREFIX + field,
                                 describe(entry.getKey(), MAX_DEPTH),
                                 Map.of("", describe(entry.getValue(), MAX_DEPTH)),
                                 false))
                         .sorted(java.util.Comparator.comparing(Item::name))
                         .forEach(items::add);
             case Collection<?> all ->
-                all.forEach(each -> items.add(new Item(ENTRY + field, describe(each, MAX_DEPTH), Map.of(), false)));
+                all.forEach(
+                        each -> items.add(new Item(ENTRY_PREFIX + field, describe(each, MAX_DEPTH), Map.of(), false)));
             default -> {
                 String text = describe(value, MAX_DEPTH);
                 if (!text.isEmpty()) {
@@ -78,7 +79,7 @@ public final class OutsideWorld {
                         .noneMatch(type.getName()::startsWith);
     }
 
-    private static @Nullable Object read(Field field, Object bean) {
+    private static @Nullable Object readIfAccessible(Field field, Object bean) {
         return field.trySetAccessible() ? readField(field, bean) : null;
     }
 
@@ -123,7 +124,8 @@ public final class OutsideWorld {
                     yield depth == 0
                             ? ""
                             : fields(value.getClass()).stream()
-                                    .map(field -> field.getName() + "=" + describe(read(field, value), depth - 1))
+                                    .map(field ->
+                                            field.getName() + "=" + describe(readIfAccessible(field, value), depth - 1))
                                     .collect(Collectors.joining(", ", "(", ")"));
                 }
                 yield isValue(value.getClass()) ? value.toString() : "";

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** Derives the {@link DestructiveStep}s of a run from the states that its objects and fakes pass through. It is thread-safe. */
 public final class RunHistory {
 
-    private static final String REPLICAS = ".spec.replicas";
+    private static final String REPLICAS_PATH = ".spec.replicas";
 
     private record Id(String group, String name) {
 
@@ -26,15 +26,15 @@ public final class RunHistory {
 
     private final List<DestructiveStep> steps = new ArrayList<>();
     private final Map<Id, Item> objects = new HashMap<>();
-    private final Set<Id> deleted = new LinkedHashSet<>();
-    private final Map<Id, Item> settled = new HashMap<>();
+    private final Set<Id> deletedObjects = new LinkedHashSet<>();
+    private final Map<Id, Item> settledItems = new HashMap<>();
     private final Set<Item> seen = new HashSet<>();
-    private Set<Id> entries = Set.of();
+    private Set<Id> externalEntries = Set.of();
 
     /** Records an object as the test has written it. */
     public synchronized void applied(Item object) {
         objects.put(Id.of(object), object);
-        deleted.remove(Id.of(object));
+        deletedObjects.remove(Id.of(object));
     }
 
     /**
@@ -47,9 +47,9 @@ public final class RunHistory {
         Item before = objects.put(Id.of(object), object);
         exists(object);
         if (before != null) {
-            before.fields().forEach((path, value) -> compare(object, path, value));
+            before.fields().forEach((path, value) -> compareField(object, path, value));
         } else if (!generateName.isEmpty()) {
-            deleted.stream()
+            deletedObjects.stream()
                     .filter(id -> id.group().equals(object.group()) && id.name().startsWith(generateName))
                     .findFirst()
                     .ifPresent(this::recordRecreation);
@@ -58,7 +58,7 @@ public final class RunHistory {
 
     /** Records a deletion by the operators. It counts only if the object returns, because the final state shows the rest. */
     public synchronized void deleted(String kind, String name) {
-        deleted.add(new Id(kind, name));
+        deletedObjects.add(new Id(kind, name));
     }
 
     /** Records that an object exists, whoever has created it. */
@@ -69,23 +69,23 @@ public final class RunHistory {
     }
 
     private void recordRecreation(Id id) {
-        if (deleted.remove(id)) {
-            add(id, "", "was deleted and created again", false);
+        if (deletedObjects.remove(id)) {
+            addDestructiveStep(id, "", "was deleted and created again", false);
         }
     }
 
-    private void compare(Item object, String path, String before) {
+    private void compareField(Item object, String path, String before) {
         String after = object.fields().get(path);
         if (before.equals(after)) {
             return;
         }
         if (path.startsWith(".data.") || path.startsWith(".binaryData.")) {
-            add(Id.of(object), path, after == null ? "was removed" : "was replaced", !object.isSecret());
+            addDestructiveStep(Id.of(object), path, after == null ? "was removed" : "was replaced", !object.isSecret());
         } else if (object.group().equals("StatefulSet")
-                && path.equals(REPLICAS)
+                && path.equals(REPLICAS_PATH)
                 && after != null
                 && Long.parseLong(after) < Long.parseLong(before)) {
-            add(Id.of(object), path, "was reduced", false);
+            addDestructiveStep(Id.of(object), path, "was reduced", false);
         }
     }
 
@@ -99,21 +99,23 @@ public final class RunHistory {
         Map<Id, Item> existing = new LinkedHashMap<>();
         items.stream().filter(item -> !item.name().isEmpty()).forEach(item -> existing.put(Id.of(item), item));
         seen.addAll(existing.values());
-        entries.stream().filter(id -> !existing.containsKey(id)).forEach(id -> add(id, "", "was removed", false));
-        entries = existing.keySet();
-        settled.keySet().retainAll(entries);
+        externalEntries.stream()
+                .filter(id -> !existing.containsKey(id))
+                .forEach(id -> addDestructiveStep(id, "", "was removed", false));
+        externalEntries = existing.keySet();
+        settledItems.keySet().retainAll(externalEntries);
         existing.forEach((id, item) -> {
-            if (!settled.getOrDefault(id, item).equals(item)) {
-                settled.remove(id);
-                add(id, "", "was replaced", true);
+            if (!settledItems.getOrDefault(id, item).equals(item)) {
+                settledItems.remove(id);
+                addDestructiveStep(id, "", "was replaced", true);
             }
         });
         if (atTestStep) {
-            settled.putAll(existing);
+            settledItems.putAll(existing);
         }
     }
 
-    private void add(Id id, String path, String effect, boolean onlyIfRandom) {
+    private void addDestructiveStep(Id id, String path, String effect, boolean onlyIfRandom) {
         steps.add(new DestructiveStep(id.group(), id.name(), path, effect, onlyIfRandom));
     }
 
@@ -127,12 +129,12 @@ public final class RunHistory {
         /** Returns the steps of which this run has more than each of two fault-free runs. */
         public List<DestructiveStep> beyond(Snapshot first, Snapshot second) {
             Predicate<DestructiveStep> isRelevant =
-                    step -> !step.onlyIfRandom() || isRandom(first.values(step), second.values(step));
+                    step -> !step.onlyIfRandom() || isRandom(first.observedValues(step), second.observedValues(step));
             return steps.stream()
                     .distinct()
                     .filter(isRelevant)
-                    .filter(step -> exceeds(step::equals, first, second)
-                            && exceeds(isRelevant.and(step::isEquivalentTo), first, second))
+                    .filter(step -> exceedsBaselines(step::equals, first, second)
+                            && exceedsBaselines(isRelevant.and(step::isEquivalentTo), first, second))
                     .toList();
         }
 
@@ -141,15 +143,15 @@ public final class RunHistory {
             return !first.containsAll(second) && !second.containsAll(first);
         }
 
-        private boolean exceeds(Predicate<DestructiveStep> counted, Snapshot first, Snapshot second) {
-            return count(counted) > Math.max(first.count(counted), second.count(counted));
+        private boolean exceedsBaselines(Predicate<DestructiveStep> filter, Snapshot first, Snapshot second) {
+            return countSteps(filter) > Math.max(first.countSteps(filter), second.countSteps(filter));
         }
 
-        private long count(Predicate<DestructiveStep> counted) {
-            return steps.stream().filter(counted).count();
+        private long countSteps(Predicate<DestructiveStep> filter) {
+            return steps.stream().filter(filter).count();
         }
 
-        private Set<String> values(DestructiveStep step) {
+        private Set<String> observedValues(DestructiveStep step) {
             return seen.stream()
                     .filter(item -> item.group().equals(step.group()))
                     .flatMap(item -> Stream.ofNullable(item.fields().get(step.path())))

@@ -62,7 +62,7 @@ public final class ApiProxy implements AutoCloseable {
             "upgrade",
             ":status");
 
-    private static final Pattern WATCH = Pattern.compile("(.*&)?watch=(true|1)(&.*)?");
+    private static final Pattern WATCH_QUERY = Pattern.compile("(.*&)?watch=(true|1)(&.*)?");
 
     /** How long the operator must be inactive before delayed watch events are released. */
     private static final Duration EVENT_RELEASE_DELAY = Duration.ofMillis(40);
@@ -119,10 +119,10 @@ public final class ApiProxy implements AutoCloseable {
 
     /** @param onDeath called once, when the plan crashes the process */
     public ApiProxy(ApiServer server, String testNamespace, FaultPlan plan, Runnable onDeath) {
-        this(server, testNamespace, plan, observer(onDeath));
+        this(server, testNamespace, plan, crashObserver(onDeath));
     }
 
-    private static RunObserver observer(Runnable onDeath) {
+    private static RunObserver crashObserver(Runnable onDeath) {
         return new RunObserver() {
             @Override
             public void died() {
@@ -133,7 +133,7 @@ public final class ApiProxy implements AutoCloseable {
 
     /** Switches to a run that observes only the crash. */
     public void follow(FaultPlan plan, Runnable onDeath) {
-        follow(plan, observer(onDeath));
+        follow(plan, crashObserver(onDeath));
     }
 
     /** Switches to another run in the same namespace. Call only while the operator is idle. */
@@ -243,8 +243,8 @@ public final class ApiProxy implements AutoCloseable {
             }
             byte[] body = exchange.getRequestBody().readAllBytes();
             String query = Objects.toString(exchange.getRequestURI().getQuery(), "");
-            if (WATCH.matcher(query).matches()) {
-                watch(exchange);
+            if (WATCH_QUERY.matcher(query).matches()) {
+                proxyWatch(exchange);
             } else {
                 long startTime = System.nanoTime();
                 inFlight.incrementAndGet();
@@ -302,7 +302,7 @@ public final class ApiProxy implements AutoCloseable {
         if (crashed) {
             return;
         }
-        HttpResponse<byte[]> response = send(exchange, body, BodyHandlers.ofByteArray());
+        HttpResponse<byte[]> response = forward(exchange, body, BodyHandlers.ofByteArray());
         if (write != null && response.statusCode() < 300) {
             Write created = reader.withCreatedName(write, response.body());
             plan.recordCompleted(created);
@@ -329,7 +329,7 @@ public final class ApiProxy implements AutoCloseable {
         return neighbor != null
                         && path != null
                         && requestsFullObjects(exchange)
-                        && neighbor.isAt(path, kind(exchange.getRequestURI()), testNamespace)
+                        && neighbor.isAt(path, kindOf(exchange.getRequestURI()), testNamespace)
                 ? neighbor
                 : null;
     }
@@ -357,7 +357,7 @@ public final class ApiProxy implements AutoCloseable {
             watches.closeAll();
         } else if (fault == Fault.LATE_WATCH || fault == Fault.EXPIRED_WATCHES) {
             if (fault == Fault.LATE_WATCH) {
-                watches.delay(kind(written));
+                watches.delayEvents(kindOf(written));
             } else {
                 watches.expire();
             }
@@ -377,13 +377,13 @@ public final class ApiProxy implements AutoCloseable {
         }
     }
 
-    private void watch(HttpExchange exchange) throws IOException, InterruptedException {
+    private void proxyWatch(HttpExchange exchange) throws IOException, InterruptedException {
         String request = watchKey(exchange.getRequestURI());
         if (watches.hasExpired(request)) {
             reject(exchange, 410, "Expired", "too old resource version");
             return;
         }
-        HttpResponse<InputStream> response = send(exchange, new byte[0], BodyHandlers.ofInputStream());
+        HttpResponse<InputStream> response = forward(exchange, new byte[0], BodyHandlers.ofInputStream());
         if (response.statusCode() != 200) {
             reply(
                     exchange,
@@ -392,19 +392,19 @@ public final class ApiProxy implements AutoCloseable {
                     response.body().readAllBytes());
             return;
         }
-        copy(response.headers().map(), exchange.getResponseHeaders());
+        copyHeaders(response.headers().map(), exchange.getResponseHeaders());
         exchange.sendResponseHeaders(200, 0);
         if (requestsFullObjects(exchange)) {
-            plan.recordWatch(kind(exchange.getRequestURI()));
+            plan.recordWatch(kindOf(exchange.getRequestURI()));
         }
         UnreadableNeighbor neighbor = neighborAt(exchange);
         if (neighbor != null) {
             exchange.getResponseBody()
-                    .write(neighbor.event(startResourceVersion(exchange.getRequestURI()), testNamespace));
+                    .write(neighbor.watchEvent(startResourceVersion(exchange.getRequestURI()), testNamespace));
         }
         watches.forward(
                 exchange,
-                kind(exchange.getRequestURI()),
+                kindOf(exchange.getRequestURI()),
                 request,
                 startResourceVersion(exchange.getRequestURI()),
                 response.body());
@@ -426,11 +426,11 @@ public final class ApiProxy implements AutoCloseable {
                 .orElse(0);
     }
 
-    private String kind(URI uri) {
+    private String kindOf(URI uri) {
         ApiPath path = ApiPath.of(uri.getPath());
         return path == null
                 ? uri.getPath()
-                : path.apiVersion() + "/" + server.kinds().of(path.apiVersion(), path.resource());
+                : path.apiVersion() + "/" + server.kinds().kindFor(path.apiVersion(), path.resource());
     }
 
     private void crash() {
@@ -444,7 +444,7 @@ public final class ApiProxy implements AutoCloseable {
         observer.died();
     }
 
-    private <T> HttpResponse<T> send(HttpExchange exchange, byte[] body, BodyHandler<T> handler)
+    private <T> HttpResponse<T> forward(HttpExchange exchange, byte[] body, BodyHandler<T> handler)
             throws IOException, InterruptedException {
         HttpRequest.Builder request = HttpRequest.newBuilder(server.resolve(exchange.getRequestURI()))
                 .method(
@@ -475,7 +475,7 @@ public final class ApiProxy implements AutoCloseable {
 
     private static void reply(HttpExchange exchange, int code, Map<String, List<String>> headers, byte[] body)
             throws IOException {
-        copy(headers, exchange.getResponseHeaders());
+        copyHeaders(headers, exchange.getResponseHeaders());
         exchange.sendResponseHeaders(code, body.length == 0 ? -1 : body.length);
         if (body.length > 0) {
             exchange.getResponseBody().write(body);
@@ -483,7 +483,7 @@ public final class ApiProxy implements AutoCloseable {
         exchange.close();
     }
 
-    private static void copy(Map<String, List<String>> from, Headers to) {
+    private static void copyHeaders(Map<String, List<String>> from, Headers to) {
         from.forEach((name, values) -> {
             if (!HOP_BY_HOP_HEADERS.contains(name.toLowerCase(Locale.ROOT))) {
                 to.put(name, values);

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Records an operator's writes during one run, across crashes, and decides where to inject the fault. */
 public final class FaultPlan {
 
-    private final @Nullable PlannedFault planned;
+    private final @Nullable PlannedFault plannedFault;
     private final List<Write> writes = new ArrayList<>();
     private final List<Write> objects = new ArrayList<>();
     private final List<TestChange> changes = new ArrayList<>();
@@ -22,16 +22,16 @@ public final class FaultPlan {
     private final @Nullable UnreadableNeighbor neighbor;
     private int matchCount;
 
-    /** @param planned null for a run without a fault */
-    public FaultPlan(@Nullable PlannedFault planned) {
-        this.planned = planned;
-        this.neighbor = planned != null && planned.fault().needsOwnProcess()
-                ? new UnreadableNeighbor(planned.write(), planned.fault() == Fault.UNREADABLE_IN_LIST)
+    /** @param plannedFault null for a run without a fault */
+    public FaultPlan(@Nullable PlannedFault plannedFault) {
+        this.plannedFault = plannedFault;
+        this.neighbor = plannedFault != null && plannedFault.fault().needsOwnProcess()
+                ? new UnreadableNeighbor(plannedFault.write(), plannedFault.fault() == Fault.UNREADABLE_IN_LIST)
                 : null;
     }
 
     public boolean hasFault() {
-        return planned != null;
+        return plannedFault != null;
     }
 
     /** All write requests and external calls, in order. */
@@ -46,7 +46,9 @@ public final class FaultPlan {
 
     /** Whether the fault has happened, if one was planned. */
     public synchronized boolean isDone() {
-        return planned == null || matchCount >= planned.nth() || (neighbor != null && neighbor.wasDelivered());
+        return plannedFault == null
+                || matchCount >= plannedFault.nth()
+                || (neighbor != null && neighbor.wasDelivered());
     }
 
     /** What the test has applied and deleted, in order. */
@@ -77,11 +79,13 @@ public final class FaultPlan {
     }
 
     private @Nullable Fault faultAt(TestChange change) {
-        if (planned == null || planned.fault().isAtWrite() || !planned.equals(change.with(planned.fault()))) {
+        if (plannedFault == null
+                || plannedFault.fault().isAtWrite()
+                || !plannedFault.equals(change.with(plannedFault.fault()))) {
             return null;
         }
-        matchCount = planned.nth();
-        return planned.fault();
+        matchCount = plannedFault.nth();
+        return plannedFault.fault();
     }
 
     /** Records an object that the test has applied, as the API server returned it. */
@@ -98,7 +102,7 @@ public final class FaultPlan {
                                 object.getApiVersion(),
                                 object.getKind(),
                                 namespace,
-                                Write.ANY)));
+                                Write.ANY_NAME)));
     }
 
     /** @param kind such as {@code apps/v1/Deployment} */
@@ -114,11 +118,11 @@ public final class FaultPlan {
     /** Records the write and returns the fault to inject at it. */
     synchronized @Nullable Fault onWrite(Write write) {
         writes.add(write);
-        return planned != null
-                        && write.supports(planned.fault())
-                        && planned.write().isEquivalentTo(write)
-                        && ++matchCount == planned.nth()
-                ? planned.fault()
+        return plannedFault != null
+                        && write.supports(plannedFault.fault())
+                        && plannedFault.write().isEquivalentTo(write)
+                        && ++matchCount == plannedFault.nth()
+                ? plannedFault.fault()
                 : null;
     }
 

@@ -36,7 +36,7 @@ final class KindNames {
      * Returns the kind of a resource, such as {@code Secret} for {@code secrets}, or the resource name if the server
      * does not know it.
      */
-    String of(String apiVersion, String resource) {
+    String kindFor(String apiVersion, String resource) {
         Map<String, String> names = cache.getOrDefault(apiVersion, Map.of());
         if (!names.containsKey(resource)) {
             // CRDs may have been added since.

@@ -17,11 +17,11 @@ final class OpenWatches {
 
     private static final int BUFFER_SIZE = 1 << 13;
     private static final int MAX_VERSION_LENGTH = 40;
-    private static final Pattern VERSION = Pattern.compile("\"resourceVersion\":\"(\\d{1,18})\"");
+    private static final Pattern RESOURCE_VERSION = Pattern.compile("\"resourceVersion\":\"(\\d{1,18})\"");
 
     private final Set<OpenWatch> watches = new HashSet<>();
     /** One entry per watch, because several may have the same request. */
-    private final List<String> expired = new ArrayList<>();
+    private final List<String> expiredRequests = new ArrayList<>();
 
     private final Runnable onEvent;
     private @Nullable String delayedKind;
@@ -75,7 +75,7 @@ final class OpenWatches {
                 // A resource version may be split across two chunks.
                 text = text.substring(Math.max(0, text.length() - MAX_VERSION_LENGTH))
                         + new String(part, 0, size, StandardCharsets.ISO_8859_1);
-                deliver(watch, text);
+                recordDelivered(watch, text);
                 client.write(part, 0, size);
                 client.flush();
             }
@@ -106,15 +106,16 @@ final class OpenWatches {
                 .toArray();
     }
 
-    private synchronized void deliver(OpenWatch watch, String events) {
-        VERSION.matcher(events)
+    private synchronized void recordDelivered(OpenWatch watch, String events) {
+        RESOURCE_VERSION
+                .matcher(events)
                 .results()
                 .forEach(match ->
                         watch.deliveredRevision = Math.max(watch.deliveredRevision, Long.parseLong(match.group(1))));
     }
 
     /** Holds back the events of this kind until {@link #resume}. */
-    synchronized void delay(String kind) {
+    synchronized void delayEvents(String kind) {
         delayedKind = kind;
     }
 
@@ -126,7 +127,7 @@ final class OpenWatches {
     /** Closes all watches and blocks new ones until {@link #resume}. Each then gets 410 Gone. */
     synchronized void expire() {
         closed = true;
-        watches.forEach(watch -> expired.add(watch.request));
+        watches.forEach(watch -> expiredRequests.add(watch.request));
         closeAll();
     }
 
@@ -148,7 +149,7 @@ final class OpenWatches {
         while (closed && !muted) {
             wait();
         }
-        return expired.remove(request);
+        return expiredRequests.remove(request);
     }
 
     private synchronized boolean canDeliver(String kind) {

@@ -9,7 +9,7 @@ package io.davit.test.fault;
 public record TestChange(Write write, int nth, boolean followsAnApply) {
 
     /** Stands for the end of the test method. */
-    public static final TestChange END = new TestChange(new Write("end", "", "", "", null, Write.ANY), 1, false);
+    public static final TestChange END = new TestChange(new Write("end", "", "", "", null, Write.ANY_NAME), 1, false);
 
     public PlannedFault with(Fault fault) {
         return new PlannedFault(fault, write, nth);

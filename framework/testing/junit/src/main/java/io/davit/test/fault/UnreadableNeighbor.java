@@ -52,19 +52,19 @@ final class UnreadableNeighbor {
             return list;
         }
         resourceVersion = response.path("metadata").path("resourceVersion").asText(resourceVersion);
-        items.insert(0, object(homeNamespace));
+        items.insert(0, toJson(homeNamespace));
         delivered = true;
         return JSON.writeValueAsBytes(response);
     }
 
     /** The first event of a watch; empty if the list had the neighbor. It does not move the position of the watch. */
-    byte[] event(long since, String homeNamespace) {
+    byte[] watchEvent(long since, String homeNamespace) {
         if (listed) {
             return new byte[0];
         }
         resourceVersion = Long.toString(Math.max(since, 1));
         delivered = true;
-        ObjectNode event = JSON.createObjectNode().put("type", "ADDED").set("object", object(homeNamespace));
+        ObjectNode event = JSON.createObjectNode().put("type", "ADDED").set("object", toJson(homeNamespace));
         return (event + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
@@ -73,10 +73,10 @@ final class UnreadableNeighbor {
         if (JSON.readTree(request).get("status") instanceof ObjectNode written) {
             status = written;
         }
-        return JSON.writeValueAsBytes(object(homeNamespace));
+        return JSON.writeValueAsBytes(toJson(homeNamespace));
     }
 
-    private ObjectNode object(String homeNamespace) {
+    private ObjectNode toJson(String homeNamespace) {
         ObjectNode object =
                 JSON.createObjectNode().put("apiVersion", template.apiVersion()).put("kind", template.kind());
         ObjectNode metadata = object.putObject("metadata")

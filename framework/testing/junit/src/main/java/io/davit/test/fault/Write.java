@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param verb such as {@code apply} or {@code delete}
  * @param part the subresource, such as {@code status}, or empty for the object itself
  * @param namespace {@link #HOME} for the run's namespace, or null for cluster-scoped kinds
- * @param name ends with {@link #ANY} if the rest is generated
+ * @param name ends with {@link #ANY_NAME} if the rest is generated
  */
 public record Write(
         String verb,
@@ -22,15 +22,15 @@ public record Write(
     /** The placeholder for the run's namespace. */
     public static final String HOME = "~";
 
-    static final String ANY = "*";
+    static final String ANY_NAME = "*";
 
-    private static final String CALL = "call";
+    private static final String CALL_VERB = "call";
 
     /** @param homeNamespace the run's namespace */
     static Write call(String method, Key resource, String homeNamespace) {
         String namespace = resource.namespace();
         return new Write(
-                CALL,
+                CALL_VERB,
                 "",
                 "",
                 method,
@@ -40,12 +40,12 @@ public record Write(
 
     /** Returns whether the fault can be injected here. */
     boolean supports(Fault fault) {
-        return verb.equals(CALL) ? fault.isAtCall() : fault.isAtWrite();
+        return verb.equals(CALL_VERB) ? fault.isAtCall() : fault.isAtWrite();
     }
 
     /** Returns this write with a wildcard name, for names that are random. */
     Write withAnyName() {
-        return new Write(verb, part, apiVersion, kind, namespace, ANY);
+        return new Write(verb, part, apiVersion, kind, namespace, ANY_NAME);
     }
 
     /** Returns whether the write can create an object. */
@@ -55,7 +55,7 @@ public record Write(
 
     /** Returns whether the other write corresponds to this one, in this run or another. */
     boolean isEquivalentTo(Write other) {
-        return equals(other) || (name.equals(ANY) && equals(other.withAnyName()));
+        return equals(other) || (name.equals(ANY_NAME) && equals(other.withAnyName()));
     }
 
     /** Returns a description such as {@code apply Secret login} or {@code apply status of Schema shop}. */
@@ -63,6 +63,6 @@ public record Write(
     public String toString() {
         String location = namespace == null || namespace.equals(HOME) ? "" : namespace + "/";
         return verb + " " + (part.isEmpty() ? "" : part + " of ") + kind
-                + (name.equals(ANY) ? "" : " " + location + name);
+                + (name.equals(ANY_NAME) ? "" : " " + location + name);
     }
 }

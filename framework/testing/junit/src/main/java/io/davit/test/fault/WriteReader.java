@@ -33,17 +33,17 @@ final class WriteReader {
         if (path == null || dry || method.equals("GET")) {
             return null;
         }
-        String kind = kinds.of(path.apiVersion(), path.resource());
+        String kind = kinds.kindFor(path.apiVersion(), path.resource());
         if (IGNORED_GROUPS.contains(path.apiVersion().split("/")[0])
                 || (path.apiVersion().equals("v1") && path.resource().equals("events"))) {
             return null;
         }
-        String name = path.name().isEmpty() ? name(body) : path.name();
+        String name = path.name().isEmpty() ? parseName(body) : path.name();
         if (method.equals("POST") && kind.equals("Secret") && name.endsWith(ApiProxy.STATE_KEY)) {
             return null;
         }
         return new Write(
-                verb(method, contentType),
+                toVerb(method, contentType),
                 path.subresource(),
                 path.apiVersion(),
                 kind,
@@ -53,7 +53,7 @@ final class WriteReader {
 
     /** Returns the write with the object name from the response. */
     Write withCreatedName(Write write, byte[] response) {
-        if (!write.name().endsWith(Write.ANY)) {
+        if (!write.name().endsWith(Write.ANY_NAME)) {
             return write;
         }
         return new Write(
@@ -62,10 +62,10 @@ final class WriteReader {
                 write.apiVersion(),
                 write.kind(),
                 write.namespace(),
-                normalizeName(name(response)));
+                normalizeName(parseName(response)));
     }
 
-    private static String verb(String method, @Nullable String contentType) {
+    private static String toVerb(String method, @Nullable String contentType) {
         return switch (method) {
             case "POST" -> "create";
             case "PUT" -> "update";
@@ -74,12 +74,12 @@ final class WriteReader {
         };
     }
 
-    private static String name(byte[] object) {
+    private static String parseName(byte[] object) {
         try {
             JsonNode metadata = JSON.readTree(object).path("metadata");
-            return metadata.path("name").asText(metadata.path("generateName").asText() + Write.ANY);
+            return metadata.path("name").asText(metadata.path("generateName").asText() + Write.ANY_NAME);
         } catch (IOException e) {
-            return Write.ANY;
+            return Write.ANY_NAME;
         }
     }
 

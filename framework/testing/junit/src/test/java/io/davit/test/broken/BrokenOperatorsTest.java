@@ -32,7 +32,8 @@ import org.springframework.test.context.bean.override.convention.TestBean;
 @Tag("e2e")
 class BrokenOperatorsTest {
 
-    static final String ORDER = "apiVersion: shop.davit.test/v1\nkind: Order\nmetadata: {name: tea}\nspec: {item: tea}";
+    static final String ORDER_YAML =
+            "apiVersion: shop.davit.test/v1\nkind: Order\nmetadata: {name: tea}\nspec: {item: tea}";
 
     static LauncherSession session;
 
@@ -68,7 +69,7 @@ class BrokenOperatorsTest {
     }
 
     private static Order applyOrder(TestCluster cluster) {
-        Order order = cluster.apply(ORDER);
+        Order order = cluster.apply(ORDER_YAML);
         return cluster.await(Order.class, order.name(), it -> it.getStatus() != null);
     }
 
@@ -202,12 +203,12 @@ class BrokenOperatorsTest {
             "the operator dies after 'call SendsTwice.sent tea'"
         })
         void crashes(TestCluster cluster) {
-            cluster.awaitReady(cluster.apply(ORDER));
+            cluster.awaitReady(cluster.apply(ORDER_YAML));
         }
 
         @ExploreFaults({"'call SendsTwice.sent tea' fails", "the result of 'call SendsTwice.sent tea' is lost"})
         void fails(TestCluster cluster) {
-            cluster.awaitReady(cluster.apply(ORDER));
+            cluster.awaitReady(cluster.apply(ORDER_YAML));
         }
     }
 
@@ -226,7 +227,7 @@ class BrokenOperatorsTest {
 
         @ExploreFaults
         void reservesAndReleases(TestCluster cluster) {
-            Order order = cluster.awaitReady(cluster.apply(ORDER));
+            Order order = cluster.awaitReady(cluster.apply(ORDER_YAML));
             cluster.delete(order);
             cluster.awaitDeleted(order);
         }
@@ -241,8 +242,8 @@ class BrokenOperatorsTest {
 
         @ExploreFaults(atWrites = false, include = OptionalFault.RESTART_BETWEEN_CHANGES)
         void reconcilesAnUpdatedOrder(TestCluster cluster) {
-            cluster.awaitReady(cluster.apply(ORDER));
-            cluster.awaitReady(cluster.apply(ORDER.replace("item: tea", "item: coffee")));
+            cluster.awaitReady(cluster.apply(ORDER_YAML));
+            cluster.awaitReady(cluster.apply(ORDER_YAML.replace("item: tea", "item: coffee")));
         }
     }
 
@@ -260,7 +261,7 @@ class BrokenOperatorsTest {
         @ExploreFaults(
                 value = "the operator restarts before the 2nd 'apply Order tea' of the test",
                 disposable = "StatefulSet")
-        void acceptsTheLoss(TestCluster cluster) {
+        void toleratesRecreatingADisposableObject(TestCluster cluster) {
             reconcilesAnUpdatedOrder(cluster);
         }
     }
@@ -275,7 +276,7 @@ class BrokenOperatorsTest {
 
         @ExploreFaults
         void waitsForThePayment(TestCluster cluster) {
-            cluster.apply(ORDER);
+            cluster.apply(ORDER_YAML);
             ConfigMap invoice = cluster.await(ConfigMap.class, "tea");
             cluster.awaitIdle();
             cluster.apply(new ConfigMapBuilder(invoice).addToData("paid", "yes").build());
@@ -313,7 +314,7 @@ class BrokenOperatorsTest {
         @ExploreFaults(atWrites = false, include = OptionalFault.RESTART_BETWEEN_CHANGES)
         void reconcilesAnUpdatedOrder(TestCluster cluster) {
             applyOrder(cluster);
-            cluster.apply(ORDER.replace("item: tea", "item: coffee"));
+            cluster.apply(ORDER_YAML.replace("item: tea", "item: coffee"));
         }
     }
 

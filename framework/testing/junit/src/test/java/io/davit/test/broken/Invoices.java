@@ -14,7 +14,7 @@ final class Invoices {
     private Invoices() {}
 
     static ConfigMap named(String name, Order order) {
-        return new ConfigMapBuilder(of(order))
+        return new ConfigMapBuilder(forOrder(order))
                 .editMetadata()
                 .withName(name)
                 .endMetadata()
@@ -23,14 +23,14 @@ final class Invoices {
 
     /** The server completes the name. */
     static ConfigMap withGeneratedName(Order order) {
-        return new ConfigMapBuilder(of(order))
+        return new ConfigMapBuilder(forOrder(order))
                 .editMetadata()
                 .withGenerateName(order.name() + "-")
                 .endMetadata()
                 .build();
     }
 
-    private static ConfigMap of(Order order) {
+    private static ConfigMap forOrder(Order order) {
         return new ConfigMapBuilder()
                 .withNewMetadata()
                 .withNamespace(order.getMetadata().getNamespace())

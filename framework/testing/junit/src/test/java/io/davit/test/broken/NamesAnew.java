@@ -12,12 +12,12 @@ import org.springframework.stereotype.Component;
 @ControllerConfiguration
 class NamesAnew implements Reconciler<Order> {
 
-    private final String process = UUID.randomUUID().toString();
+    private final String processId = UUID.randomUUID().toString();
 
     @Override
     public UpdateControl<Order> reconcile(Order order, Context<Order> context) {
         context.getClient()
-                .resource(Invoices.named(order.name() + "-" + process, order))
+                .resource(Invoices.named(order.name() + "-" + processId, order))
                 .serverSideApply();
         order.setStatus(new Order.Status("done"));
         return UpdateControl.patchStatus(order);

@@ -14,11 +14,11 @@ class ExpectedEndingTest {
         return new Item("ConfigMap", name, Map.of(".data.colour", color), false);
     }
 
-    static Item login(String password) {
+    static Item loginSecret(String password) {
         return new Item("Secret", "login", Map.of(".data.password", password), true);
     }
 
-    static Item user(String password) {
+    static Item databaseUser(String password) {
         return new Item("entry of Database.users", "login", Map.of("", password), false);
     }
 
@@ -30,9 +30,9 @@ class ExpectedEndingTest {
     @Test
     void acceptsAnIdenticalFinalState() {
         ExpectedEnding expected = new ExpectedEnding(
-                finalState("run-1", configMap("sea", "blue of run-1"), login("a")),
-                finalState("run-2", configMap("sea", "blue of run-2"), login("b")));
-        assertThat(expected.differences(finalState("run-3", configMap("sea", "blue of run-3"), login("c"))))
+                finalState("run-1", configMap("sea", "blue of run-1"), loginSecret("a")),
+                finalState("run-2", configMap("sea", "blue of run-2"), loginSecret("b")));
+        assertThat(expected.differences(finalState("run-3", configMap("sea", "blue of run-3"), loginSecret("c"))))
                 .isEmpty();
     }
 
@@ -73,18 +73,19 @@ class ExpectedEndingTest {
     @Test
     void redactsSecrets() {
         ExpectedEnding expected =
-                new ExpectedEnding(finalState("run-1", login("hush")), finalState("run-2", login("hush")));
-        assertThat(expected.differences(finalState("run-3", login("quiet"))))
+                new ExpectedEnding(finalState("run-1", loginSecret("hush")), finalState("run-2", loginSecret("hush")));
+        assertThat(expected.differences(finalState("run-3", loginSecret("quiet"))))
                 .containsExactly("Secret login .data.password has a different value");
     }
 
     @Test
     void detectsEqualValuesThatDiverge() {
         ExpectedEnding expected = new ExpectedEnding(
-                finalState("run-1", login("a"), user("a")), finalState("run-2", login("b"), user("b")));
-        assertThat(expected.differences(finalState("run-3", login("c"), user("c"))))
+                finalState("run-1", loginSecret("a"), databaseUser("a")),
+                finalState("run-2", loginSecret("b"), databaseUser("b")));
+        assertThat(expected.differences(finalState("run-3", loginSecret("c"), databaseUser("c"))))
                 .isEmpty();
-        assertThat(expected.differences(finalState("run-3", login("c"), user("d"))))
+        assertThat(expected.differences(finalState("run-3", loginSecret("c"), databaseUser("d"))))
                 .containsExactly("Secret login .data.password and entry of Database.users login are no longer equal");
     }
 

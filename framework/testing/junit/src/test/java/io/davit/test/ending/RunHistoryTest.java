@@ -18,8 +18,8 @@ class RunHistoryTest {
     }
 
     /** Returns what is reported for a run that takes the usual steps, and then further ones. */
-    private static List<String> reported(Consumer<RunHistory> defaultValue, Consumer<RunHistory> further) {
-        return run(defaultValue.andThen(further)).beyond(run(defaultValue), run(defaultValue)).stream()
+    private static List<String> reportedSteps(Consumer<RunHistory> baseline, Consumer<RunHistory> extraSteps) {
+        return run(baseline.andThen(extraSteps)).beyond(run(baseline), run(baseline)).stream()
                 .map(Object::toString)
                 .toList();
     }
@@ -35,13 +35,14 @@ class RunHistoryTest {
     void reportsAnExtraReplacementOfAGeneratedValue(String kind) {
         Consumer<RunHistory> generate = run -> run.written(item(kind, "db", ".data.key", UUID.randomUUID()), "");
 
-        assertThat(reported(generate.andThen(generate), run -> {})).isEmpty();
-        assertThat(reported(generate.andThen(generate), generate)).containsExactly(kind + " db .data.key was replaced");
+        assertThat(reportedSteps(generate.andThen(generate), run -> {})).isEmpty();
+        assertThat(reportedSteps(generate.andThen(generate), generate))
+                .containsExactly(kind + " db .data.key was replaced");
     }
 
     @Test
     void acceptsAnotherChangeOfAComputedValue() {
-        assertThat(reported(
+        assertThat(reportedSteps(
                         run -> run.written(item("ConfigMap", "db", ".data.peers", 1), ""),
                         run -> run.written(item("ConfigMap", "db", ".data.peers", 2), "")))
                 .isEmpty();
@@ -53,14 +54,14 @@ class RunHistoryTest {
         Consumer<RunHistory> create = run -> run.written(claim, "data-");
         Consumer<RunHistory> delete = run -> run.deleted(claim.group(), claim.name());
 
-        assertThat(reported(
+        assertThat(reportedSteps(
                         create,
                         delete.andThen(run -> run.written(
                                 item(claim.group(), "data-a", ".metadata.deletionTimestamp", "set"), "data-"))))
                 .isEmpty();
-        assertThat(reported(create, delete.andThen(run -> run.exists(claim))))
+        assertThat(reportedSteps(create, delete.andThen(run -> run.exists(claim))))
                 .containsExactly("PersistentVolumeClaim data-a was deleted and created again");
-        assertThat(reported(
+        assertThat(reportedSteps(
                         create,
                         delete.andThen(run ->
                                 run.written(item(claim.group(), "data-b", ".spec.volumeMode", "Block"), "data-"))))
@@ -69,19 +70,19 @@ class RunHistoryTest {
 
     @Test
     void reportsAStatefulSetThatShrinks() {
-        assertThat(reported(
+        assertThat(reportedSteps(
                         run -> run.written(item("StatefulSet", "db", ".spec.replicas", 3), ""),
                         run -> run.written(item("StatefulSet", "db", ".spec.replicas", 1), "")))
                 .containsExactly("StatefulSet db .spec.replicas was reduced");
     }
 
     @Test
-    void reportsAReplacedExternalKeyOnlyOnceTheTestMayRelyOnIt() {
+    void reportsAReplacedExternalKeyOnlyAfterItHasSettled() {
         Supplier<List<Item>> vault = () -> List.of(item("entry of Vault.keys", "db", "", UUID.randomUUID()));
 
-        assertThat(reported(run -> run.outside(vault.get(), false), run -> run.outside(vault.get(), false)))
+        assertThat(reportedSteps(run -> run.outside(vault.get(), false), run -> run.outside(vault.get(), false)))
                 .isEmpty();
-        assertThat(reported(run -> run.outside(vault.get(), true), run -> run.outside(vault.get(), false)))
+        assertThat(reportedSteps(run -> run.outside(vault.get(), true), run -> run.outside(vault.get(), false)))
                 .containsExactly("entry of Vault.keys db was replaced");
     }
 
@@ -92,7 +93,7 @@ class RunHistoryTest {
             run.outside(List.of(), false);
         };
 
-        assertThat(reported(openAndClose, run -> {})).isEmpty();
-        assertThat(reported(openAndClose, openAndClose)).isNotEmpty();
+        assertThat(reportedSteps(openAndClose, run -> {})).isEmpty();
+        assertThat(reportedSteps(openAndClose, openAndClose)).isNotEmpty();
     }
 }

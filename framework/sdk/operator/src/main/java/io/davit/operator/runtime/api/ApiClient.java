@@ -149,8 +149,8 @@ public final class ApiClient {
     }
 
     /** Sends a JSON merge patch. */
-    public <T extends HasMetadata> T merge(Kind<T> kind, ObjectMeta of, ObjectNode patch, String manager) {
-        String path = kind.path(of.getNamespace(), of.getName()) + "?fieldManager=" + encode(manager);
+    public <T extends HasMetadata> T merge(Kind<T> kind, ObjectMeta objectMeta, ObjectNode patch, String manager) {
+        String path = kind.path(objectMeta.getNamespace(), objectMeta.getName()) + "?fieldManager=" + encode(manager);
         return observed(patch(path, MERGE_PATCH, patch, kind), manager);
     }
 
@@ -160,7 +160,7 @@ public final class ApiClient {
                 echoes == null ? bodyDecoder(kind) : response -> echoes.decode(response, 0, response.length);
         Supplier<T> request =
                 () -> requests.parse("PATCH", path, requests.sendForBytes("PATCH", path, contentType, body), reading);
-        return echoes == null ? request.get() : echoes.write(request);
+        return echoes == null ? request.get() : echoes.trackWrite(request);
     }
 
     @SuppressWarnings("unchecked")
@@ -282,7 +282,7 @@ public final class ApiClient {
      * @param path may include a query, such as a selector
      * @param type {@link PartialObjectMetadata} requests only the metadata, for any kind
      */
-    public <T extends HasMetadata> Listing<T> list(String path, Class<T> type) {
+    public <T extends HasMetadata> ListResult<T> list(String path, Class<T> type) {
         return list(path, type, UnaryOperator.identity());
     }
 
@@ -291,10 +291,10 @@ public final class ApiClient {
      *
      * @param reduction returns the part to keep; the rest can be garbage collected after each page
      */
-    public <T extends HasMetadata> Listing<T> list(String path, Class<T> type, UnaryOperator<T> reduction) {
+    public <T extends HasMetadata> ListResult<T> list(String path, Class<T> type, UnaryOperator<T> reduction) {
         List<T> items = new ArrayList<>();
         String revision = forEach(path, type, PAGE_SIZE, (item, source) -> items.add(reduction.apply(item)));
-        return new Listing<>(revision, items);
+        return new ListResult<>(revision, items);
     }
 
     /**
@@ -371,7 +371,7 @@ public final class ApiClient {
 
     /** Blocks until the API server has responded to any request since the given {@link System#nanoTime()}. */
     public void awaitAnswer(long since) throws InterruptedException {
-        reachability.await(since, () -> readBytes("/version", JSON));
+        reachability.awaitResponse(since, () -> readBytes("/version", JSON));
     }
 
     /** Replaces the object's managed fields with a digest of the fields that the manager applied. */

@@ -35,11 +35,11 @@ final class AppliedFields {
 
     /** Returns the digest of the fields that the manager applied, or 0 if there are none. */
     long digest(HasMetadata object, List<ManagedFieldsEntry> managedFields, String manager) {
-        Map<String, Object> fields = fields(managedFields, manager);
-        return fields == null ? 0 : Digest.of(extract(json.valueToTree(object), fields));
+        Map<String, Object> fields = fieldsOwnedBy(managedFields, manager);
+        return fields == null ? 0 : Digest.compute(extract(json.valueToTree(object), fields));
     }
 
-    private static @Nullable Map<String, Object> fields(List<ManagedFieldsEntry> entries, String manager) {
+    private static @Nullable Map<String, Object> fieldsOwnedBy(List<ManagedFieldsEntry> entries, String manager) {
         for (ManagedFieldsEntry entry : entries) {
             if (manager.equals(entry.getManager())
                     && "Apply".equals(entry.getOperation())
@@ -82,7 +82,7 @@ final class AppliedFields {
         Set<String> keys = new TreeSet<>();
         fields.forEach((path, below) -> {
             if (path.startsWith("k:") || path.startsWith("v:")) {
-                JsonNode keyFields = read(path.substring(2));
+                JsonNode keyFields = parseJson(path.substring(2));
                 applied.put(keyFields, (Map<String, Object>) below);
                 if (path.startsWith("k:")) {
                     keyFields.fieldNames().forEachRemaining(keys::add);
@@ -91,7 +91,7 @@ final class AppliedFields {
         });
         ArrayNode items = NODES.arrayNode();
         for (JsonNode item : list) {
-            Map<String, Object> below = applied.get(keys.isEmpty() ? item : key(item, keys));
+            Map<String, Object> below = applied.get(keys.isEmpty() ? item : listItemKey(item, keys));
             if (below != null) {
                 items.add(extract(item, below));
             }
@@ -99,7 +99,7 @@ final class AppliedFields {
         return items;
     }
 
-    private static JsonNode key(JsonNode item, Set<String> names) {
+    private static JsonNode listItemKey(JsonNode item, Set<String> names) {
         ObjectNode key = NODES.objectNode();
         for (String name : names) {
             if (item.has(name)) {
@@ -109,7 +109,7 @@ final class AppliedFields {
         return key;
     }
 
-    private JsonNode read(String text) {
+    private JsonNode parseJson(String text) {
         try {
             return json.readTree(text);
         } catch (JsonProcessingException e) {

@@ -19,7 +19,7 @@ public final class CachedJson {
     public static byte[] withoutManagedFields(ByteBuffer json) {
         byte[] source = new byte[json.remaining()];
         json.get(json.position(), source);
-        try (JsonParser parser = ObjectDecoder.parser(source, source.length)) {
+        try (JsonParser parser = ObjectDecoder.newParser(source, source.length)) {
             parser.nextToken();
             if (!moveToField(parser, "metadata")
                     || !moveToField(parser, "managedFields")

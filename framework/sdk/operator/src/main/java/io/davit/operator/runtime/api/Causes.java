@@ -27,7 +27,7 @@ public final class Causes {
         boolean connecting = chain(failure).anyMatch(ConnectException.class::isInstance);
         chain(failure)
                 .filter(each -> !isPlainWrapper(each))
-                .map(each -> message(each, connecting))
+                .map(each -> messageOf(each, connecting))
                 .forEach(text -> {
                     if (messages.stream().noneMatch(previous -> previous.contains(text))) {
                         messages.add(text);
@@ -55,7 +55,7 @@ public final class Causes {
     }
 
     /** The JDK's HTTP client reports connection failures without any message, which Spring's clients print as "null". */
-    private static String message(Throwable failure, boolean connecting) {
+    private static String messageOf(Throwable failure, boolean connecting) {
         String message = failure.getMessage();
         if (message != null) {
             return failure instanceof UnknownHostException

@@ -20,21 +20,21 @@ public final class ClientVariant {
      * @param name replaces any interceptor with this name
      * @param difference intercepts each request before it is sent
      */
-    public static KubernetesClient of(KubernetesClient client, String name, Interceptor difference) {
+    public static KubernetesClient derive(KubernetesClient client, String name, Interceptor difference) {
         BaseClient base = client.adapt(BaseClient.class);
         HttpClient http = base.getHttpClient()
                 .newBuilder()
                 .addOrReplaceInterceptor(name, difference)
                 .build();
-        return of(base, http, base.getKubernetesSerialization());
+        return derive(base, http, base.getKubernetesSerialization());
     }
 
-    public static KubernetesClient of(KubernetesClient client, KubernetesSerialization serialization) {
+    public static KubernetesClient derive(KubernetesClient client, KubernetesSerialization serialization) {
         BaseClient base = client.adapt(BaseClient.class);
-        return of(base, base.getHttpClient(), serialization);
+        return derive(base, base.getHttpClient(), serialization);
     }
 
-    private static KubernetesClient of(BaseClient base, HttpClient http, KubernetesSerialization serialization) {
+    private static KubernetesClient derive(BaseClient base, HttpClient http, KubernetesSerialization serialization) {
         Executor threads = base.getExecutor();
         return new KubernetesClientImpl(http, base.getConfiguration(), () -> threads, serialization);
     }

@@ -12,7 +12,7 @@ public final class DeepCopy {
     /**
      * Returns a copy, or the object itself if it is {@link Unreadable} or its class does not round-trip through JSON.
      */
-    public static <T extends HasMetadata> T of(ApiClient api, T object) {
+    public static <T extends HasMetadata> T copy(ApiClient api, T object) {
         if (Unreadable.of(object).isPresent()) {
             return object;
         }
@@ -35,8 +35,8 @@ public final class DeepCopy {
      * serialize everything that it deserializes.
      */
     @SuppressWarnings("unchecked")
-    public static <T extends HasMetadata> T ofResource(ApiClient api, T resource) {
-        T copy = of(api, resource);
+    public static <T extends HasMetadata> T copyResource(ApiClient api, T resource) {
+        T copy = copy(api, resource);
         if (resource instanceof CustomResource<?, ?> original) {
             CustomResource<Object, ?> custom = (CustomResource<Object, ?>) copy;
             if (!Objects.equals(original.getSpec(), custom.getSpec())) {

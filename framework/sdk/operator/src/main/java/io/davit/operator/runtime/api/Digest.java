@@ -10,7 +10,7 @@ public final class Digest {
 
     private Digest() {}
 
-    public static long of(JsonNode value) {
+    public static long compute(JsonNode value) {
         return switch (value.getNodeType()) {
             case OBJECT -> hashObject(value);
             case ARRAY -> hashArray(value);
@@ -24,7 +24,7 @@ public final class Digest {
     private static long hashObject(JsonNode value) {
         long sum = FNV_OFFSET_BASIS;
         for (var field : value.properties()) {
-            sum += mix(hashString(field.getKey(), 1) ^ mix(of(field.getValue())));
+            sum += mix(hashString(field.getKey(), 1) ^ mix(compute(field.getValue())));
         }
         return sum;
     }
@@ -32,7 +32,7 @@ public final class Digest {
     private static long hashArray(JsonNode value) {
         long hash = FNV_OFFSET_BASIS + 2;
         for (JsonNode item : value) {
-            hash = mix(hash * FNV_PRIME ^ of(item));
+            hash = mix(hash * FNV_PRIME ^ compute(item));
         }
         return hash;
     }

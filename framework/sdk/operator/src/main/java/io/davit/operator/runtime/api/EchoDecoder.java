@@ -29,7 +29,7 @@ final class EchoDecoder<T> {
     private final Decoder<T> decoder;
     private final AtomicInteger inFlightWrites = new AtomicInteger();
     private final Lock lock = new ReentrantLock();
-    private final Deque<Decoded<T>> unmatched = new ArrayDeque<>();
+    private final Deque<Decoded<T>> unmatchedObjects = new ArrayDeque<>();
     private final AtomicInteger unmatchedBytes = new AtomicInteger();
 
     EchoDecoder(Decoder<T> decoder) {
@@ -37,7 +37,7 @@ final class EchoDecoder<T> {
     }
 
     /** Runs a write, which must also decode its response. */
-    T write(Supplier<T> request) {
+    T trackWrite(Supplier<T> request) {
         inFlightWrites.incrementAndGet();
         try {
             return request.get();
@@ -47,7 +47,7 @@ final class EchoDecoder<T> {
     }
 
     /** Returns whether a watch event may be that of a write. */
-    boolean isExpecting() {
+    boolean expectsEcho() {
         return inFlightWrites.get() > 0 || unmatchedBytes.get() > 0;
     }
 
@@ -60,7 +60,7 @@ final class EchoDecoder<T> {
         ByteBuffer json = ByteBuffer.wrap(source, offset, size);
         lock.lock();
         try {
-            for (Iterator<Decoded<T>> each = unmatched.descendingIterator(); each.hasNext(); ) {
+            for (Iterator<Decoded<T>> each = unmatchedObjects.descendingIterator(); each.hasNext(); ) {
                 Decoded<T> candidate = each.next();
                 if (candidate.json().equals(json)) {
                     each.remove();
@@ -70,10 +70,10 @@ final class EchoDecoder<T> {
             }
             T object = decoder.decode(source, offset, size);
             if (inFlightWrites.get() > 0) {
-                unmatched.add(new Decoded<>(json, object));
+                unmatchedObjects.add(new Decoded<>(json, object));
                 unmatchedBytes.addAndGet(size);
                 while (unmatchedBytes.get() > MAX_BYTES) {
-                    unmatchedBytes.addAndGet(-unmatched.remove().json().remaining());
+                    unmatchedBytes.addAndGet(-unmatchedObjects.remove().json().remaining());
                 }
             }
             return object;

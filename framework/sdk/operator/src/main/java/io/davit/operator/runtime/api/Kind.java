@@ -19,7 +19,7 @@ public record Kind<T extends HasMetadata>(
     private static final ClassValue<Kind<?>> CACHE = new ClassValue<>() {
         @Override
         protected Kind<?> computeValue(Class<?> type) {
-            return read(type.asSubclass(HasMetadata.class));
+            return introspect(type.asSubclass(HasMetadata.class));
         }
     };
 
@@ -28,7 +28,7 @@ public record Kind<T extends HasMetadata>(
         return (Kind<T>) CACHE.get(type);
     }
 
-    private static <T extends HasMetadata> Kind<T> read(Class<T> type) {
+    private static <T extends HasMetadata> Kind<T> introspect(Class<T> type) {
         return new Kind<>(
                 type,
                 HasMetadata.getApiVersion(type),
@@ -46,13 +46,13 @@ public record Kind<T extends HasMetadata>(
     /** Returns the collection path for a namespace, or for all namespaces if it is null. */
     public String path(@Nullable String namespace) {
         String root = apiVersion.contains("/") ? "/apis/" + apiVersion : "/api/" + apiVersion;
-        return root + (namespaced && namespace != null ? "/namespaces/" + PathSegment.of(namespace) : "") + "/"
+        return root + (namespaced && namespace != null ? "/namespaces/" + PathSegment.encode(namespace) : "") + "/"
                 + plural;
     }
 
     /** The path of one object, such as {@code /apis/apps/v1/namespaces/default/deployments/web}. */
     public String path(@Nullable String namespace, String object) {
-        return path(namespace) + "/" + PathSegment.of(object);
+        return path(namespace) + "/" + PathSegment.encode(object);
     }
 
     /** Formats an object reference for messages, such as {@code Deployment default/web}. */

@@ -74,7 +74,7 @@ public final class KubernetesJson {
         }
         mapper.registerModules(
                 module, new SimpleModule("formats").setDeserializerModifier(new SchemaFormats()), new Jdk8Module());
-        KotlinClasses.register(mapper);
+        KotlinClasses.registerJacksonModule(mapper);
         // The API server rejects a null that a schema does not allow.
         for (Class<?> optional : List.of(Optional.class, OptionalInt.class, OptionalLong.class, OptionalDouble.class)) {
             mapper.configOverride(optional)
@@ -92,7 +92,7 @@ public final class KubernetesJson {
     }
 
     /** Introspects a class ahead of its first use, which takes a tenth of a second for one as large as Deployment. */
-    public void prefetch(Class<?> type) {
+    public void warmUp(Class<?> type) {
         var unusedReader = mapper.readerFor(type);
         var unusedWriter = mapper.writerFor(type);
     }
@@ -183,13 +183,13 @@ public final class KubernetesJson {
             context.setAttribute(OBSERVED_GENERATION, null);
             Object read = super.deserialize(parser, context);
             if (read instanceof CustomResource<?, ?> resource && resource.getMetadata() != null) {
-                ObservedMeta.of(resource).recordStatus(conditions(parser, context), generation((JsonNode)
+                ObservedMeta.of(resource).recordStatus(readConditions(parser, context), toGeneration((JsonNode)
                         context.getAttribute(OBSERVED_GENERATION)));
             }
             return read;
         }
 
-        private static List<Condition> conditions(JsonParser parser, DeserializationContext context)
+        private static List<Condition> readConditions(JsonParser parser, DeserializationContext context)
                 throws IOException {
             if (!(context.getAttribute(CONDITIONS) instanceof JsonNode found) || !found.isArray()) {
                 return List.of();
@@ -199,7 +199,7 @@ public final class KubernetesJson {
             }
         }
 
-        private static @Nullable Long generation(@Nullable JsonNode found) {
+        private static @Nullable Long toGeneration(@Nullable JsonNode found) {
             return found != null && found.canConvertToLong() ? found.longValue() : null;
         }
     }

@@ -36,7 +36,7 @@ record ListPage<T>(ListMeta metadata, List<T> items, List<ByteBuffer> sources) {
         } catch (IOException | RuntimeException | StackOverflowError e) {
             // Decoding each item on its own parses it twice, so only a page that needs it pays for that.
             ObjectDecoder<T> decoder = new ObjectDecoder<>(json, type);
-            try (JsonParser from = ObjectDecoder.parser(body, body.length)) {
+            try (JsonParser from = ObjectDecoder.newParser(body, body.length)) {
                 return read(from, body, json, () -> decoder.decodeNext(from, body));
             }
         }

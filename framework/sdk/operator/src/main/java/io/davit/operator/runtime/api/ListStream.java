@@ -29,9 +29,9 @@ final class ListStream {
     static <T extends HasMetadata> ListMeta read(
             InputStream body, ObjectMapper json, Class<T> type, BiConsumer<T, ByteBuffer> action) throws IOException {
         ObjectDecoder<T> decoder = new ObjectDecoder<>(json, type);
-        try (JsonParser from = ObjectDecoder.parser(body)) {
+        try (JsonParser from = ObjectDecoder.newParser(body)) {
             ListMeta metadata = ListPage.forEachItem(from, json, () -> {
-                byte[] item = copy(from);
+                byte[] item = copyCurrentValue(from);
                 action.accept(decoder.decode(item, 0, item.length), ByteBuffer.wrap(item));
             });
             // Closing the body before its end would close the connection.
@@ -40,7 +40,7 @@ final class ListStream {
         }
     }
 
-    private static byte[] copy(JsonParser from) throws IOException {
+    private static byte[] copyCurrentValue(JsonParser from) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (JsonGenerator to = JSON_FACTORY.createGenerator(bytes)) {
             to.copyCurrentStructure(from);

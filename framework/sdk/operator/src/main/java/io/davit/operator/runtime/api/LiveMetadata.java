@@ -18,7 +18,7 @@ public final class LiveMetadata {
     }
 
     /** Returns the object's metadata; empty if it does not exist. */
-    public static Optional<ObjectMeta> of(ApiClient api, Kind<?> kind, @Nullable String namespace, String name) {
+    public static Optional<ObjectMeta> fetch(ApiClient api, Kind<?> kind, @Nullable String namespace, String name) {
         String selector = nameSelector(name);
         String path = kind.path(namespace) + "?fieldSelector=" + URLEncoder.encode(selector, StandardCharsets.UTF_8);
         return api.list(path, PartialObjectMetadata.class).items().stream()

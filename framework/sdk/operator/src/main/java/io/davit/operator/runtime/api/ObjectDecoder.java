@@ -44,7 +44,7 @@ final class ObjectDecoder<T extends HasMetadata> {
     /** The number of invalid values that are dropped one at a time before the entire spec or status is dropped. */
     private static final int MAX_ATTEMPTS = 8;
 
-    private static final List<String> SECTIONS = List.of("spec", "status");
+    private static final List<String> SPEC_AND_STATUS = List.of("spec", "status");
 
     private static final int MAX_PATH_LENGTH = 200;
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
@@ -58,11 +58,11 @@ final class ObjectDecoder<T extends HasMetadata> {
     }
 
     /** A parser that can {@linkplain #decodeNext find the end} of any object. */
-    static JsonParser parser(byte[] source, int length) throws IOException {
+    static JsonParser newParser(byte[] source, int length) throws IOException {
         return UNLIMITED_JSON_FACTORY.createParser(source, 0, length);
     }
 
-    static JsonParser parser(InputStream source) throws IOException {
+    static JsonParser newParser(InputStream source) throws IOException {
         return UNLIMITED_JSON_FACTORY.createParser(source);
     }
 
@@ -88,7 +88,7 @@ final class ObjectDecoder<T extends HasMetadata> {
                 from.nextToken();
                 if (readTree(from, 0) instanceof ObjectNode tree
                         && tree.path("metadata").isObject()) {
-                    return placeholder(tree, e);
+                    return toPlaceholder(tree, e);
                 }
             }
             throw new IOException("not a Kubernetes object", e);
@@ -104,7 +104,7 @@ final class ObjectDecoder<T extends HasMetadata> {
         }
     }
 
-    private T placeholder(ObjectNode tree, Throwable failure) throws IOException {
+    private T toPlaceholder(ObjectNode tree, Throwable failure) throws IOException {
         JsonNode metadata = tree.path("metadata");
         String namespace =
                 metadata.has("namespace") ? metadata.path("namespace").asText() + "/" : "";
@@ -114,7 +114,7 @@ final class ObjectDecoder<T extends HasMetadata> {
                                 tree.path("kind").asText(type.getSimpleName()),
                                 namespace,
                                 metadata.path("name").asText(),
-                                describe(failure)),
+                                describeFailure(failure)),
                 tree.path("status").deepCopy());
         T object = readablePart(tree);
         mark.mark(object);
@@ -122,17 +122,18 @@ final class ObjectDecoder<T extends HasMetadata> {
     }
 
     private T readablePart(ObjectNode tree) throws IOException {
-        for (int attempt = 0; attempt < MAX_ATTEMPTS + SECTIONS.size() + 1; attempt++) {
+        for (int attempt = 0; attempt < MAX_ATTEMPTS + SPEC_AND_STATUS.size() + 1; attempt++) {
             try {
                 return json.treeToValue(tree, type);
             } catch (JsonProcessingException | RuntimeException e) {
-                List<Reference> path = path(e);
+                List<Reference> path = failedPath(e);
                 if (path.isEmpty()) {
                     break;
                 }
                 boolean dropTopLevelField = path.size() == 1 || attempt >= MAX_ATTEMPTS;
                 boolean smaller =
-                        (dropTopLevelField && clear(tree, path.getFirst().getFieldName())) || remove(tree, path);
+                        (dropTopLevelField && clearField(tree, path.getFirst().getFieldName()))
+                                || removeField(tree, path);
                 if (!smaller || !tree.has("metadata")) {
                     break;
                 }
@@ -150,20 +151,20 @@ final class ObjectDecoder<T extends HasMetadata> {
     }
 
     /** Empties the spec or status instead of removing it: code that iterates over a cache expects both. */
-    private static boolean clear(ObjectNode tree, @Nullable String field) {
+    private static boolean clearField(ObjectNode tree, @Nullable String field) {
         ObjectNode empty = NODES.objectNode();
-        return field != null && SECTIONS.contains(field) && !empty.equals(tree.replace(field, empty));
+        return field != null && SPEC_AND_STATUS.contains(field) && !empty.equals(tree.replace(field, empty));
     }
 
     /** Removes the value at the path or, if there is none, the closest value around it. */
-    private static boolean remove(JsonNode parent, List<Reference> path) {
+    private static boolean removeField(JsonNode parent, List<Reference> path) {
         String name = path.getFirst().getFieldName();
         int index = path.getFirst().getIndex();
         JsonNode child = name != null ? parent.get(name) : parent.get(index);
         if (child == null) {
             return false;
         }
-        if (path.size() == 1 || !remove(child, path.subList(1, path.size()))) {
+        if (path.size() == 1 || !removeField(child, path.subList(1, path.size()))) {
             if (parent instanceof ObjectNode object) {
                 object.remove(name);
             } else {
@@ -207,14 +208,14 @@ final class ObjectDecoder<T extends HasMetadata> {
         };
     }
 
-    private static List<Reference> path(Throwable failure) {
+    private static List<Reference> failedPath(Throwable failure) {
         return failure instanceof JsonMappingException mapping ? mapping.getPath() : List.of();
     }
 
     /** Names the field and the expected type. Jackson's own message quotes the value, which may be a credential. */
-    private static String describe(Throwable failure) {
+    private static String describeFailure(Throwable failure) {
         List<String> steps = new ArrayList<>();
-        for (Reference step : path(failure)) {
+        for (Reference step : failedPath(failure)) {
             steps.add(step.getFieldName() != null ? "." + step.getFieldName() : "[" + step.getIndex() + "]");
         }
         String field = steps.isEmpty() ? "the object" : String.join("", steps).replaceFirst("^\\.", "");
@@ -223,10 +224,10 @@ final class ObjectDecoder<T extends HasMetadata> {
         }
         Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
         if (cause instanceof InputCoercionException range) {
-            return field + " is out of range for " + name(range.getTargetType());
+            return field + " is out of range for " + typeName(range.getTargetType());
         }
         if (failure instanceof MismatchedInputException mismatch) {
-            return field + " is not a valid " + name(mismatch.getTargetType());
+            return field + " is not a valid " + typeName(mismatch.getTargetType());
         }
         return field + " is not valid: "
                 + switch (cause) {
@@ -238,7 +239,7 @@ final class ObjectDecoder<T extends HasMetadata> {
                 };
     }
 
-    private static String name(@Nullable Class<?> type) {
+    private static String typeName(@Nullable Class<?> type) {
         return type == null ? "value" : type.getSimpleName();
     }
 }

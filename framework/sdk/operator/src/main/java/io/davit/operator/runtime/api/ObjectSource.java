@@ -39,12 +39,12 @@ public interface ObjectSource {
         return new ObjectSource() {
             @Override
             public <T extends HasMetadata> List<T> list(Class<T> kind) {
-                return items(kind, Kind.of(kind).path(null));
+                return listItems(kind, Kind.of(kind).path(null));
             }
 
             @Override
             public <T extends HasMetadata> Optional<T> find(Class<T> kind, @Nullable String namespace, String name) {
-                return items(
+                return listItems(
                                 kind,
                                 Kind.of(kind).path(namespace) + "?fieldSelector=metadata.name%3D"
                                         + URLEncoder.encode(name, StandardCharsets.UTF_8))
@@ -52,7 +52,7 @@ public interface ObjectSource {
                         .findFirst();
             }
 
-            private <T extends HasMetadata> List<T> items(Class<T> kind, String path) {
+            private <T extends HasMetadata> List<T> listItems(Class<T> kind, String path) {
                 try (InputStream response = server.read(path)) {
                     return ListPage.read(response.readAllBytes(), json, kind).items();
                 } catch (IOException e) {

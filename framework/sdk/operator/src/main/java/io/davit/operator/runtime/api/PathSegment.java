@@ -29,7 +29,7 @@ public final class PathSegment {
      *
      * @throws KubernetesClientException with code 400 if no object can have this name
      */
-    public static String of(String name) {
+    public static String encode(String name) {
         if (!isValid(name)) {
             String message =
                     "'%s' is not a valid name: it may not be empty, '.' or '..', or contain '/'".formatted(name);

@@ -24,7 +24,7 @@ public final class Placeholders {
     private Placeholders() {}
 
     /** Returns a serialization that decodes these types with placeholders, and otherwise behaves like {@code json}. */
-    public static KubernetesSerialization serialization(KubernetesJson json, Set<Class<?>> types) {
+    public static KubernetesSerialization newSerialization(KubernetesJson json, Set<Class<?>> types) {
         BeanDeserializerModifier modifier = new BeanDeserializerModifier() {
             @Override
             public JsonDeserializer<?> modifyDeserializer(

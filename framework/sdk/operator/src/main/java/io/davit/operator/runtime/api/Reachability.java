@@ -26,7 +26,7 @@ final class Reachability {
      * @param since responses before this {@link System#nanoTime()} are ignored
      * @param probe a cheap probe request
      */
-    void await(long since, Runnable probe) throws InterruptedException {
+    void awaitResponse(long since, Runnable probe) throws InterruptedException {
         probeLock.lockInterruptibly();
         try {
             while (lastResponseTime - since <= 0) {

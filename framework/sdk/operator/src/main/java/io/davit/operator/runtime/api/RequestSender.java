@@ -53,14 +53,14 @@ record RequestSender(
     }
 
     byte[] read(String path, String accept) {
-        return exchange(client.getHttpClient(), "GET", path, request(path, accept));
+        return exchange(client.getHttpClient(), "GET", path, newRequest(path, accept));
     }
 
     /** Accepts gzip, as client-go does: the API server compresses large responses, which saves decrypting them. */
-    <R> R readCompressed(String path, String accept, BodyParser<R> reading) {
+    <R> R readCompressed(String path, String accept, BodyParser<R> parser) {
         byte[] body = exchange(
-                client.getHttpClient(), "GET", path, request(path, accept).header("Accept-Encoding", "gzip"));
-        return parse("GET", path, body, bytes -> reading.read(decompress(bytes)));
+                client.getHttpClient(), "GET", path, newRequest(path, accept).header("Accept-Encoding", "gzip"));
+        return parse("GET", path, body, bytes -> parser.read(decompress(bytes)));
     }
 
     /** Checks the content instead of the header, because some HTTP clients decompress it themselves. */
@@ -78,8 +78,8 @@ record RequestSender(
         R read(byte[] body) throws IOException;
     }
 
-    <R> R read(String path, String accept, BodyParser<R> reading) {
-        return parse("GET", path, read(path, accept), reading);
+    <R> R read(String path, String accept, BodyParser<R> parser) {
+        return parse("GET", path, read(path, accept), parser);
     }
 
     <R> R send(String method, String path, String contentType, @Nullable Object body, Class<R> response) {
@@ -95,7 +95,7 @@ record RequestSender(
             return serialize(method, path, writeHandler.handle(method, path, contentType, json.valueToTree(body)))
                     .getBytes(StandardCharsets.UTF_8);
         }
-        HttpRequest.Builder request = request(path, JSON).method(method, contentType, serialize(method, path, body));
+        HttpRequest.Builder request = newRequest(path, JSON).method(method, contentType, serialize(method, path, body));
         if (contentType.equals(ApiClient.APPLY_PATCH)) {
             // The client retries each 500 for many seconds, during which an invalid object would hold a worker.
             try {
@@ -119,7 +119,7 @@ record RequestSender(
                 client.getHttpClient(),
                 "GET",
                 path,
-                request(path, accept),
+                newRequest(path, accept),
                 idleTimeout.plus(timeout),
                 InputStream.class);
         if (response.isSuccessful()) {
@@ -132,7 +132,7 @@ record RequestSender(
         }
     }
 
-    private HttpRequest.Builder request(String path, String accept) {
+    private HttpRequest.Builder newRequest(String path, String accept) {
         String server = client.getMasterUrl().toString();
         return client.getHttpClient()
                 .newHttpRequestBuilder()
@@ -149,9 +149,9 @@ record RequestSender(
         }
     }
 
-    <R> R parse(String method, String path, byte[] body, BodyParser<R> reading) {
+    <R> R parse(String method, String path, byte[] body, BodyParser<R> parser) {
         try {
-            return reading.read(body);
+            return parser.read(body);
         } catch (IOException e) {
             throw new KubernetesClientException(
                     method + " " + path + ": cannot read the response: " + e.getMessage(), e);

@@ -15,7 +15,7 @@ final class SharedStrings extends StringDeserializer {
     private static final int MAX_LENGTH = 48;
 
     /** Indexed by hash code. No lock is needed: strings are immutable, and a lost entry is simply recreated. */
-    private static final @Nullable String[] RECENT = new String[1 << 10];
+    private static final @Nullable String[] RECENT_STRINGS = new String[1 << 10];
 
     @Override
     public String deserialize(JsonParser parser, DeserializationContext context) throws IOException {
@@ -23,12 +23,12 @@ final class SharedStrings extends StringDeserializer {
             return super.deserialize(parser, context);
         }
         String read = parser.getText();
-        int slot = read.hashCode() & (RECENT.length - 1);
-        String cached = RECENT[slot];
+        int slot = read.hashCode() & (RECENT_STRINGS.length - 1);
+        String cached = RECENT_STRINGS[slot];
         if (cached != null && cached.equals(read)) {
             return cached;
         }
-        RECENT[slot] = read;
+        RECENT_STRINGS[slot] = read;
         return read;
     }
 }

@@ -16,7 +16,7 @@ import java.io.IOException;
 final class StatusProperty extends SettableBeanProperty.Delegating {
 
     private static final long serialVersionUID = 1;
-    private static final int UNOBSERVED = -1;
+    private static final int UNOBSERVED_GENERATION = -1;
 
     StatusProperty(SettableBeanProperty delegate) {
         super(delegate);
@@ -40,7 +40,7 @@ final class StatusProperty extends SettableBeanProperty.Delegating {
         TokenBuffer status = context.bufferAsCopyOfValue(parser);
         if (isDefault(status)) {
             context.setAttribute(
-                    KubernetesJson.OBSERVED_GENERATION, context.getNodeFactory().numberNode(UNOBSERVED));
+                    KubernetesJson.OBSERVED_GENERATION, context.getNodeFactory().numberNode(UNOBSERVED_GENERATION));
             return;
         }
         try (JsonParser buffered = status.asParserOnFirstToken()) {
@@ -51,7 +51,7 @@ final class StatusProperty extends SettableBeanProperty.Delegating {
     private static boolean isDefault(TokenBuffer status) throws IOException {
         try (JsonParser parser = status.asParserOnFirstToken()) {
             return KubernetesJson.OBSERVED_GENERATION.equals(parser.nextFieldName())
-                    && parser.nextLongValue(0) == UNOBSERVED
+                    && parser.nextLongValue(0) == UNOBSERVED_GENERATION
                     && parser.nextToken() == JsonToken.END_OBJECT;
         }
     }

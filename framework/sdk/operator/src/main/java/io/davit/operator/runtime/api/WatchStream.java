@@ -69,11 +69,11 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
     }
 
     /** How API servers start and end the line of an added or changed object. */
-    private static final List<byte[]> PREFIXES = Stream.of("ADDED", "MODIFIED")
+    private static final List<byte[]> EVENT_PREFIXES = Stream.of("ADDED", "MODIFIED")
             .map(type -> ("{\"type\":\"" + type + "\",\"object\":").getBytes(StandardCharsets.UTF_8))
             .toList();
 
-    private static final byte[] SUFFIX = {'}', '\n'};
+    private static final byte[] EVENT_SUFFIX = {'}', '\n'};
 
     private final InputStream source;
     private final LineReader lines;
@@ -123,12 +123,12 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
 
     private @Nullable Event<T> decode(byte[] line) {
         try (JsonParser from = json.createParser(line)) {
-            Event<T> echo = echoDecoder != null && echoDecoder.isExpecting() ? decodeEcho(line, echoDecoder) : null;
+            Event<T> echo = echoDecoder != null && echoDecoder.expectsEcho() ? decodeEcho(line, echoDecoder) : null;
             return echo != null
                     ? echo
                     : readEvent(from, line, () -> objects.get().readValue(from));
         } catch (IOException | RuntimeException | StackOverflowError first) {
-            try (JsonParser from = ObjectDecoder.parser(line, line.length)) {
+            try (JsonParser from = ObjectDecoder.newParser(line, line.length)) {
                 return readEvent(from, line, () -> decoder.decodeNext(from, line));
             } catch (IOException e) {
                 throw new UncheckedIOException("the server sent a malformed watch event", e);
@@ -138,12 +138,12 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
 
     /** Finds the object without parsing the line. Returns null for any other type of event or format. */
     private @Nullable Event<T> decodeEcho(byte[] line, EchoDecoder<T> shared) throws IOException {
-        int end = line.length - SUFFIX.length;
-        for (byte[] prefix : PREFIXES) {
+        int end = line.length - EVENT_SUFFIX.length;
+        for (byte[] prefix : EVENT_PREFIXES) {
             int start = prefix.length;
             if (start < end
                     && Arrays.equals(line, 0, start, prefix, 0, start)
-                    && Arrays.equals(line, end, line.length, SUFFIX, 0, SUFFIX.length)) {
+                    && Arrays.equals(line, end, line.length, EVENT_SUFFIX, 0, EVENT_SUFFIX.length)) {
                 return new Upserted<>(
                         shared.decode(line, start, end - start), ByteBuffer.wrap(line, start, end - start));
             }

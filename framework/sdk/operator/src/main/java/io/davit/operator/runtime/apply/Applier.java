@@ -50,7 +50,7 @@ public final class Applier {
      * @param decidedFrom the previous result that was passed to the method, if the desired state depends on it
      * @param method the method's name for messages
      */
-    public <T extends HasMetadata> Applied<T> apply(
+    public <T extends HasMetadata> ApplyResult<T> apply(
             T desired,
             Key key,
             HasMetadata resource,
@@ -75,17 +75,17 @@ public final class Applier {
                 throw e;
             }
             recordApply(cacheKey, manifest.digest(), digestOf(created), true);
-            return new Applied<>(created, Applied.Outcome.CREATED, List.of());
+            return new ApplyResult<>(created, ApplyResult.Outcome.CREATED, List.of());
         }
         requireUsable(live, resource, settings, informerCache);
 
-        if (isSettled(cacheKey, manifest, live)) {
-            return new Applied<>(live, Applied.Outcome.UNCHANGED, List.of());
+        if (isUpToDate(cacheKey, manifest, live)) {
+            return new ApplyResult<>(live, ApplyResult.Outcome.UNCHANGED, List.of());
         }
         ApplyHistory before = histories.get(cacheKey);
         if (before == null && matchesOnServer(kind, manifest, live)) {
             recordApply(cacheKey, manifest.digest(), digestOf(live), false);
-            return new Applied<>(live, Applied.Outcome.UNCHANGED, List.of());
+            return new ApplyResult<>(live, ApplyResult.Outcome.UNCHANGED, List.of());
         }
         List<String> fields = FieldDiff.between(manifest.tree(), api.tree(live));
         if (before != null && before.isLoop(MAX_WRITES, System.nanoTime())) {
@@ -100,13 +100,13 @@ public final class Applier {
         } catch (KubernetesClientException e) {
             Optional<String> strategy = StrategyChange.findStrategyField(e, manifest);
             if (strategy.isPresent()) {
-                StrategyChange.perform(api, live, strategy.get(), manifest, metadata.operator());
+                StrategyChange.perform(api, live, strategy.get(), manifest, metadata.operatorName());
                 response = update(kind, manifest.withUidOf(live), live, informerCache);
             } else if (settings.recreate() && Recreation.isForImmutableField(e)) {
                 Manifest replacement = manifests.write(desired, key, resource, settings, null, method);
                 T created = recreate(kind, replacement, live, resource, settings, informerCache);
                 recordApply(cacheKey, replacement.digest(), digestOf(created), true);
-                return new Applied<>(created, Applied.Outcome.CREATED, fields);
+                return new ApplyResult<>(created, ApplyResult.Outcome.CREATED, fields);
             } else {
                 throw e;
             }
@@ -116,7 +116,7 @@ public final class Applier {
                 .getResourceVersion()
                 .equals(live.getMetadata().getResourceVersion());
         recordApply(cacheKey, manifest.digest(), digestOf(response), !same);
-        return new Applied<>(response, same ? Applied.Outcome.UNCHANGED : Applied.Outcome.CHANGED, fields);
+        return new ApplyResult<>(response, same ? ApplyResult.Outcome.UNCHANGED : ApplyResult.Outcome.CHANGED, fields);
     }
 
     /** Deletes an object that is no longer desired, unless it has changed since it was read. */
@@ -141,7 +141,7 @@ public final class Applier {
                 .orElseThrow(() -> new StaleObjectException(Kind.describe(live)));
     }
 
-    private boolean isSettled(String cacheKey, Manifest manifest, HasMetadata live) {
+    private boolean isUpToDate(String cacheKey, Manifest manifest, HasMetadata live) {
         long applied = digestOf(live);
         if (applied == manifest.digest()) {
             return true;
@@ -152,7 +152,7 @@ public final class Applier {
 
     private <T extends HasMetadata> boolean matchesOnServer(Kind<T> kind, Manifest manifest, T live) {
         try {
-            T response = api.apply(kind, manifest.tree(), metadata.operator(), Mode.DRY_RUN);
+            T response = api.apply(kind, manifest.tree(), metadata.operatorName(), Mode.DRY_RUN);
             return digestOf(response) == digestOf(live)
                     && response.getMetadata()
                             .getResourceVersion()
@@ -176,7 +176,10 @@ public final class Applier {
             return informerCache.write(
                     key,
                     () -> api.apply(
-                            kind, manifest.withResourceVersion(CREATE_ONLY_VERSION), metadata.operator(), Mode.WRITE));
+                            kind,
+                            manifest.withResourceVersion(CREATE_ONLY_VERSION),
+                            metadata.operatorName(),
+                            Mode.WRITE));
         } catch (KubernetesClientException e) {
             if (e.getCode() != 409) {
                 throw e;
@@ -194,7 +197,7 @@ public final class Applier {
 
     private <T extends HasMetadata> T update(Kind<T> kind, ObjectNode body, T live, InformerCache<T> informerCache) {
         try {
-            return informerCache.write(Key.of(live), () -> api.apply(kind, body, metadata.operator(), Mode.WRITE));
+            return informerCache.write(Key.of(live), () -> api.apply(kind, body, metadata.operatorName(), Mode.WRITE));
         } catch (KubernetesClientException e) {
             boolean replaced = Recreation.causes(e).stream()
                     .anyMatch(cause -> cause.getField().equals("metadata.uid"));
@@ -230,7 +233,7 @@ public final class Applier {
         if (!metadata.canAdopt(live, resource, settings)) {
             String remedy = metadata.resourceOf(live)
                     .map(other -> "it belongs to %s, so choose another name"
-                            .formatted(metadata.resource().describe(other.namespace(), other.name())))
+                            .formatted(metadata.resourceKind().describe(other.namespace(), other.name())))
                     .orElse("delete it or choose another name");
             throw new Waiting(
                     "Exists",
@@ -242,7 +245,7 @@ public final class Applier {
                                     remedy));
         }
         if (metadata.isOrphaned(live, resource)) {
-            if (OwnershipMetadata.owners(live).size() == 1 && !metadata.isRetained(live, settings)) {
+            if (OwnershipMetadata.ownerReferences(live).size() == 1 && !metadata.isRetained(live, settings)) {
                 ownership.verifyOwner(resource);
                 delete(live, informerCache);
             }
@@ -274,10 +277,10 @@ public final class Applier {
                     .formatted(method, field, object);
         }
         String other = api.get(kind, key.namespace(), key.name())
-                .flatMap(found -> FieldManagers.lastOtherManager(found, metadata.operator()))
+                .flatMap(found -> FieldManagers.lastOtherManager(found, metadata.operatorName()))
                 .orElse("another client");
         return "%s and %s both set %s of %s; omit the field from %s, or stop the other writer"
-                .formatted(metadata.operator(), other, field, object, method);
+                .formatted(metadata.operatorName(), other, field, object, method);
     }
 
     private static long digestOf(HasMetadata object) {

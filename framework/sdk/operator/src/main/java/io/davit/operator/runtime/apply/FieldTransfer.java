@@ -23,11 +23,11 @@ import java.util.function.Predicate;
 record FieldTransfer(ApiClient api, String operator, String subresource) {
 
     /** A record of a past restart, not desired state. Removing it would restart the pods again. */
-    private static final List<String> RESTARTED_AT =
+    private static final List<String> RESTARTED_AT_PATH =
             List.of("f:spec", "f:template", "f:metadata", "f:annotations", "f:kubectl.kubernetes.io/restartedAt");
 
     /** Returns the new managed fields, or empty if no entry is selected. */
-    Optional<ArrayNode> of(List<ManagedFieldsEntry> entries, Predicate<ManagedFieldsEntry> former) {
+    Optional<ArrayNode> transferFields(List<ManagedFieldsEntry> entries, Predicate<ManagedFieldsEntry> former) {
         List<ManagedFieldsEntry> candidates = entries.stream()
                 .filter(entry -> subresource.equals(Objects.requireNonNullElse(entry.getSubresource(), "")))
                 .filter(entry -> entry.getFieldsV1() != null)
@@ -41,14 +41,14 @@ record FieldTransfer(ApiClient api, String operator, String subresource) {
                         .filter(entry -> Objects.equals(entry.getApiVersion(), latest.getApiVersion()))
                         .toList())
                 .filter(merged -> !merged.stream().allMatch(this::isOwnEntry))
-                .map(merged -> rewrite(entries, merged));
+                .map(merged -> rewriteEntries(entries, merged));
     }
 
     private boolean isOwnEntry(ManagedFieldsEntry entry) {
         return operator.equals(entry.getManager()) && "Apply".equals(entry.getOperation());
     }
 
-    private ArrayNode rewrite(List<ManagedFieldsEntry> entries, List<ManagedFieldsEntry> merged) {
+    private ArrayNode rewriteEntries(List<ManagedFieldsEntry> entries, List<ManagedFieldsEntry> merged) {
         ArrayNode result = JsonNodeFactory.instance.arrayNode();
         ObjectNode fields = JsonNodeFactory.instance.objectNode();
         for (ManagedFieldsEntry entry : entries) {
@@ -58,9 +58,9 @@ record FieldTransfer(ApiClient api, String operator, String subresource) {
                 continue;
             }
             ObjectNode owned = (ObjectNode) tree.required("fieldsV1");
-            if (!isOwnEntry(entry) && remove(owned, RESTARTED_AT)) {
+            if (!isOwnEntry(entry) && removeField(owned, RESTARTED_AT_PATH)) {
                 ObjectNode remaining = tree.putObject("fieldsV1");
-                for (String name : RESTARTED_AT) {
+                for (String name : RESTARTED_AT_PATH) {
                     remaining = remaining.putObject(name);
                 }
                 result.add(tree);
@@ -73,9 +73,9 @@ record FieldTransfer(ApiClient api, String operator, String subresource) {
     }
 
     /** Removes a path from a {@code FieldsV1} set, and returns whether it was a member. */
-    private static boolean remove(ObjectNode set, List<String> path) {
+    private static boolean removeField(ObjectNode set, List<String> path) {
         if (!(set.get(path.getFirst()) instanceof ObjectNode child)
-                || (path.size() > 1 && !remove(child, path.subList(1, path.size())))) {
+                || (path.size() > 1 && !removeField(child, path.subList(1, path.size())))) {
             return false;
         }
         if (child.isEmpty()) {

@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 final class FormerController {
 
     /** java-operator-sdk sets these annotations on a dependent resource that has no owner reference. */
-    private static final String PRIMARY_NAME = "io.javaoperatorsdk/primary-name";
+    private static final String PRIMARY_NAME_ANNOTATION = "io.javaoperatorsdk/primary-name";
 
-    private static final String PRIMARY_NAMESPACE = "io.javaoperatorsdk/primary-namespace";
-    private static final String PRIMARY_TYPE = "io.javaoperatorsdk/primary-type";
+    private static final String PRIMARY_NAMESPACE_ANNOTATION = "io.javaoperatorsdk/primary-namespace";
+    private static final String PRIMARY_TYPE_ANNOTATION = "io.javaoperatorsdk/primary-type";
 
     /** Default field managers of the fabric8 client, which unrelated programs share. */
     private static final Set<String> DEFAULT_FIELD_MANAGERS = Set.of("fabric8", "fabric8-kubernetes-client");
@@ -29,7 +29,7 @@ final class FormerController {
 
     /** Returns whether the object's metadata names this resource, and no other, as its owner. */
     static boolean wasCreatedFor(HasMetadata object, HasMetadata resource) {
-        List<OwnerReference> owners = OwnershipMetadata.owners(object);
+        List<OwnerReference> owners = OwnershipMetadata.ownerReferences(object);
         return owners.isEmpty()
                 ? isAnnotatedWith(object, resource)
                 : owners.stream()
@@ -40,12 +40,15 @@ final class FormerController {
     private static boolean isAnnotatedWith(HasMetadata object, HasMetadata resource) {
         Kind<?> kind = Kind.of(resource);
         String group = kind.apiVersion().substring(0, kind.apiVersion().indexOf('/') + 1);
-        String type = OwnershipMetadata.annotation(object, PRIMARY_TYPE);
+        String type = OwnershipMetadata.annotation(object, PRIMARY_TYPE_ANNOTATION);
         return type != null
                 && type.replaceFirst("[^/]+/([^/]+)$", "$1").equals(group + kind.name())
-                && resource.getMetadata().getName().equals(OwnershipMetadata.annotation(object, PRIMARY_NAME))
+                && resource.getMetadata()
+                        .getName()
+                        .equals(OwnershipMetadata.annotation(object, PRIMARY_NAME_ANNOTATION))
                 && Objects.equals(
-                        resource.getMetadata().getNamespace(), OwnershipMetadata.annotation(object, PRIMARY_NAMESPACE));
+                        resource.getMetadata().getNamespace(),
+                        OwnershipMetadata.annotation(object, PRIMARY_NAMESPACE_ANNOTATION));
     }
 
     /**
@@ -80,6 +83,6 @@ final class FormerController {
         String item = "k:{\"uid\":\"%s\"}".formatted(resource.getMetadata().getUid());
         return (metadata.get("f:ownerReferences") instanceof Map<?, ?> owners && owners.containsKey(item))
                 || (metadata.get("f:annotations") instanceof Map<?, ?> annotations
-                        && annotations.containsKey("f:" + PRIMARY_NAME));
+                        && annotations.containsKey("f:" + PRIMARY_NAME_ANNOTATION));
     }
 }

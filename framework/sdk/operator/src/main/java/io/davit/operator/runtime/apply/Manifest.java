@@ -23,12 +23,12 @@ record Manifest(ObjectNode tree, long digest) {
         ObjectNode metadata = (ObjectNode) fields.get("metadata");
         metadata.remove("name");
         metadata.remove("namespace");
-        return new Manifest(tree, Digest.of(fields));
+        return new Manifest(tree, Digest.compute(fields));
     }
 
     Key key() {
         JsonNode metadata = tree.get("metadata");
-        return new Key(text(metadata, "namespace"), metadata.get("name").asText());
+        return new Key(textField(metadata, "namespace"), metadata.get("name").asText());
     }
 
     /**
@@ -55,7 +55,7 @@ record Manifest(ObjectNode tree, long digest) {
         return copy;
     }
 
-    private static @Nullable String text(JsonNode object, String field) {
+    private static @Nullable String textField(JsonNode object, String field) {
         JsonNode value = object.get(field);
         return value == null || value.isNull() ? null : value.asText();
     }

@@ -51,13 +51,13 @@ final class ManifestWriter {
         metadata.remove(SERVER_SET_FIELDS);
         metadata.put("name", key.name());
         if (kind.namespaced()) {
-            String namespace = namespace(metadata, resource, settings, method, kind);
+            String namespace = resolveNamespace(metadata, resource, settings, method, kind);
             metadata.put("namespace", namespace);
         } else {
             metadata.remove("namespace");
         }
         metadata.withObjectProperty("labels").put(ownershipMetadata.partLabel(), settings.name());
-        annotate(metadata, ownershipMetadata.annotations(key, resource, settings, existing));
+        annotate(metadata, ownershipMetadata.desiredAnnotations(key, resource, settings, existing));
         if (settings.isOwned()) {
             metadata.putArray("ownerReferences").add(api.valueTree(ownershipMetadata.ownerReference(resource)));
         } else if (settings.keep() && metadata.get("ownerReferences") instanceof ArrayNode owners) {
@@ -73,7 +73,7 @@ final class ManifestWriter {
         return Manifest.of(tree);
     }
 
-    private static String namespace(
+    private static String resolveNamespace(
             ObjectNode metadata, HasMetadata resource, ComponentSettings settings, String method, Kind<?> kind) {
         String homeNamespace = resource.getMetadata().getNamespace();
         String namespace =
@@ -91,9 +91,9 @@ final class ManifestWriter {
         return namespace;
     }
 
-    private static void annotate(ObjectNode metadata, Map<String, @Nullable String> marked) {
+    private static void annotate(ObjectNode metadata, Map<String, @Nullable String> desiredAnnotations) {
         ObjectNode annotations = metadata.withObjectProperty("annotations");
-        marked.forEach((name, value) -> {
+        desiredAnnotations.forEach((name, value) -> {
             if (value == null) {
                 annotations.remove(name);
             } else {

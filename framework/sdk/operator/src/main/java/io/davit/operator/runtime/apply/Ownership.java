@@ -40,8 +40,8 @@ public final class Ownership {
      */
     public void verifyOwner(HasMetadata resource) {
         ObjectMeta ownerMetadata = resource.getMetadata();
-        boolean current = LiveMetadata.of(
-                        api, ownershipMetadata.resource(), ownerMetadata.getNamespace(), ownerMetadata.getName())
+        boolean current = LiveMetadata.fetch(
+                        api, ownershipMetadata.resourceKind(), ownerMetadata.getNamespace(), ownerMetadata.getName())
                 .filter(live -> live.getUid().equals(ownerMetadata.getUid()) && live.getDeletionTimestamp() == null)
                 .filter(live -> live.getResourceVersion().equals(ownerMetadata.getResourceVersion())
                         || differInStatusOnly(live, ownerMetadata))
@@ -87,7 +87,7 @@ public final class Ownership {
         try {
             T patched = informerCache.write(
                     Key.of(object),
-                    () -> api.merge(Kind.of(object), object.getMetadata(), patch, ownershipMetadata.operator()));
+                    () -> api.merge(Kind.of(object), object.getMetadata(), patch, ownershipMetadata.operatorName()));
             return !patched.getMetadata().getResourceVersion().equals(version);
         } catch (KubernetesClientException e) {
             throw e.getCode() == 404 || e.getCode() == 409 ? new StaleObjectException(Kind.describe(object)) : e;
@@ -100,8 +100,9 @@ public final class Ownership {
         return api.find(Kind.of(object), ownerMetadata.getNamespace(), ownerMetadata.getName())
                 .map(HasMetadata::getMetadata)
                 .filter(live -> live.getManagedFields() != null)
-                .flatMap(live -> new FieldTransfer(api, ownershipMetadata.operator(), "")
-                        .of(live.getManagedFields(), FormerController.entryFilter(live, resource, formerManagers)));
+                .flatMap(live -> new FieldTransfer(api, ownershipMetadata.operatorName(), "")
+                        .transferFields(
+                                live.getManagedFields(), FormerController.entryFilter(live, resource, formerManagers)));
     }
 
     /**
@@ -114,10 +115,10 @@ public final class Ownership {
             return;
         }
         ObjectMeta ownerMetadata = resource.getMetadata();
-        LiveMetadata.of(api, ownershipMetadata.resource(), ownerMetadata.getNamespace(), ownerMetadata.getName())
+        LiveMetadata.fetch(api, ownershipMetadata.resourceKind(), ownerMetadata.getNamespace(), ownerMetadata.getName())
                 .filter(live -> live.getUid().equals(ownerMetadata.getUid()) && live.getManagedFields() != null)
-                .ifPresent(live -> new FieldTransfer(api, ownershipMetadata.operator(), "status")
-                        .of(live.getManagedFields(), entry -> formerManagers.contains(entry.getManager()))
+                .ifPresent(live -> new FieldTransfer(api, ownershipMetadata.operatorName(), "status")
+                        .transferFields(live.getManagedFields(), entry -> formerManagers.contains(entry.getManager()))
                         .ifPresent(entries -> replaceManagedFields(resource, live, entries)));
     }
 
@@ -128,7 +129,7 @@ public final class Ownership {
                 .put("resourceVersion", live.getResourceVersion())
                 .set("managedFields", entries);
         try {
-            api.merge(ownershipMetadata.resource(), live, patch, ownershipMetadata.operator());
+            api.merge(ownershipMetadata.resourceKind(), live, patch, ownershipMetadata.operatorName());
         } catch (KubernetesClientException e) {
             throw e.getCode() == 409 ? new StaleObjectException(Kind.describe(resource)) : e;
         }
@@ -137,11 +138,11 @@ public final class Ownership {
     /** Returns the metadata patch that the object needs, which is empty if its metadata is correct. */
     private ObjectNode metadataPatch(HasMetadata object, HasMetadata resource, ComponentSettings settings) {
         ObjectNode metadata = JsonNodeFactory.instance.objectNode();
-        if (!settings.name().equals(ownershipMetadata.label(object))) {
+        if (!settings.name().equals(ownershipMetadata.partLabelValue(object))) {
             metadata.putObject("labels").put(ownershipMetadata.partLabel(), settings.name());
         }
         ownershipMetadata
-                .annotations(Key.of(object), resource, settings, object)
+                .desiredAnnotations(Key.of(object), resource, settings, object)
                 .forEach((name, value) -> {
                     if (!Objects.equals(value, OwnershipMetadata.annotation(object, name))) {
                         metadata.withObjectProperty("annotations").put(name, value);
@@ -150,7 +151,7 @@ public final class Ownership {
         boolean isCollectable = ownershipMetadata.isOwnedBy(object, resource)
                 || (ownershipMetadata.isUnclaimed(object) && FormerController.wasCreatedFor(object, resource));
         if (settings.keep() ? isCollectable : settings.isOwned() && !ownershipMetadata.isOwnedBy(object, resource)) {
-            List<OwnerReference> owners = new ArrayList<>(OwnershipMetadata.owners(object));
+            List<OwnerReference> owners = new ArrayList<>(OwnershipMetadata.ownerReferences(object));
             owners.removeIf(
                     owner -> owner.getUid().equals(resource.getMetadata().getUid()));
             if (settings.isOwned()) {

@@ -20,21 +20,21 @@ import org.jspecify.annotations.Nullable;
  * <p>The label and annotation keys are prefixed with the operator's name. Their format must never change, because
  * objects keep them across releases.
  */
-public record OwnershipMetadata(String operator, Kind<?> resource) {
+public record OwnershipMetadata(String operatorName, Kind<?> resourceKind) {
 
     /** The label {@code <operator>/part}, whose value is empty if the resource has only one object of the kind. */
     public String partLabel() {
-        return operator + "/part";
+        return operatorName + "/part";
     }
 
     /** The annotation {@code <operator>/resource}: {@code <namespace>/<name>}. */
     public String resourceAnnotation() {
-        return operator + "/resource";
+        return operatorName + "/resource";
     }
 
     /** The annotation {@code <operator>/keep}: the operator never deletes this object as undesired. */
     String keepAnnotation() {
-        return operator + "/keep";
+        return operatorName + "/keep";
     }
 
     /**
@@ -42,7 +42,7 @@ public record OwnershipMetadata(String operator, Kind<?> resource) {
      * It names the object too, so that a copy under another name is not taken for a dependent.
      */
     String originAnnotation() {
-        return operator + "/origin";
+        return operatorName + "/origin";
     }
 
     /** Selects the objects of this operator. */
@@ -51,14 +51,14 @@ public record OwnershipMetadata(String operator, Kind<?> resource) {
     }
 
     public String partOf(HasMetadata object) {
-        return Objects.requireNonNullElse(label(object), "");
+        return Objects.requireNonNullElse(partLabelValue(object), "");
     }
 
     /** The resource for which an object was created. */
     public Optional<Key> resourceOf(HasMetadata object) {
         String origin = annotation(object, originAnnotation());
         String ownerName = annotation(object, resourceAnnotation());
-        if (origin != null && !origin.equals(origin(resourceName(origin), Key.of(object), ownerName == null))) {
+        if (origin != null && !origin.equals(formatOrigin(resourceName(origin), Key.of(object), ownerName == null))) {
             return Optional.empty();
         }
         if (ownerName != null) {
@@ -68,7 +68,7 @@ public record OwnershipMetadata(String operator, Kind<?> resource) {
                 ? ownerOf(object).map(OwnerReference::getName)
                 : Optional.ofNullable(origin).map(OwnershipMetadata::resourceName);
         return name.map(
-                it -> new Key(resource.namespaced() ? object.getMetadata().getNamespace() : null, it));
+                it -> new Key(resourceKind.namespaced() ? object.getMetadata().getNamespace() : null, it));
     }
 
     /**
@@ -85,7 +85,7 @@ public record OwnershipMetadata(String operator, Kind<?> resource) {
         }
         String origin = annotation(object, originAnnotation());
         return (controllerOf(object).isEmpty() || isOwnedBy(object, claimant))
-                && part.name().equals(label(object))
+                && part.name().equals(partLabelValue(object))
                 && (origin == null || resourceName(origin).equals(Resources.name(claimant)));
     }
 
@@ -93,7 +93,7 @@ public record OwnershipMetadata(String operator, Kind<?> resource) {
     boolean isUnclaimed(HasMetadata object) {
         return annotation(object, originAnnotation()) == null
                 && !isUnowned(object)
-                && (label(object) == null || ownerOf(object).isEmpty());
+                && (partLabelValue(object) == null || ownerOf(object).isEmpty());
     }
 
     /** Returns whether the object's controller owner reference points to this instance of the resource. */
@@ -133,23 +133,25 @@ public record OwnershipMetadata(String operator, Kind<?> resource) {
      * @param existing the existing object, if any. An owned object is not updated only to add an origin, because pod
      *     templates may contain its version or checksum.
      */
-    Map<String, @Nullable String> annotations(
-            Key object, HasMetadata of, ComponentSettings part, @Nullable HasMetadata existing) {
+    Map<String, @Nullable String> desiredAnnotations(
+            Key object, HasMetadata primary, ComponentSettings part, @Nullable HasMetadata existing) {
         boolean unchanged = part.isOwned()
                 && existing != null
-                && isOwnedBy(existing, of)
+                && isOwnedBy(existing, primary)
                 && annotation(existing, originAnnotation()) == null;
         Map<String, @Nullable String> annotations = new LinkedHashMap<>();
-        annotations.put(resourceAnnotation(), part.isOwned() ? null : Key.of(of).toString());
+        annotations.put(
+                resourceAnnotation(), part.isOwned() ? null : Key.of(primary).toString());
         annotations.put(keepAnnotation(), part.keep() ? "true" : null);
-        annotations.put(originAnnotation(), unchanged ? null : origin(Resources.name(of), object, part.isOwned()));
+        annotations.put(
+                originAnnotation(), unchanged ? null : formatOrigin(Resources.name(primary), object, part.isOwned()));
         return annotations;
     }
 
     OwnerReference ownerReference(HasMetadata owner) {
         return new OwnerReferenceBuilder()
-                .withApiVersion(resource.apiVersion())
-                .withKind(resource.name())
+                .withApiVersion(resourceKind.apiVersion())
+                .withKind(resourceKind.name())
                 .withName(Resources.name(owner))
                 .withUid(owner.getMetadata().getUid())
                 .withController(true)
@@ -158,7 +160,7 @@ public record OwnershipMetadata(String operator, Kind<?> resource) {
     }
 
     @Nullable
-    String label(HasMetadata object) {
+    String partLabelValue(HasMetadata object) {
         Map<String, String> labels = object.getMetadata().getLabels();
         return labels == null ? null : labels.get(partLabel());
     }
@@ -168,7 +170,7 @@ public record OwnershipMetadata(String operator, Kind<?> resource) {
         return annotations == null ? null : annotations.get(name);
     }
 
-    static List<OwnerReference> owners(HasMetadata object) {
+    static List<OwnerReference> ownerReferences(HasMetadata object) {
         return Objects.requireNonNullElse(object.getMetadata().getOwnerReferences(), List.of());
     }
 
@@ -176,8 +178,8 @@ public record OwnershipMetadata(String operator, Kind<?> resource) {
      * Builds the origin annotation. It omits a namespace that always equals the resource's, so that both can be
      * restored into another namespace.
      */
-    private String origin(String resourceName, Key object, boolean owned) {
-        return resourceName + "/" + (owned && resource.namespaced() ? object.name() : object.toString());
+    private String formatOrigin(String resourceName, Key object, boolean owned) {
+        return resourceName + "/" + (owned && resourceKind.namespaced() ? object.name() : object.toString());
     }
 
     private static String resourceName(String origin) {
@@ -185,18 +187,18 @@ public record OwnershipMetadata(String operator, Kind<?> resource) {
     }
 
     private static Optional<OwnerReference> controllerOf(HasMetadata object) {
-        return owners(object).stream()
+        return ownerReferences(object).stream()
                 .filter(owner -> Boolean.TRUE.equals(owner.getController()))
                 .findFirst();
     }
 
     private Optional<OwnerReference> ownerOf(HasMetadata object) {
         return controllerOf(object)
-                .filter(owner -> owner.getKind().equals(resource.name())
-                        && group(owner.getApiVersion()).equals(group(resource.apiVersion())));
+                .filter(owner -> owner.getKind().equals(resourceKind.name())
+                        && parseGroup(owner.getApiVersion()).equals(parseGroup(resourceKind.apiVersion())));
     }
 
-    private static String group(String apiVersion) {
+    private static String parseGroup(String apiVersion) {
         int slash = apiVersion.indexOf('/');
         return slash < 0 ? "" : apiVersion.substring(0, slash);
     }

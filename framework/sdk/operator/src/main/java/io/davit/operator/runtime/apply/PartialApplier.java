@@ -27,16 +27,16 @@ public final class PartialApplier {
     private record LastApplied(long digest, String resourceVersion) {}
 
     private final ApiClient api;
-    private final String operator;
+    private final String operatorName;
     private final Map<Key, Map<Target, LastApplied>> lastApplied = new ConcurrentHashMap<>();
 
-    public PartialApplier(ApiClient api, String operator) {
+    public PartialApplier(ApiClient api, String operatorName) {
         this.api = api;
-        this.operator = operator;
+        this.operatorName = operatorName;
     }
 
     /** Applies the fields to this instance of the object, unless they were applied before and still have their values. */
-    public <T extends HasMetadata> Applied<T> apply(HasMetadata fields, T live, Key resource, String part) {
+    public <T extends HasMetadata> ApplyResult<T> apply(HasMetadata fields, T live, Key resource, String part) {
         Kind<T> kind = Kind.of(live);
         ObjectNode tree = api.tree(fields);
         tree.remove(List.of("apiVersion", "kind", "status"));
@@ -59,7 +59,7 @@ public final class PartialApplier {
                 && last.digest() == manifest.digest()
                 && (differing.isEmpty() || last.resourceVersion().equals(resourceVersion(live)));
         if (settled || live.isMarkedForDeletion()) {
-            return new Applied<>(live, Applied.Outcome.UNCHANGED, List.of());
+            return new ApplyResult<>(live, ApplyResult.Outcome.UNCHANGED, List.of());
         }
         T response;
         try {
@@ -75,11 +75,12 @@ public final class PartialApplier {
         byTarget.put(target, new LastApplied(manifest.digest(), resourceVersion(response)));
         boolean same = resourceVersion(response).equals(resourceVersion(live))
                 || (last != null && resourceVersion(response).equals(last.resourceVersion()));
-        return new Applied<>(response, same ? Applied.Outcome.UNCHANGED : Applied.Outcome.CHANGED, differing);
+        return new ApplyResult<>(
+                response, same ? ApplyResult.Outcome.UNCHANGED : ApplyResult.Outcome.CHANGED, differing);
     }
 
     /** Discards the state of a component's objects, except for those with these UIDs. */
-    public void retain(Key resource, String part, List<? extends Class<?>> kinds, Set<String> uids) {
+    public void forgetAllExcept(Key resource, String part, List<? extends Class<?>> kinds, Set<String> uids) {
         Map<Target, LastApplied> byTarget = lastApplied.get(resource);
         if (byTarget != null) {
             byTarget.keySet()
@@ -94,11 +95,11 @@ public final class PartialApplier {
     /** Returns {@code <operator>/[<namespace>/]<resource>[:<part>]}. Objects keep it, so the format must never change. */
     private String fieldManager(Key resource, String part, HasMetadata live) {
         boolean local = Objects.equals(resource.namespace(), live.getMetadata().getNamespace());
-        String name = operator + "/" + (local ? resource.name() : resource) + (part.isEmpty() ? "" : ":" + part);
+        String name = operatorName + "/" + (local ? resource.name() : resource) + (part.isEmpty() ? "" : ":" + part);
         return name.length() <= MAX_FIELD_MANAGER_LENGTH
                 ? name
                 : name.substring(0, MAX_FIELD_MANAGER_LENGTH - HASH_LENGTH) + "-"
-                        + Long.toHexString(Digest.of(api.valueTree(name)));
+                        + Long.toHexString(Digest.compute(api.valueTree(name)));
     }
 
     private static String resourceVersion(HasMetadata object) {

@@ -23,7 +23,7 @@ final class ClusterConfigs {
     static Config find(
             @Nullable Path kubeconfig, @Nullable String context, Map<String, String> environment, Path home) {
         if (kubeconfig != null) {
-            return from(kubeconfig, context);
+            return fromKubeconfig(kubeconfig, context);
         }
         if (!isDiscoverable(environment, home)) {
             throw new StartFailure(
@@ -60,10 +60,10 @@ final class ClusterConfigs {
         try {
             KubeconfigFiles merged = files.isEmpty() ? null : KubeconfigFiles.read(files);
             return merged != null && (merged.hasCurrentContext() || StringUtils.hasLength(context))
-                    ? merged.context(context, "", Clock.systemUTC()).config(Config::configFromSysPropsOrEnvVars)
+                    ? merged.resolveContext(context, "", Clock.systemUTC()).config(Config::configFromSysPropsOrEnvVars)
                     : inCluster();
         } catch (KubeconfigException e) {
-            throw failure(e);
+            throw toStartFailure(e);
         }
     }
 
@@ -78,7 +78,7 @@ final class ClusterConfigs {
         return config;
     }
 
-    static Config from(Path kubeconfig, @Nullable String context) {
+    static Config fromKubeconfig(Path kubeconfig, @Nullable String context) {
         if (!Files.isReadable(kubeconfig)) {
             throw new StartFailure(
                     "The kubeconfig %s cannot be read.".formatted(kubeconfig.toAbsolutePath()),
@@ -86,14 +86,14 @@ final class ClusterConfigs {
         }
         try {
             return KubeconfigFiles.read(List.of(kubeconfig))
-                    .context(context, "", Clock.systemUTC())
+                    .resolveContext(context, "", Clock.systemUTC())
                     .config(unused -> {});
         } catch (KubeconfigException e) {
-            throw failure(e);
+            throw toStartFailure(e);
         }
     }
 
-    private static StartFailure failure(KubeconfigException e) {
+    private static StartFailure toStartFailure(KubeconfigException e) {
         return new StartFailure(
                 StringUtils.capitalize(e.problem()) + ".",
                 e.remedy().isEmpty() ? "Correct the kubeconfig." : StringUtils.capitalize(e.remedy()));

@@ -35,12 +35,12 @@ record ClusterFactory(
     private static final String DEFAULT_CLUSTER = "default";
 
     /** Returns one supplier per cluster. Each call opens a new connection. */
-    Map<String, Supplier<OperatorCluster>> clusters(ObjectProvider<Config> config) {
+    Map<String, Supplier<OperatorCluster>> clusterConnectors(ObjectProvider<Config> config) {
         if (beans.isEmpty()) {
             return Map.of();
         }
         Map<String, Supplier<OperatorCluster>> clusters = new TreeMap<>();
-        configs(config)
+        clusterConfigs(config)
                 .forEach((name, each) -> clusters.put(
                         name,
                         () -> connect(name, each, properties.clusters().isEmpty() ? telemetry : telemetry.of(name))));
@@ -48,12 +48,12 @@ record ClusterFactory(
     }
 
     /** Returns the client configuration of each cluster by its name. */
-    Map<String, Config> configs(ObjectProvider<Config> only) {
+    Map<String, Config> clusterConfigs(ObjectProvider<Config> only) {
         Map<String, Config> configs = new TreeMap<>();
         properties
                 .clusters()
                 .forEach((name, cluster) ->
-                        configs.put(name, ClusterConfigs.from(cluster.kubeconfig(), cluster.context())));
+                        configs.put(name, ClusterConfigs.fromKubeconfig(cluster.kubeconfig(), cluster.context())));
         return configs.isEmpty() ? Map.of(DEFAULT_CLUSTER, only.getObject()) : configs;
     }
 
@@ -61,12 +61,12 @@ record ClusterFactory(
         Thread.ofPlatform().daemon().name("json-prefetch").start(this::prefetchKinds);
         KubernetesClient client = clients.connect(config);
         try {
-            List<String> missing = MissingKinds.of(beans.operators().keySet(), client);
+            List<String> missing = MissingKinds.find(beans.operators().keySet(), client);
             if (!missing.isEmpty()) {
                 throw new IllegalStateException("%s does not serve %s; install the CRDs"
                         .formatted(config.getMasterUrl(), String.join(", ", missing)));
             }
-            return new OperatorCluster(name, client, json, settings(client), clock, reports, beans);
+            return new OperatorCluster(name, client, json, buildSettings(client), clock, reports, beans);
         } catch (KubernetesClientException e) {
             client.close();
             throw new IllegalStateException("a request to %s failed".formatted(config.getMasterUrl()), e);
@@ -80,11 +80,11 @@ record ClusterFactory(
         beans.operators().keySet().stream()
                 .flatMap(MissingKinds::requiredKinds)
                 .distinct()
-                .forEach(json::prefetch);
-        json.prefetch(Lease.class);
+                .forEach(json::warmUp);
+        json.warmUp(Lease.class);
     }
 
-    private Settings settings(KubernetesClient client) {
+    private Settings buildSettings(KubernetesClient client) {
         OperatorProperties.Retry retry = properties.retry();
         return new Settings(
                 properties.namespaces(),
@@ -93,11 +93,11 @@ record ClusterFactory(
                 properties.requestTimeout(),
                 properties.shutdownTimeout(),
                 new Settings.Retry(retry.initialInterval(), retry.maxInterval(), retry.multiplier()),
-                lease(client),
-                ControllerTokens.SHARED);
+                leaseSettings(client),
+                ControllerTokens.NONE);
     }
 
-    private Optional<Settings.Lease> lease(KubernetesClient client) {
+    private Optional<Settings.Lease> leaseSettings(KubernetesClient client) {
         OperatorProperties.LeaderElection election = properties.leaderElection();
         boolean inPod = System.getenv("KUBERNETES_SERVICE_HOST") != null;
         boolean sharded = properties.sharding().enabled();

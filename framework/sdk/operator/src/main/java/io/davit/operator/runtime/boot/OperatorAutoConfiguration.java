@@ -127,7 +127,7 @@ public final class OperatorAutoConfiguration {
                         http.addOrReplaceInterceptor("no-cluster", new NoCluster());
                     }
                     meters.ifAvailable(
-                            registry -> http.addOrReplaceInterceptor(ApiMetrics.NAME, new ApiMetrics(registry)));
+                            registry -> http.addOrReplaceInterceptor(ApiMetrics.METRIC_NAME, new ApiMetrics(registry)));
                     interceptors
                             .orderedStream()
                             .forEach(each -> http.addOrReplaceInterceptor(
@@ -188,7 +188,7 @@ public final class OperatorAutoConfiguration {
             OperatorClock clock,
             ReadinessGate readiness) {
         return new Operators(
-                mode == OperatorMode.ENABLED ? factory.getObject().clusters(config) : Map.of(),
+                mode == OperatorMode.ENABLED ? factory.getObject().clusterConnectors(config) : Map.of(),
                 clock,
                 readiness::onOperatorsStarted);
     }
@@ -202,7 +202,7 @@ public final class OperatorAutoConfiguration {
                 ClusterFactory clusters = factory.getObject();
                 Runtime.getRuntime()
                         .halt(new UpgradePreview(clusters)
-                                .run(clusters.configs(config).values(), System.out::println));
+                                .run(clusters.clusterConfigs(config).values(), System.out::println));
             }
         };
     }
@@ -226,7 +226,7 @@ public final class OperatorAutoConfiguration {
             Environment environment)
             throws IOException {
 
-        Map<OperatorPlan, Object> operators = read(beans.getBeansWithAnnotation(Operator.class), environment);
+        Map<OperatorPlan, Object> operators = readPlans(beans.getBeansWithAnnotation(Operator.class), environment);
         return new ClusterFactory(
                 properties,
                 clients,
@@ -240,7 +240,7 @@ public final class OperatorAutoConfiguration {
                         Stream.of(
                                         controllers.orderedStream(),
                                         resourceControllers.orderedStream().map(ResourceControllerAdapter::new),
-                                        migrator(migration.selectedCrds(resources), properties))
+                                        storageVersionMigrator(migration.selectedCrds(resources), properties))
                                 .<Controller>flatMap(each -> each)
                                 .toList(),
                         reconcilers.orderedStream().toList(),
@@ -249,7 +249,7 @@ public final class OperatorAutoConfiguration {
                 environment.getProperty("spring.application.name", "operator"));
     }
 
-    private static Stream<Controller> migrator(Set<String> crds, OperatorProperties properties) {
+    private static Stream<Controller> storageVersionMigrator(Set<String> crds, OperatorProperties properties) {
         if (!crds.isEmpty() && !properties.namespaces().isEmpty()) {
             LOG.info("Stored objects of {} are not migrated, because only some namespaces are watched", crds);
             return Stream.empty();
@@ -257,7 +257,7 @@ public final class OperatorAutoConfiguration {
         return crds.isEmpty() ? Stream.empty() : Stream.of(new StorageVersionMigrator(crds));
     }
 
-    private static Map<OperatorPlan, Object> read(Map<String, Object> beans, Environment environment) {
+    private static Map<OperatorPlan, Object> readPlans(Map<String, Object> beans, Environment environment) {
         Map<OperatorPlan, Object> operators = new LinkedHashMap<>();
         List<String> errors = new ArrayList<>();
         beans.values().forEach(bean -> {

@@ -33,7 +33,7 @@ public final class OperatorsEndpoint {
 
     @ReadOperation
     List<ClusterView> operators() {
-        return operators.clusters().stream().map(OperatorsEndpoint::view).toList();
+        return operators.clusters().stream().map(OperatorsEndpoint::toView).toList();
     }
 
     /** @param path the operator's name and the resource's namespace and name */
@@ -44,22 +44,22 @@ public final class OperatorsEndpoint {
         Optional<Explanation> explanation = operators.clusters().stream()
                 .filter(cluster -> cluster.operators().stream()
                         .anyMatch(each -> each.plan().name().equals(path[0])))
-                .flatMap(cluster -> cluster.explanations(path[0]).of(resource).stream())
+                .flatMap(cluster -> cluster.explanations(path[0]).find(resource).stream())
                 .findFirst();
         return explanation.orElse(null);
     }
 
-    private static ClusterView view(OperatorCluster cluster) {
+    private static ClusterView toView(OperatorCluster cluster) {
         return new ClusterView(
                 cluster.name(),
                 cluster.isLeading(),
                 cluster.isHealthy(),
                 cluster.queueDepth(),
                 cluster.activeWorkers(),
-                cluster.operators().stream().map(OperatorsEndpoint::view).toList());
+                cluster.operators().stream().map(OperatorsEndpoint::toView).toList());
     }
 
-    private static OperatorView view(RunningOperator<?> operator) {
+    private static OperatorView toView(RunningOperator<?> operator) {
         return new OperatorView(
                 operator.plan().name(),
                 operator.plan().type().getName(),

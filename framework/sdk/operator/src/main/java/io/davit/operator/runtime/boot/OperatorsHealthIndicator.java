@@ -25,11 +25,11 @@ final class OperatorsHealthIndicator extends AbstractHealthIndicator {
                 .forEach(cluster -> health.withDetail(
                         cluster.name(),
                         (cluster.isHealthy() ? "connected" : "disconnected")
-                                + role(cluster)
+                                + describeRole(cluster)
                                 + describeForbiddenNamespaces(cluster)));
     }
 
-    private static String role(OperatorCluster cluster) {
+    private static String describeRole(OperatorCluster cluster) {
         return cluster.sharding()
                 .map(sharding -> ", %d of %d shards%s"
                         .formatted(sharding.shards().openCount(), Shards.COUNT, cluster.isLeading() ? ", leader" : ""))

@@ -14,7 +14,7 @@ import org.springframework.util.ClassUtils;
  */
 final class ReconcileLogPattern implements EnvironmentPostProcessor {
 
-    private static final String RECONCILIATION =
+    private static final String CONTEXT_PATTERN =
             "%replace([%X{kind} %replace(%X{namespace}/){'^/$', ''}%X{name} %X{reconcileID}] ){'^.* ] $', ''}";
 
     @Override
@@ -29,7 +29,7 @@ final class ReconcileLogPattern implements EnvironmentPostProcessor {
                     }
                     boolean traced =
                             environment.getProperty(LoggingSystem.EXPECT_CORRELATION_ID_PROPERTY, Boolean.class, false);
-                    return (traced ? "%correlationId" : "") + RECONCILIATION;
+                    return (traced ? "%correlationId" : "") + CONTEXT_PATTERN;
                 }
             });
         }

@@ -54,7 +54,7 @@ final class TrainingRun implements SmartInitializingSingleton {
         if (isActive()) {
             List<String> names = runtimeClasses();
             long loaded = names.stream()
-                    .filter(name -> load(name, context.getClassLoader()))
+                    .filter(name -> tryLoadClass(name, context.getClassLoader()))
                     .count();
             LOG.info("Loaded {} of {} operator runtime classes for the AOT cache", loaded, names.size());
         }
@@ -73,7 +73,7 @@ final class TrainingRun implements SmartInitializingSingleton {
         }
     }
 
-    static boolean load(String name, @Nullable ClassLoader loader) {
+    static boolean tryLoadClass(String name, @Nullable ClassLoader loader) {
         try {
             Class.forName(name, false, loader);
             return true;

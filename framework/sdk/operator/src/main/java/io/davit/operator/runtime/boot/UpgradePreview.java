@@ -35,7 +35,7 @@ record UpgradePreview(ClusterFactory factory) {
                                 .map(Controller::name),
                         factory.beans().reconcilers().stream()
                                 .map(each -> AopUtils.getTargetClass(each).getSimpleName()))
-                .forEach(name -> report.add(
+                .forEach(name -> report.addSection(
                         "Controller " + name, List.of(Finding.unknown("only @Operator classes can be previewed"))));
         return report.finish();
     }
@@ -46,17 +46,17 @@ record UpgradePreview(ClusterFactory factory) {
         String heading = "Operator " + plan.name();
         try (OperatorPreview<?> preview =
                 new OperatorPreview<>(plan, bean, api, properties.namespaces(), factory.clock())) {
-            List<String> missing = MissingKinds.of(List.of(plan), client);
+            List<String> missing = MissingKinds.find(List.of(plan), client);
             if (missing.isEmpty()) {
                 preview.run(properties.cacheSyncTimeout(), report);
             } else {
-                report.add(
+                report.addSection(
                         heading,
                         List.of(Finding.unknown(
                                 "the cluster does not serve %s yet".formatted(String.join(", ", missing)))));
             }
         } catch (RuntimeException e) {
-            report.add(heading, List.of(Finding.error(Causes.describe(e))));
+            report.addSection(heading, List.of(Finding.error(Causes.describe(e))));
         }
     }
 }

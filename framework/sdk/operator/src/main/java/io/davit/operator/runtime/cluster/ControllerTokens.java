@@ -13,7 +13,7 @@ import java.util.Map;
 public final class ControllerTokens {
 
     /** All controllers share the client's account. */
-    public static final ControllerTokens SHARED = new ControllerTokens(Map.of());
+    public static final ControllerTokens NONE = new ControllerTokens(Map.of());
 
     private final Map<String, String> tokens;
 
@@ -23,11 +23,11 @@ public final class ControllerTokens {
     }
 
     /** Returns a client that authenticates as the controller. */
-    KubernetesClient client(Controller controller, KubernetesClient client) {
+    KubernetesClient clientFor(Controller controller, KubernetesClient client) {
         String token = tokens.get(controller.name());
         return token == null
                 ? client
-                : ClientVariant.of(client, TokenRefreshInterceptor.NAME, new Authorization("Bearer " + token));
+                : ClientVariant.derive(client, TokenRefreshInterceptor.NAME, new Authorization("Bearer " + token));
     }
 
     private static final class Authorization implements Interceptor {

@@ -26,19 +26,19 @@ final class JosdkMetrics implements Metrics, AutoCloseable {
 
     @Override
     public void controllerRegistered(Controller<? extends HasMetadata> controller) {
-        var unused = queue(controller.getConfiguration().getName());
+        var unused = queueStateFor(controller.getConfiguration().getName());
     }
 
     @Override
     public void reconciliationSubmitted(HasMetadata resource, @Nullable RetryInfo retry, Map<String, Object> metadata) {
-        QueueState queue = queue(metadata);
+        QueueState queue = queueStateFor(metadata);
         queue.enqueueTimes.put(Key.of(resource), System.nanoTime());
         queue.meters.recordAdd();
     }
 
     @Override
     public void reconciliationStarted(HasMetadata resource, Map<String, Object> metadata) {
-        QueueState queue = queue(metadata);
+        QueueState queue = queueStateFor(metadata);
         long now = System.nanoTime();
         Long added = queue.enqueueTimes.remove(Key.of(resource));
         if (added != null) {
@@ -50,14 +50,14 @@ final class JosdkMetrics implements Metrics, AutoCloseable {
     @Override
     public void reconciliationFailed(
             HasMetadata resource, @Nullable RetryInfo retry, Exception failure, Map<String, Object> metadata) {
-        queue(metadata).meters.recordRetry();
+        queueStateFor(metadata).meters.recordRetry();
     }
 
     /** Also called, without a start, if the resource was deleted while it was queued. */
     @Override
     public void reconciliationFinished(
             @Nullable HasMetadata resource, @Nullable RetryInfo retry, Map<String, Object> metadata) {
-        QueueState queue = queue(metadata);
+        QueueState queue = queueStateFor(metadata);
         Long startTime = queue.startTimes.remove(Thread.currentThread());
         if (startTime != null) {
             queue.meters.recordWorkDuration(System.nanoTime() - startTime);
@@ -66,7 +66,7 @@ final class JosdkMetrics implements Metrics, AutoCloseable {
 
     @Override
     public void cleanupDone(ResourceID resource, Map<String, Object> metadata) {
-        queue(metadata).enqueueTimes.remove(key(resource));
+        queueStateFor(metadata).enqueueTimes.remove(toKey(resource));
     }
 
     @Override
@@ -74,7 +74,8 @@ final class JosdkMetrics implements Metrics, AutoCloseable {
         return Observation.createNotStarted("controller.runtime.reconcile.time", telemetry.observations())
                 .contextualName(execution.controllerName() + " " + execution.name())
                 .lowCardinalityKeyValue("controller", execution.controllerName())
-                .highCardinalityKeyValue("resource", key(execution.resourceID()).toString())
+                .highCardinalityKeyValue(
+                        "resource", toKey(execution.resourceID()).toString())
                 .observeChecked(execution::execute);
     }
 
@@ -83,11 +84,11 @@ final class JosdkMetrics implements Metrics, AutoCloseable {
         queues.values().forEach(queue -> queue.meters.close());
     }
 
-    private QueueState queue(Map<String, Object> metadata) {
-        return queue(String.valueOf(metadata.get(Constants.CONTROLLER_NAME)));
+    private QueueState queueStateFor(Map<String, Object> metadata) {
+        return queueStateFor(String.valueOf(metadata.get(Constants.CONTROLLER_NAME)));
     }
 
-    private QueueState queue(String controller) {
+    private QueueState queueStateFor(String controller) {
         return queues.computeIfAbsent(controller, name -> {
             QueueState queue = new QueueState(new QueueMeters(name, telemetry));
             queue.meters.registerGauges(queue);
@@ -95,7 +96,7 @@ final class JosdkMetrics implements Metrics, AutoCloseable {
         });
     }
 
-    private static Key key(ResourceID resource) {
+    private static Key toKey(ResourceID resource) {
         return new Key(resource.getNamespace().orElse(null), resource.getName());
     }
 

@@ -36,7 +36,7 @@ final class JosdkNamespaces implements AutoCloseable {
         this.api = api;
         this.configuredNamespaces = configuredNamespaces;
         this.clock = clock;
-        this.timer = new RequeueTimer<>(clock, this::update);
+        this.timer = new RequeueTimer<>(clock, this::updateNamespaces);
     }
 
     /** Returns the namespaces to watch. If all are forbidden, it returns all, because none would mean the whole cluster. */
@@ -56,7 +56,7 @@ final class JosdkNamespaces implements AutoCloseable {
             recordWatched(
                     controller,
                     controller.getConfiguration().getInformerConfig().getNamespaces());
-            timer.set(controller, clock.now().plus(INTERVAL));
+            timer.schedule(controller, clock.now().plus(INTERVAL));
         }
     }
 
@@ -64,7 +64,7 @@ final class JosdkNamespaces implements AutoCloseable {
         return watchedNamespaces.values().stream().anyMatch(namespaces -> !namespaces.contains(namespace));
     }
 
-    private void update(RegisteredController<?> controller) {
+    private void updateNamespaces(RegisteredController<?> controller) {
         try {
             Set<String> current = watchedNamespaces.get(controller);
             if (!configuredNamespaces.equals(current)
@@ -85,7 +85,7 @@ final class JosdkNamespaces implements AutoCloseable {
                     controller.getConfiguration().getName(),
                     Causes.describe(e));
         }
-        timer.set(controller, clock.now().plus(INTERVAL));
+        timer.schedule(controller, clock.now().plus(INTERVAL));
     }
 
     private void recordWatched(RegisteredController<?> controller, Set<String> namespaces) {

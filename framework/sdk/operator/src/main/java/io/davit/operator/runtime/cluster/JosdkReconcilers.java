@@ -38,7 +38,7 @@ final class JosdkReconcilers implements AutoCloseable {
     private final LeaderOnlyExecutor executor;
     private final JosdkNamespaces namespaces;
     private final JosdkMetrics metrics;
-    private final @Nullable Operator sdk;
+    private final @Nullable Operator josdkOperator;
 
     JosdkReconcilers(
             KubernetesClient client,
@@ -58,11 +58,12 @@ final class JosdkReconcilers implements AutoCloseable {
                         .resolveGeneric())
                 .filter(Objects::nonNull)
                 .collect(Collectors.toSet());
-        this.sdk = reconcilers.isEmpty()
+        this.josdkOperator = reconcilers.isEmpty()
                 ? null
                 : new Operator(overrider -> overrider
-                        .withKubernetesClient(ClientVariant.of(client, Placeholders.serialization(json, primaries)))
-                        .withResourceCloner(new ReadableOnly(json, events))
+                        .withKubernetesClient(
+                                ClientVariant.derive(client, Placeholders.newSerialization(json, primaries)))
+                        .withResourceCloner(new PlaceholderRejectingCloner(json, events))
                         .withMetrics(metrics)
                         .withDependentResourceFactory(beans.dependents())
                         .withCloseClientOnStop(false)
@@ -76,9 +77,9 @@ final class JosdkReconcilers implements AutoCloseable {
     }
 
     private <P extends HasMetadata> void register(Reconciler<P> reconciler, Settings settings) {
-        if (sdk != null) {
+        if (josdkOperator != null) {
             var overrider = ControllerConfigurationOverrider.override(
-                    sdk.getConfigurationService().getConfigurationFor(unwrapProxy(reconciler)));
+                    josdkOperator.getConfigurationService().getConfigurationFor(unwrapProxy(reconciler)));
             if (!settings.namespaces().isEmpty()) {
                 overrider.settingNamespaces(
                         namespaces.allowedNamespaces(overrider.build().getResourceClass()));
@@ -89,7 +90,7 @@ final class JosdkReconcilers implements AutoCloseable {
                         .setMaxInterval(settings.retry().maxInterval().toMillis())
                         .setIntervalMultiplier(settings.retry().multiplier()));
             }
-            sdk.register(reconciler, overrider.build());
+            josdkOperator.register(reconciler, overrider.build());
         }
     }
 
@@ -108,9 +109,9 @@ final class JosdkReconcilers implements AutoCloseable {
     }
 
     void start() {
-        if (sdk != null) {
-            sdk.start();
-            sdk.getRegisteredControllers().forEach(namespaces::trackPermissions);
+        if (josdkOperator != null) {
+            josdkOperator.start();
+            josdkOperator.getRegisteredControllers().forEach(namespaces::trackPermissions);
         }
     }
 
@@ -119,7 +120,7 @@ final class JosdkReconcilers implements AutoCloseable {
     }
 
     boolean isHealthy() {
-        return sdk == null || sdk.getRuntimeInfo().allEventSourcesAreHealthy();
+        return josdkOperator == null || josdkOperator.getRuntimeInfo().allEventSourcesAreHealthy();
     }
 
     /** Returns whether no reconciliation is running or queued. */
@@ -139,8 +140,8 @@ final class JosdkReconcilers implements AutoCloseable {
     public void close() {
         namespaces.close();
         executor.open();
-        if (sdk != null) {
-            sdk.stop();
+        if (josdkOperator != null) {
+            josdkOperator.stop();
         }
         executor.shutdown();
         metrics.close();
@@ -150,7 +151,7 @@ final class JosdkReconcilers implements AutoCloseable {
      * Rejects placeholders. java-operator-sdk clones a resource first, so failing here keeps a placeholder away from
      * the reconciler and its workflow.
      */
-    private record ReadableOnly(KubernetesJson json, EventRecorder events) implements Cloner {
+    private record PlaceholderRejectingCloner(KubernetesJson json, EventRecorder events) implements Cloner {
 
         @Override
         public <R extends HasMetadata> R clone(R resource) {

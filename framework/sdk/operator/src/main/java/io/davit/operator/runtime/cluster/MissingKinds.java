@@ -21,7 +21,7 @@ public final class MissingKinds {
     private MissingKinds() {}
 
     /** Returns the names of the missing kinds, such as {@code webpages.example.com/v1}. */
-    public static List<String> of(Collection<OperatorPlan> plans, KubernetesClient client) {
+    public static List<String> find(Collection<OperatorPlan> plans, KubernetesClient client) {
         List<Kind<?>> kinds = plans.stream()
                 .flatMap(MissingKinds::requiredKinds)
                 .distinct()

@@ -80,7 +80,7 @@ public final class OperatorCluster implements AutoCloseable {
                         .orElseGet(() -> Leadership.withoutElection(this::startLeading));
         LocalShards shards = sharding == null ? LocalShards.unsharded() : sharding.shards();
         this.leaderGuard = new LeaderCallGuard(leadership::isLeading);
-        KubernetesClient leading = ClientVariant.of(client, "leader", new LeaderWriteInterceptor(leadership));
+        KubernetesClient leading = ClientVariant.derive(client, "leader", new LeaderWriteInterceptor(leadership));
         ApiClient api = new ApiClient(leading, json, settings.requestTimeout());
         this.informerFactory = sharding == null ? new InformerFactory(api) : new InformerFactory(api, shards::isCached);
         Settings.Retry retry = settings.retry();
@@ -113,7 +113,7 @@ public final class OperatorCluster implements AutoCloseable {
                 .toList();
         controllers = beans.controllers().stream()
                 .map(controller -> new RunningController(
-                        controller, settings.controllerTokens().client(controller, leading), leading, shared))
+                        controller, settings.controllerTokens().clientFor(controller, leading), leading, shared))
                 .toList();
         this.gauges = new Gauges(telemetry);
         gauges.add(
@@ -164,9 +164,9 @@ public final class OperatorCluster implements AutoCloseable {
 
     /** Syncs all caches, and starts reconciling as soon as this replica is the leader. */
     public void start() {
-        operators.forEach(RunningOperator::discover);
+        operators.forEach(RunningOperator::discoverOptionalKinds);
         informerFactory.start(
-                operators.stream().flatMap(RunningOperator::watches).toList(), settings.startTimeout());
+                operators.stream().flatMap(RunningOperator::informerCaches).toList(), settings.startTimeout());
         operators.forEach(RunningOperator::start);
         josdkReconcilers.start();
         controllers.forEach(controller -> controller.start(settings.startTimeout()));

@@ -19,7 +19,7 @@ import java.util.List;
  */
 final class AsciiWatchEvents implements Interceptor {
 
-    static final String NAME = "ascii-watch-events";
+    static final String INTERCEPTOR_NAME = "ascii-watch-events";
 
     @Override
     public AsyncBody.Consumer<List<ByteBuffer>> consumer(
@@ -37,7 +37,7 @@ final class AsciiWatchEvents implements Interceptor {
         private final AsyncBody.Consumer<List<ByteBuffer>> delegate;
         private final CharsetDecoder decoder =
                 StandardCharsets.UTF_8.newDecoder().onMalformedInput(CodingErrorAction.REPLACE);
-        private ByteBuffer undecoded = ByteBuffer.allocate(0);
+        private ByteBuffer undecodedBytes = ByteBuffer.allocate(0);
 
         EscapingConsumer(AsyncBody.Consumer<List<ByteBuffer>> delegate) {
             this.delegate = delegate;
@@ -49,12 +49,12 @@ final class AsciiWatchEvents implements Interceptor {
         }
 
         private ByteBuffer escape(ByteBuffer chunk) {
-            undecoded = ByteBuffer.allocate(undecoded.remaining() + chunk.remaining())
-                    .put(undecoded)
+            undecodedBytes = ByteBuffer.allocate(undecodedBytes.remaining() + chunk.remaining())
+                    .put(undecodedBytes)
                     .put(chunk)
                     .flip();
-            CharBuffer text = CharBuffer.allocate(undecoded.remaining());
-            decoder.decode(undecoded, text, false);
+            CharBuffer text = CharBuffer.allocate(undecodedBytes.remaining());
+            decoder.decode(undecodedBytes, text, false);
             StringBuilder ascii = new StringBuilder(text.flip().remaining());
             while (text.hasRemaining()) {
                 char character = text.get();

@@ -44,8 +44,8 @@ public final class Connections {
         }
 
         private static HttpClient.Builder withInterceptors(HttpClient.Builder builder) {
-            return builder.addOrReplaceInterceptor(RetryAfter.NAME, new RetryAfter())
-                    .addOrReplaceInterceptor(AsciiWatchEvents.NAME, new AsciiWatchEvents());
+            return builder.addOrReplaceInterceptor(RetryAfter.INTERCEPTOR_NAME, new RetryAfter())
+                    .addOrReplaceInterceptor(AsciiWatchEvents.INTERCEPTOR_NAME, new AsciiWatchEvents());
         }
     }
 
@@ -57,6 +57,8 @@ public final class Connections {
                 isDefault && !config.isHttp2Disable() && config.getMasterUrl().startsWith("https:")
                         ? new Http2(IDLE_TIMEOUT)
                         : factory;
-        return isDefault && Utils.isNotNullOrEmpty(config.getTlsServerName()) ? new WithServerName(http) : http;
+        return isDefault && Utils.isNotNullOrEmpty(config.getTlsServerName())
+                ? new TlsServerNameClientFactory(http)
+                : http;
     }
 }

@@ -20,14 +20,14 @@ import java.util.concurrent.TimeUnit;
 final class Heartbeat extends IdleStateHandler {
 
     /** An HTTP/2 PING frame: an 8-byte payload, type 6, no flags, and stream 0. */
-    private static final byte[] PING = {0, 0, 8, 6, 0, 0, 0, 0, 0, 'd', 'a', 'v', 'i', 't', 0, 0, 0};
+    private static final byte[] PING_FRAME = {0, 0, 8, 6, 0, 0, 0, 0, 0, 'd', 'a', 'v', 'i', 't', 0, 0, 0};
 
     private Heartbeat(Duration idleTimeout) {
         super(idleTimeout.toMillis(), 0, 0, TimeUnit.MILLISECONDS);
     }
 
     /** Starts the heartbeat once HTTP/2 has been negotiated. */
-    static void of(SslHandler tls, Duration idleTimeout) {
+    static void startAfterHandshake(SslHandler tls, Duration idleTimeout) {
         var unusedListener = tls.handshakeFuture().addListener((Future<Channel> handshake) -> {
             if (handshake.isSuccess() && ApplicationProtocolNames.HTTP_2.equals(tls.applicationProtocol())) {
                 Channel channel = handshake.getNow();
@@ -51,7 +51,7 @@ final class Heartbeat extends IdleStateHandler {
     @Override
     protected void channelIdle(ChannelHandlerContext context, IdleStateEvent event) {
         if (event.isFirst()) {
-            var unusedWrite = context.writeAndFlush(Unpooled.wrappedBuffer(PING));
+            var unusedWrite = context.writeAndFlush(Unpooled.wrappedBuffer(PING_FRAME));
         } else {
             var unusedClose = context.close();
         }

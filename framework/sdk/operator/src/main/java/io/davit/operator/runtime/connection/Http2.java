@@ -121,7 +121,7 @@ final class Http2 extends VertxHttpClientFactory {
 
         @Override
         protected void initHandler(SslHandler handler) {
-            Heartbeat.of(handler, idleTimeout);
+            Heartbeat.startAfterHandshake(handler, idleTimeout);
         }
     }
 }

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RetryAfter implements Interceptor {
 
-    static final String NAME = "retry-after";
+    static final String INTERCEPTOR_NAME = "retry-after";
 
     private static final int TOO_MANY_REQUESTS = 429;
     private static final Duration MAX_DELAY = Duration.ofMinutes(10);
@@ -43,10 +43,10 @@ final class RetryAfter implements Interceptor {
         }
     }
 
-    /** @param until in {@link System#nanoTime()} */
-    private record Delay(int code, long until) {
+    /** @param deadlineNanos in {@link System#nanoTime()} */
+    private record Delay(int code, long deadlineNanos) {
         long remainingNanos() {
-            return until - System.nanoTime();
+            return deadlineNanos - System.nanoTime();
         }
     }
 

@@ -162,7 +162,8 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
         requireStarting();
         InformerCache<T> cache = sharedRuntime
                 .watches()
-                .of(new WatchScope<>(Kind.of(kind), labelSelector, fieldSelector, sharedRuntime.namespaces(), ""));
+                .cacheFor(
+                        new WatchScope<>(Kind.of(kind), labelSelector, fieldSelector, sharedRuntime.namespaces(), ""));
         if (watchedCaches.add(cache)) {
             cache.strict();
             cache.keepDecoded();
@@ -184,7 +185,7 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
         requireStarting();
         cache.onChange(change -> affectedKeys(change, keys).forEach(this::enqueue));
         whenStarted(() -> cache.all().stream()
-                .flatMap(object -> IsolatedCallbacks.keys(keys, object).stream())
+                .flatMap(object -> IsolatedCallbacks.computeKeys(keys, object).stream())
                 .distinct()
                 .forEach(loop::enqueue));
         return cache;
@@ -234,10 +235,10 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
         T after = change.after();
         Set<Key> all = new LinkedHashSet<>();
         if (before != null) {
-            all.addAll(IsolatedCallbacks.keys(keys, before));
+            all.addAll(IsolatedCallbacks.computeKeys(keys, before));
         }
         if (after != null) {
-            all.addAll(IsolatedCallbacks.keys(keys, after));
+            all.addAll(IsolatedCallbacks.computeKeys(keys, after));
         }
         return all;
     }

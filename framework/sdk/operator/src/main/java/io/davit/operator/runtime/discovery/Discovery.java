@@ -12,15 +12,16 @@ import java.util.Set;
  * The API resources that a server offers.
  *
  * @param resources each resource in its preferred version
- * @param failed the groups whose discovery failed, with the reason
+ * @param failedGroupVersions the groups whose discovery failed, with the reason
  * @param allVersions each resource in every served version
  * @see <a href="https://kubernetes.io/docs/concepts/overview/kubernetes-api/#aggregated-discovery">Aggregated
  *     discovery</a>
  */
-public record Discovery(List<ServerResource> resources, Map<String, String> failed, List<ServerResource> allVersions) {
+public record Discovery(
+        List<ServerResource> resources, Map<String, String> failedGroupVersions, List<ServerResource> allVersions) {
 
     /** Before 1.30, Kubernetes serves the same document as v2beta1. */
-    public static final String ACCEPT = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,"
+    public static final String ACCEPT_HEADER = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,"
             + "application/json;g=apidiscovery.k8s.io;v=v2beta1;as=APIGroupDiscoveryList,application/json";
 
     /** Creates a result in which each resource has one version. */
@@ -28,7 +29,7 @@ public record Discovery(List<ServerResource> resources, Map<String, String> fail
         this(resources, failed, resources);
     }
 
-    /** Fails unless a response to {@link #ACCEPT} has this kind: a legacy document would read as a server without resources. */
+    /** Fails unless a response to {@link #ACCEPT_HEADER} has this kind: a legacy document would read as a server without resources. */
     public static void requireAggregated(String kind) {
         if (!kind.equals("APIGroupDiscoveryList")) {
             throw new IllegalStateException(
@@ -47,7 +48,7 @@ public record Discovery(List<ServerResource> resources, Map<String, String> fail
         List<ServerResource> allVersions = new ArrayList<>();
         Map<String, String> failed = new LinkedHashMap<>();
         for (String root : List.of("/api", "/apis")) {
-            JsonNode document = api.read(root, ACCEPT, JsonNode.class);
+            JsonNode document = api.read(root, ACCEPT_HEADER, JsonNode.class);
             requireAggregated(document.path("kind").asText());
             for (JsonNode group : document.path("items")) {
                 String name = group.path("metadata").path("name").asText("");
@@ -57,7 +58,7 @@ public record Discovery(List<ServerResource> resources, Map<String, String> fail
                     }
                     version.path("resources").forEach(resource -> {
                         ServerResource read =
-                                resource(name, version.path("version").asText(), resource);
+                                parseResource(name, version.path("version").asText(), resource);
                         found.putIfAbsent(read.groupResource(), read);
                         allVersions.add(read);
                     });
@@ -67,7 +68,7 @@ public record Discovery(List<ServerResource> resources, Map<String, String> fail
         return new Discovery(List.copyOf(found.values()), failed, List.copyOf(allVersions));
     }
 
-    private static ServerResource resource(String group, String version, JsonNode resource) {
+    private static ServerResource parseResource(String group, String version, JsonNode resource) {
         Set<String> verbs = new HashSet<>();
         resource.path("verbs").forEach(verb -> verbs.add(verb.asText()));
         return new ServerResource(
@@ -82,7 +83,7 @@ public record Discovery(List<ServerResource> resources, Map<String, String> fail
     /** Returns the resources that can be watched and whose objects can be deleted individually. */
     public List<ServerResource> deletableResources() {
         List<ServerResource> deletable = new ArrayList<>(resources);
-        deletable.removeIf(resource -> !resource.supports("delete", "list", "watch"));
+        deletable.removeIf(resource -> !resource.supportsVerbs("delete", "list", "watch"));
         return deletable;
     }
 }

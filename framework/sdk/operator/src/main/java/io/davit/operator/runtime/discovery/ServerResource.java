@@ -26,15 +26,15 @@ public record ServerResource(
     /** Returns the collection path for a namespace, or for all namespaces if it is null. */
     public String path(@Nullable String namespace) {
         String root = group.isEmpty() ? "/api/" + version : "/apis/" + group + "/" + version;
-        return root + (namespace != null && namespaced ? "/namespaces/" + PathSegment.of(namespace) : "") + "/"
+        return root + (namespace != null && namespaced ? "/namespaces/" + PathSegment.encode(namespace) : "") + "/"
                 + plural;
     }
 
     public String path(@Nullable String namespace, String name) {
-        return path(namespace) + "/" + PathSegment.of(name);
+        return path(namespace) + "/" + PathSegment.encode(name);
     }
 
-    public boolean supports(String... desired) {
+    public boolean supportsVerbs(String... desired) {
         return verbs.containsAll(Set.of(desired));
     }
 }

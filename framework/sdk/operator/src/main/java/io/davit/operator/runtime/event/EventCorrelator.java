@@ -36,11 +36,11 @@ final class EventCorrelator {
     /**
      * Records that a namespace is terminating and rejects Events. A namespace with the same name may be created soon.
      */
-    synchronized void close(String namespace) {
+    synchronized void suppressNamespace(String namespace) {
         suppressedUntil.put(namespace, clock.instant().plus(NAMESPACE_SUPPRESSION));
     }
 
-    synchronized boolean isClosed(String namespace) {
+    synchronized boolean isSuppressed(String namespace) {
         return clock.instant().isBefore(suppressedUntil.getOrDefault(namespace, Instant.MIN));
     }
 

@@ -107,24 +107,24 @@ public final class EventRecorder {
                 : redacted.substring(0, MAX_MESSAGE_LENGTH - 1) + "…";
         correlator
                 .correlate(subject, type + " " + reason + " " + text)
-                .map(counted -> event(object, operator, type, reason, text, counted))
-                .filter(event -> !sender.add(() -> send(event)))
+                .map(counted -> newEvent(object, operator, type, reason, text, counted))
+                .filter(event -> !sender.offer(() -> send(event)))
                 .ifPresent(dropped -> LOG.debug("Dropped an Event: {}", dropped.getMessage()));
     }
 
-    private Event event(
+    private Event newEvent(
             HasMetadata object,
             String operator,
             Type type,
             String reason,
             String message,
-            EventCorrelator.Series counted) {
+            EventCorrelator.Series series) {
         String namespace = Objects.requireNonNullElse(object.getMetadata().getNamespace(), "default");
-        long first = ChronoUnit.NANOS.between(Instant.EPOCH, counted.firstTimestamp());
+        long first = ChronoUnit.NANOS.between(Instant.EPOCH, series.firstTimestamp());
         return new EventBuilder()
                 .withNewMetadata()
                 .withNamespace(namespace)
-                .withName(name(object.getMetadata().getName(), "." + Long.toHexString(first)))
+                .withName(eventName(object.getMetadata().getName(), "." + Long.toHexString(first)))
                 .endMetadata()
                 .withNewInvolvedObject()
                 .withApiVersion(object.getApiVersion())
@@ -137,11 +137,11 @@ public final class EventRecorder {
                 .withType(type.name())
                 .withReason(reason)
                 .withMessage(message)
-                .withCount(counted.count())
+                .withCount(series.count())
                 .withFirstTimestamp(
-                        counted.firstTimestamp().truncatedTo(ChronoUnit.SECONDS).toString())
+                        series.firstTimestamp().truncatedTo(ChronoUnit.SECONDS).toString())
                 .withLastTimestamp(
-                        counted.lastSent().truncatedTo(ChronoUnit.SECONDS).toString())
+                        series.lastSent().truncatedTo(ChronoUnit.SECONDS).toString())
                 .withNewSource()
                 .withComponent(operator)
                 .endSource()
@@ -150,7 +150,7 @@ public final class EventRecorder {
                 .build();
     }
 
-    private static String name(String object, String suffix) {
+    private static String eventName(String object, String suffix) {
         int maxPrefixLength = MAX_NAME_LENGTH - suffix.length();
         return (object.length() <= maxPrefixLength
                         ? object
@@ -161,18 +161,18 @@ public final class EventRecorder {
     /** Uses create for a new Event, which is much cheaper for the API server than apply. */
     private void send(Event event) {
         String namespace = event.getMetadata().getNamespace();
-        if (correlator.isClosed(namespace)) {
+        if (correlator.isSuppressed(namespace)) {
             return;
         }
         try {
-            if (event.getCount() == 1 || !isCounted(event)) {
+            if (event.getCount() == 1 || !tryPatchCount(event)) {
                 String path = KIND.path(namespace) + "?fieldManager=" + fieldManager(event);
                 api.tell("POST", path, "application/json", event);
             }
         } catch (RuntimeException e) {
             LOG.debug("Failed to record an Event: {}", e.getMessage());
             if (e instanceof KubernetesClientException rejection && isTerminating(rejection.getStatus())) {
-                correlator.close(namespace);
+                correlator.suppressNamespace(namespace);
             }
         }
     }
@@ -185,7 +185,7 @@ public final class EventRecorder {
     }
 
     /** Increments the count of an existing Event, and returns false if it no longer exists. */
-    private boolean isCounted(Event event) {
+    private boolean tryPatchCount(Event event) {
         ObjectNode patch = JsonNodeFactory.instance
                 .objectNode()
                 .put("count", event.getCount())

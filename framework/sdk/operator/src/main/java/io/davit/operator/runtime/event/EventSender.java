@@ -16,19 +16,19 @@ final class EventSender {
     private boolean sending;
 
     /** @return false if it is dropped */
-    synchronized boolean add(Runnable event) {
+    synchronized boolean offer(Runnable event) {
         if (queue.size() == MAX_QUEUED_EVENTS) {
             return false;
         }
         queue.add(event);
         if (!sending) {
             sending = true;
-            Thread.ofVirtual().name("event-recorder").start(this::send);
+            Thread.ofVirtual().name("event-recorder").start(this::sendQueued);
         }
         return true;
     }
 
-    private void send() {
+    private void sendQueued() {
         for (Runnable event = next(); event != null; event = next()) {
             event.run();
         }

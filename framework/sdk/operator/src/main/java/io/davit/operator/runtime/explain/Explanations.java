@@ -10,25 +10,26 @@ public final class Explanations {
 
     private static final int MAX_ENTRIES = 10_000;
 
-    private final Map<String, Explanation> latest = Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1;
+    private final Map<String, Explanation> latestByResource =
+            Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true) {
+                private static final long serialVersionUID = 1;
 
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Explanation> eldest) {
-            return size() > MAX_ENTRIES;
-        }
-    });
+                @Override
+                protected boolean removeEldestEntry(Map.Entry<String, Explanation> eldest) {
+                    return size() > MAX_ENTRIES;
+                }
+            });
 
     /** @param key of the resource, such as {@code default/hello} */
-    public void add(String key, Explanation explanation) {
-        latest.put(key, explanation);
+    public void put(String key, Explanation explanation) {
+        latestByResource.put(key, explanation);
     }
 
-    public Optional<Explanation> of(String key) {
-        return Optional.ofNullable(latest.get(key));
+    public Optional<Explanation> find(String key) {
+        return Optional.ofNullable(latestByResource.get(key));
     }
 
     public void remove(String key) {
-        latest.remove(key);
+        latestByResource.remove(key);
     }
 }

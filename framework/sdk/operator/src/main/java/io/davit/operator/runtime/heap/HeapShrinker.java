@@ -35,7 +35,7 @@ public final class HeapShrinker implements SmartLifecycle {
             ScheduledExecutorService started = Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().daemon().name("heap-shrinker").factory());
             var unused = started.scheduleWithFixedDelay(
-                    this::check, INTERVAL.toMillis(), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+                    this::collectIfDue, INTERVAL.toMillis(), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
             timer = started;
         }
     }
@@ -45,7 +45,7 @@ public final class HeapShrinker implements SmartLifecycle {
                 .anyMatch(collector -> collector.getName().equals(SERIAL_COLLECTOR));
     }
 
-    private void check() {
+    private void collectIfDue() {
         Duration before = cpuTime;
         cpuTime = readCpuTime();
         double cores = (double) cpuTime.minus(before).toMillis() / INTERVAL.toMillis();

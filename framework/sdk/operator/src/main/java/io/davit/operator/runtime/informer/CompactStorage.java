@@ -53,7 +53,7 @@ final class CompactStorage<T extends HasMetadata> implements Storage<T> {
     }
 
     @Override
-    public Optional<Supplier<T>> defer(T object, ByteBuffer json, int cached) {
+    public Optional<Supplier<T>> storeDeferred(T object, ByteBuffer json, int cached) {
         if (manager.isEmpty() || staysDecoded(object, cached)) {
             return Optional.empty();
         }

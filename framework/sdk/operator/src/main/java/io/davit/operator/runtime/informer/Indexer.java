@@ -86,7 +86,7 @@ final class Indexer<T extends HasMetadata> {
         remove(key);
         objects.put(key, stored);
         for (Index<T> index : indexes.values()) {
-            for (String indexKey : IsolatedCallbacks.keys(index.function(), object)) {
+            for (String indexKey : IsolatedCallbacks.computeKeys(index.function(), object)) {
                 index.keys().merge(indexKey, Set.of(key), Indexer::union);
             }
         }
@@ -105,7 +105,7 @@ final class Indexer<T extends HasMetadata> {
         }
         objects.remove(key);
         for (Index<T> index : indexes.values()) {
-            for (String indexKey : IsolatedCallbacks.keys(index.function(), existing)) {
+            for (String indexKey : IsolatedCallbacks.computeKeys(index.function(), existing)) {
                 index.keys().computeIfPresent(indexKey, (any, keys) -> without(keys, key));
             }
         }

@@ -124,7 +124,7 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
 
     @Override
     public Optional<T> get(Key key) {
-        return strict ? getOrPlaceholder(key).map(Unreadable::requireReadable) : newest(key);
+        return strict ? getOrPlaceholder(key).map(Unreadable::requireReadable) : getLatest(key);
     }
 
     /** @deprecated use {@link #get(Key)} */
@@ -143,27 +143,27 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
                     403,
                     null);
         }
-        return newest(key);
+        return getLatest(key);
     }
 
-    private Optional<T> newest(Key key) {
-        return recentWrites.newest(key, sharedInformer.get(key));
+    private Optional<T> getLatest(Key key) {
+        return recentWrites.getLatest(key, sharedInformer.get(key));
     }
 
     @Override
     @SuppressWarnings("ReferenceEquality")
     public List<T> find(String index, String indexKey) {
         Map<Key, T> found = new HashMap<>();
-        sharedInformer.find(index(index).id(), indexKey, object -> found.put(Key.of(object), object));
-        recentWrites.pending(index, indexKey).forEach(object -> found.put(Key.of(object), object));
+        sharedInformer.collectByIndex(index(index).id(), indexKey, object -> found.put(Key.of(object), object));
+        recentWrites.pendingWrites(index, indexKey).forEach(object -> found.put(Key.of(object), object));
         if (found.isEmpty()) {
             return List.of();
         }
         List<T> matching = new ArrayList<>(found.size());
         // Only a write since the lookup can have other index keys.
         found.forEach((key, indexed) -> recentWrites
-                .newest(key, indexed)
-                .filter(newest -> newest == indexed || matches(index, indexKey, newest))
+                .getLatest(key, indexed)
+                .filter(newest -> newest == indexed || hasIndexKey(index, indexKey, newest))
                 .ifPresent(matching::add));
         matching.sort(BY_NAME);
         return Collections.unmodifiableList(matching);
@@ -184,9 +184,9 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
 
     @Override
     public List<T> all() {
-        return Stream.concat(sharedInformer.keys(), recentWrites.pending().map(Key::of))
+        return Stream.concat(sharedInformer.keys(), recentWrites.pendingWrites().map(Key::of))
                 .distinct()
-                .flatMap(key -> newest(key).stream())
+                .flatMap(key -> getLatest(key).stream())
                 .sorted(BY_NAME)
                 .toList();
     }
@@ -245,7 +245,7 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
 
     /** Returns whether the watch has reported all of this controller's writes. */
     public boolean isCaughtUp() {
-        return recentWrites.pending().findAny().isEmpty();
+        return recentWrites.pendingWrites().findAny().isEmpty();
     }
 
     @Override
@@ -277,8 +277,8 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
                         .toList());
     }
 
-    private boolean matches(String index, String indexKey, T object) {
-        return IsolatedCallbacks.keys(index(index).keys(), object).contains(indexKey);
+    private boolean hasIndexKey(String index, String indexKey, T object) {
+        return IsolatedCallbacks.computeKeys(index(index).keys(), object).contains(indexKey);
     }
 
     private static Map<String, String> labelsOf(HasMetadata object) {
@@ -293,7 +293,7 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
      */
     private void reportMissedDeletions(Predicate<T> missing) {
         recentWrites
-                .pending()
+                .pendingWrites()
                 .filter(missing)
                 .toList()
                 .forEach(object -> handleChange(new ObjectChange<>(object, null)));

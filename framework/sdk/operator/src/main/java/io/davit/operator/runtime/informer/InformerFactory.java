@@ -58,8 +58,8 @@ public final class InformerFactory implements AutoCloseable {
     }
 
     /** Returns the cache for a scope, which may not have started yet. */
-    public <T extends HasMetadata> InformerCache<T> of(WatchScope<T> scope) {
-        return cache(scope, false, any -> true);
+    public <T extends HasMetadata> InformerCache<T> cacheFor(WatchScope<T> scope) {
+        return getOrCreateCache(scope, false, any -> true);
     }
 
     /** Returns the cache of an operator's resources. With sharding, it holds only those in this replica's shards. */
@@ -84,17 +84,19 @@ public final class InformerFactory implements AutoCloseable {
             WatchScope<T> scope, Function<T, Optional<Key>> resourceOf) {
         Predicate<Key> shards = shardFilter;
         return shards == null
-                ? cache(scope, false, any -> true)
-                : cache(scope, true, object -> resourceOf.apply(object).stream().allMatch(shards));
+                ? getOrCreateCache(scope, false, any -> true)
+                : getOrCreateCache(
+                        scope, true, object -> resourceOf.apply(object).stream().allMatch(shards));
     }
 
-    private <T extends HasMetadata> InformerCache<T> cache(WatchScope<T> scope, boolean sharded, Predicate<T> filter) {
-        return cache(
+    private <T extends HasMetadata> InformerCache<T> getOrCreateCache(
+            WatchScope<T> scope, boolean sharded, Predicate<T> filter) {
+        return getOrCreateCache(
                 scope, sharded, filter, new CompactStorage<>(api, scope.kind().type(), scope.fieldManager()));
     }
 
     @SuppressWarnings("unchecked")
-    private <T extends HasMetadata> InformerCache<T> cache(
+    private <T extends HasMetadata> InformerCache<T> getOrCreateCache(
             WatchScope<T> scope, boolean sharded, Predicate<T> filter, Storage<T> storage) {
         return (InformerCache<T>) caches.computeIfAbsent(
                 new InformerId(scope, sharded),
@@ -125,9 +127,9 @@ public final class InformerFactory implements AutoCloseable {
     }
 
     /** Returns the cache for a scope, with an index. */
-    public <T extends HasMetadata> InformerCache<T> of(
+    public <T extends HasMetadata> InformerCache<T> cacheFor(
             WatchScope<T> scope, String index, Function<T, List<String>> keys) {
-        InformerCache<T> informerCache = of(scope);
+        InformerCache<T> informerCache = cacheFor(scope);
         informerCache.addIndex(index, keys);
         return informerCache;
     }
@@ -147,7 +149,7 @@ public final class InformerFactory implements AutoCloseable {
             return RelatedCache.of(withLabels(scope));
         }
         InformerCache<PartialObjectMetadata> metadata =
-                cache(scope.metadataOnly(), false, any -> true, new MetadataStorage());
+                getOrCreateCache(scope.metadataOnly(), false, any -> true, new MetadataStorage());
         if (byLabels) {
             metadata.indexLabels();
         }
@@ -156,7 +158,7 @@ public final class InformerFactory implements AutoCloseable {
 
     /** Returns the cache for a scope, with a label index. */
     public <T extends HasMetadata> InformerCache<T> withLabels(WatchScope<T> scope) {
-        InformerCache<T> informerCache = of(scope);
+        InformerCache<T> informerCache = cacheFor(scope);
         informerCache.indexLabels();
         return informerCache;
     }

@@ -18,7 +18,7 @@ public final class IsolatedCallbacks {
     private IsolatedCallbacks() {}
 
     /** Returns the keys that the function computes for an object; empty if it throws. */
-    public static <T extends HasMetadata, K> Collection<K> keys(
+    public static <T extends HasMetadata, K> Collection<K> computeKeys(
             Function<? super T, ? extends Collection<K>> function, T object) {
         try {
             return function.apply(object);

@@ -23,11 +23,11 @@ final class JsonCompressor implements AutoCloseable {
     private final List<byte[]> dictionaries = new CopyOnWriteArrayList<>();
     private @Nullable Deflater deflater;
     private byte[] lastSample = new byte[0];
-    private long count;
+    private long compressedCount;
 
     synchronized byte[] compress(byte[] json) {
         // The first objects have no status yet, so later ones are sampled too, at intervals that double.
-        if (Long.bitCount(++count) == 1) {
+        if (Long.bitCount(++compressedCount) == 1) {
             byte[] sample = Arrays.copyOf(json, Math.min(json.length, MAX_SAMPLE_SIZE));
             dictionaries.add(ByteBuffer.allocate(lastSample.length + sample.length)
                     .put(lastSample)

@@ -54,12 +54,12 @@ final class OnDemandCache<T extends HasMetadata> implements RelatedCache<T> {
 
     @Override
     public void forget(Key resource) {
-        reference(resource, List.of());
+        updateReferences(resource, List.of());
     }
 
     /** An object may be newer than its metadata, and then no longer match. The watch will report that change. */
     private Map<Key, T> read(Key resource, List<PartialObjectMetadata> watched) {
-        List<Entry> referenced = reference(resource, watched);
+        List<Entry> referenced = updateReferences(resource, watched);
         Map<Key, T> found = new LinkedHashMap<>();
         for (int i = 0; i < watched.size(); i++) {
             Entry entry = referenced.get(i);
@@ -69,7 +69,7 @@ final class OnDemandCache<T extends HasMetadata> implements RelatedCache<T> {
         return found;
     }
 
-    private synchronized List<Entry> reference(Key resource, List<PartialObjectMetadata> objects) {
+    private synchronized List<Entry> updateReferences(Key resource, List<PartialObjectMetadata> objects) {
         List<Entry> now = objects.stream()
                 .map(object -> entries.computeIfAbsent(Key.of(object), Entry::new))
                 .toList();
@@ -95,7 +95,7 @@ final class OnDemandCache<T extends HasMetadata> implements RelatedCache<T> {
         private int referenceCount;
 
         /** The version that the watch had reported when the object was read. */
-        private @Nullable String readAt;
+        private @Nullable String readAtVersion;
 
         private @Nullable T object;
 
@@ -111,13 +111,13 @@ final class OnDemandCache<T extends HasMetadata> implements RelatedCache<T> {
             lock.lock();
             try {
                 if (object == null
-                        || !(watchedVersion.equals(readAt)
+                        || !(watchedVersion.equals(readAtVersion)
                                 || watchedVersion.equals(object.getMetadata().getResourceVersion()))) {
                     object = api.list(scope.path(key), scope.kind().type()).items().stream()
                             .findFirst()
                             .map(found -> api.observed(found, scope.fieldManager()))
                             .orElse(null);
-                    readAt = watchedVersion;
+                    readAtVersion = watchedVersion;
                 }
                 return Optional.ofNullable(object);
             } finally {

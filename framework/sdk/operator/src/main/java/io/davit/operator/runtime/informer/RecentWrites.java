@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
 final class RecentWrites<T extends HasMetadata> {
 
     private final Indexer<T> writtenObjects = new Indexer<>();
-    private final Map<Key, String> deleted = new ConcurrentHashMap<>();
+    private final Map<Key, String> deletedUids = new ConcurrentHashMap<>();
     private final Map<Key, Long> lastWrittenVersions = new ConcurrentHashMap<>();
-    private final Map<Key, Queue<ObjectChange<T>>> inFlight = new ConcurrentHashMap<>();
+    private final Map<Key, Queue<ObjectChange<T>>> deferredChanges = new ConcurrentHashMap<>();
     private final ToLongFunction<Key> observedVersion;
 
     /**
@@ -37,26 +37,26 @@ final class RecentWrites<T extends HasMetadata> {
         this.observedVersion = observedVersion;
     }
 
-    /** Adds an index for {@link #pending(String, String)}, before anything is written. */
+    /** Adds an index for {@link #pendingWrites(String, String)}, before anything is written. */
     void addIndex(String name, Function<T, List<String>> keys) {
         writtenObjects.addIndex(name, keys);
     }
 
     /** Marks a write as in flight. Watch events for the object are held until the response arrives. */
     void beginWrite(Key key) {
-        inFlight.put(key, new ConcurrentLinkedQueue<>());
+        deferredChanges.put(key, new ConcurrentLinkedQueue<>());
     }
 
     /** Ends a write and returns the events that were held. */
     Collection<ObjectChange<T>> endWrite(Key key) {
-        Queue<ObjectChange<T>> held = inFlight.remove(key);
+        Queue<ObjectChange<T>> held = deferredChanges.remove(key);
         return held == null ? List.of() : held;
     }
 
     /** Holds the event if a write to its object is in flight. */
     boolean deferIfInFlight(ObjectChange<T> change) {
         boolean[] held = {false};
-        inFlight.computeIfPresent(Key.of(change.object()), (key, changes) -> {
+        deferredChanges.computeIfPresent(Key.of(change.object()), (key, changes) -> {
             held[0] = changes.add(change);
             return changes;
         });
@@ -65,11 +65,11 @@ final class RecentWrites<T extends HasMetadata> {
 
     void recordWrite(T object) {
         Key key = Key.of(object);
-        deleted.remove(key);
+        deletedUids.remove(key);
         lastWrittenVersions.put(key, revision(object));
         writtenObjects.put(object);
         // If the watch overtook the response, no event will remove the record, because the object may be deleted.
-        if (!inFlight.containsKey(key) && observedVersion.applyAsLong(key) >= revision(object)) {
+        if (!deferredChanges.containsKey(key) && observedVersion.applyAsLong(key) >= revision(object)) {
             lastWrittenVersions.remove(key, revision(object));
             writtenObjects.removeIf(key, ownWrite -> revision(ownWrite) == revision(object));
         }
@@ -78,24 +78,24 @@ final class RecentWrites<T extends HasMetadata> {
     void recordDelete(HasMetadata object) {
         Key key = Key.of(object);
         writtenObjects.removeIf(key, any -> true);
-        deleted.put(key, object.getMetadata().getUid());
+        deletedUids.put(key, object.getMetadata().getUid());
     }
 
     /** Discards everything about an object whose events will no longer be reported. */
     void forget(Key key) {
         writtenObjects.remove(key);
-        deleted.remove(key);
+        deletedUids.remove(key);
         lastWrittenVersions.remove(key);
     }
 
     /** Returns whether no write or deletion is recorded. */
     boolean isEmpty() {
-        return lastWrittenVersions.isEmpty() && deleted.isEmpty() && writtenObjects.size() == 0;
+        return lastWrittenVersions.isEmpty() && deletedUids.isEmpty() && writtenObjects.size() == 0;
     }
 
     /** Cancels the record of a deletion that did not happen. */
     void cancelDelete(HasMetadata object) {
-        deleted.remove(Key.of(object));
+        deletedUids.remove(Key.of(object));
     }
 
     /** Records a watch event and returns whether it is already known: the controller's own write, or an older state. */
@@ -106,10 +106,10 @@ final class RecentWrites<T extends HasMetadata> {
         writtenObjects.removeIf(key, ownWrite -> revision(ownWrite) <= revision);
         if (change.after() == null) {
             lastWrittenVersions.remove(key);
-            return object.getMetadata().getUid().equals(deleted.remove(key));
+            return object.getMetadata().getUid().equals(deletedUids.remove(key));
         }
         if (object.getMetadata().getDeletionTimestamp() != null) {
-            deleted.remove(key);
+            deletedUids.remove(key);
         }
         Long ownVersion = lastWrittenVersions.get(key);
         if (ownVersion != null && revision >= ownVersion) {
@@ -119,28 +119,28 @@ final class RecentWrites<T extends HasMetadata> {
     }
 
     /** Returns the newer of the pending write and the cached object. */
-    Optional<T> newest(Key key, @Nullable T observed) {
-        T ownWrite = pending(key);
+    Optional<T> getLatest(Key key, @Nullable T observed) {
+        T ownWrite = pendingWrite(key);
         if (ownWrite != null && (observed == null || revision(ownWrite) > revision(observed))) {
             return Optional.of(ownWrite);
         }
         boolean isDeleted = observed != null
                 && observed.getMetadata().getDeletionTimestamp() == null
-                && observed.getMetadata().getUid().equals(deleted.get(key));
+                && observed.getMetadata().getUid().equals(deletedUids.get(key));
         return isDeleted ? Optional.empty() : Optional.ofNullable(observed);
     }
 
     /** Returns the written objects that the watch has not reported yet. */
-    Stream<T> pending() {
-        return writtenObjects.keys().stream().flatMap(key -> Stream.ofNullable(pending(key)));
+    Stream<T> pendingWrites() {
+        return writtenObjects.keys().stream().flatMap(key -> Stream.ofNullable(pendingWrite(key)));
     }
 
     /** Returns the pending objects with the given index key. */
-    Stream<T> pending(String index, String indexKey) {
-        return writtenObjects.keys(index, indexKey).stream().flatMap(key -> Stream.ofNullable(pending(key)));
+    Stream<T> pendingWrites(String index, String indexKey) {
+        return writtenObjects.keys(index, indexKey).stream().flatMap(key -> Stream.ofNullable(pendingWrite(key)));
     }
 
-    private @Nullable T pending(Key key) {
+    private @Nullable T pendingWrite(Key key) {
         T ownWrite = writtenObjects.get(key);
         if (ownWrite != null && observedVersion.applyAsLong(key) >= revision(ownWrite)) {
             writtenObjects.removeIf(key, existing -> revision(existing) == revision(ownWrite));

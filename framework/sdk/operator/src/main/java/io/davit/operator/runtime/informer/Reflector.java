@@ -57,8 +57,8 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
     private static final Duration MIN_WATCH_DURATION = Duration.ofSeconds(1);
 
     private static final Duration TIMEOUT = Duration.ofMillis(500);
-    private static final int MIN_BACKOFF = 50;
-    private static final int MAX_BACKOFF = 30_000;
+    private static final int MIN_BACKOFF_MILLIS = 50;
+    private static final int MAX_BACKOFF_MILLIS = 30_000;
 
     private final ApiClient api;
     private final String path;
@@ -279,7 +279,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
             boolean resumes = !revision.isEmpty();
             try {
                 // The first watch that ends early without an error is resumed immediately.
-                backoff(problem == null ? consecutiveFailures - 1 : consecutiveFailures);
+                sleepBeforeRetry(problem == null ? consecutiveFailures - 1 : consecutiveFailures);
                 api.awaitAnswer(lost);
                 if (!resumes) {
                     list();
@@ -346,9 +346,9 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
     }
 
     /** Backs off exponentially, with jitter so that watches do not reconnect at the same time. */
-    private static void backoff(int failures) throws InterruptedException {
+    private static void sleepBeforeRetry(int failures) throws InterruptedException {
         if (failures > 0) {
-            int max = Math.min(MAX_BACKOFF, MIN_BACKOFF << Math.min(failures, 10));
+            int max = Math.min(MAX_BACKOFF_MILLIS, MIN_BACKOFF_MILLIS << Math.min(failures, 10));
             Thread.sleep(ThreadLocalRandom.current().nextInt(max / 2, max));
         }
     }
@@ -423,7 +423,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
         if (before != null && Objects.equals(resourceVersion(before), resourceVersion(read))) {
             return;
         }
-        Optional<Supplier<T>> deferred = listed ? storage.defer(read, json, objects.size()) : Optional.empty();
+        Optional<Supplier<T>> deferred = listed ? storage.storeDeferred(read, json, objects.size()) : Optional.empty();
         if (deferred.isPresent()) {
             read.getMetadata().setManagedFields(null); // indexes and listeners need no digest
         }

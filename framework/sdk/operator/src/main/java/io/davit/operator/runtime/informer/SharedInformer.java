@@ -55,7 +55,7 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
                 reflector.tolerateForbidden(() -> accessListeners.forEach(Runnable::run));
             }
             reflector.onList(missing -> listListeners.forEach(listener ->
-                    listener.accept(object -> reflector.equals(reflector(Key.of(object))) && missing.test(object))));
+                    listener.accept(object -> reflector.equals(reflectorFor(Key.of(object))) && missing.test(object))));
         }
     }
 
@@ -111,11 +111,11 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
 
     @Nullable
     T get(Key key) {
-        Reflector<T> reflector = reflector(key);
+        Reflector<T> reflector = reflectorFor(key);
         return reflector == null ? null : reflector.get(key);
     }
 
-    void find(String index, String indexKey, Consumer<T> found) {
+    void collectByIndex(String index, String indexKey, Consumer<T> found) {
         reflectors.values().forEach(reflector -> reflector.find(index, indexKey).forEach(found));
     }
 
@@ -137,7 +137,7 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
 
     /** Returns the last {@code resourceVersion} seen by the watch that covers this key. */
     long revision(Key key) {
-        Reflector<T> reflector = reflector(key);
+        Reflector<T> reflector = reflectorFor(key);
         return reflector == null ? 0 : RecentWrites.revision(reflector.revision());
     }
 
@@ -174,7 +174,7 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
         storage.close();
     }
 
-    private @Nullable Reflector<T> reflector(Key key) {
+    private @Nullable Reflector<T> reflectorFor(Key key) {
         Reflector<T> clusterWide = reflectors.get("");
         return clusterWide != null || key.namespace() == null ? clusterWide : reflectors.get(key.namespace());
     }

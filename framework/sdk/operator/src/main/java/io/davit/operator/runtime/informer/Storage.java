@@ -24,7 +24,7 @@ interface Storage<T> {
      *
      * @return empty if the caller must transform and store the object
      */
-    default Optional<Supplier<T>> defer(T object, ByteBuffer json, int cached) {
+    default Optional<Supplier<T>> storeDeferred(T object, ByteBuffer json, int cached) {
         return Optional.empty();
     }
 

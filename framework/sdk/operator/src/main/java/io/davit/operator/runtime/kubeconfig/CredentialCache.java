@@ -18,12 +18,12 @@ final class CredentialCache {
 
     private static final Duration RENEW_BEFORE = Duration.ofSeconds(10);
 
-    private record Cached(UserCredentials credentials, Instant expiresAt) {}
+    private record CachedCredentials(UserCredentials credentials, Instant expiresAt) {}
 
     private final KubeconfigCluster cluster;
     private final Supplier<Optional<KubeconfigUser>> userLoader;
     private final Clock clock;
-    private final AtomicReference<@Nullable Cached> cached = new AtomicReference<>();
+    private final AtomicReference<@Nullable CachedCredentials> cached = new AtomicReference<>();
     private volatile KubeconfigUser user;
 
     /** Held during I/O, where a monitor would pin a virtual thread on Java 21. */
@@ -44,14 +44,14 @@ final class CredentialCache {
     UserCredentials get() {
         lock.lock();
         try {
-            Cached current = cached.get();
+            CachedCredentials current = cached.get();
             if (current != null && clock.instant().isBefore(current.expiresAt())) {
                 return current.credentials();
             }
             if (current != null) {
                 user = userLoader.get().orElse(user);
             }
-            Cached loaded = load(current);
+            CachedCredentials loaded = load(current);
             cached.set(loaded);
             return loaded.credentials();
         } finally {
@@ -59,7 +59,7 @@ final class CredentialCache {
         }
     }
 
-    private Cached load(@Nullable Cached current) {
+    private CachedCredentials load(@Nullable CachedCredentials current) {
         Instant expiresAt = clock.instant().plus(FILE_LIFETIME);
         UserCredentials fromFiles;
         try {
@@ -68,23 +68,24 @@ final class CredentialCache {
             if (current == null) {
                 throw e;
             }
-            return new Cached(current.credentials(), expiresAt); // a file may be missing while it is being rotated
+            return new CachedCredentials(
+                    current.credentials(), expiresAt); // a file may be missing while it is being rotated
         }
         if (!fromFiles.isEmpty() || user.entry().getExec() == null) {
-            return new Cached(fromFiles, expiresAt);
+            return new CachedCredentials(fromFiles, expiresAt);
         }
         CredentialPlugin.ExecCredential response =
                 CredentialPlugin.run(user.entry().getExec(), cluster, user.source());
         Instant expires = response.expiresAt();
         // A plugin with its own cache may return a token that is about to expire.
         Instant early = expires.minus(RENEW_BEFORE);
-        return new Cached(response.credentials(), clock.instant().isBefore(early) ? early : expires);
+        return new CachedCredentials(response.credentials(), clock.instant().isBefore(early) ? early : expires);
     }
 
     /** Expires these credentials, unless they have already been replaced. Does not block. */
     void expire(UserCredentials rejected) {
         cached.updateAndGet(current -> current != null && current.credentials().equals(rejected)
-                ? new Cached(rejected, Instant.MIN)
+                ? new CachedCredentials(rejected, Instant.MIN)
                 : current);
     }
 

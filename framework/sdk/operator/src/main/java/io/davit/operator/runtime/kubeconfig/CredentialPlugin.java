@@ -57,7 +57,7 @@ final class CredentialPlugin {
         }
         Process process;
         try {
-            process = describe(
+            process = newProcessBuilder(
                             command.contains("/") || command.contains(File.separator)
                                     ? kubeconfig.resolve(command).toString()
                                     : command,
@@ -71,7 +71,7 @@ final class CredentialPlugin {
                     e);
         }
         try {
-            return read(
+            return parseResponse(
                     CompletableFuture.supplyAsync(() -> readOutput(process, plugin), Thread::startVirtualThread)
                             .orTimeout(TIMEOUT_MINUTES, TimeUnit.MINUTES)
                             .join(),
@@ -85,7 +85,7 @@ final class CredentialPlugin {
         }
     }
 
-    private static ProcessBuilder describe(String program, ExecConfig exec, KubeconfigCluster cluster) {
+    private static ProcessBuilder newProcessBuilder(String program, ExecConfig exec, KubeconfigCluster cluster) {
         List<String> words = new ArrayList<>(List.of(program));
         Objects.requireNonNullElse(exec.getArgs(), List.<String>of())
                 .forEach(argument -> words.add(Objects.requireNonNullElse(argument, "")));
@@ -94,7 +94,7 @@ final class CredentialPlugin {
                 .put("kind", "ExecCredential");
         ObjectNode spec = request.putObject("spec").put("interactive", false);
         if (Boolean.TRUE.equals(exec.getProvideClusterInfo())) {
-            spec.set("cluster", describe(cluster));
+            spec.set("cluster", clusterInfo(cluster));
         }
         ProcessBuilder builder = new ProcessBuilder(words).redirectError(ProcessBuilder.Redirect.INHERIT);
         for (ExecEnvVar each : Objects.requireNonNullElse(exec.getEnv(), List.<ExecEnvVar>of())) {
@@ -107,7 +107,7 @@ final class CredentialPlugin {
         return builder;
     }
 
-    private static ObjectNode describe(KubeconfigCluster cluster) {
+    private static ObjectNode clusterInfo(KubeconfigCluster cluster) {
         ObjectNode info = Json.object().put("server", cluster.server().toString());
         if (!cluster.serverName().isEmpty()) {
             info.put("tls-server-name", cluster.serverName());
@@ -146,7 +146,7 @@ final class CredentialPlugin {
         }
     }
 
-    private static ExecCredential read(byte[] response, String plugin) {
+    private static ExecCredential parseResponse(byte[] response, String plugin) {
         JsonNode status;
         try {
             status = Json.parse(response).path("status");

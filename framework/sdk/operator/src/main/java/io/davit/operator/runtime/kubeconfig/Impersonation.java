@@ -16,7 +16,7 @@ import java.util.Map;
  */
 public record Impersonation(String user, String uid, List<String> groups, Map<String, List<String>> extra) {
 
-    private static final String UID = "Impersonate-Uid";
+    private static final String UID_HEADER = "Impersonate-Uid";
 
     public boolean isEmpty() {
         return user.isEmpty() && uid.isEmpty() && groups.isEmpty() && extra.isEmpty();
@@ -28,7 +28,7 @@ public record Impersonation(String user, String uid, List<String> groups, Map<St
             headers.put("Impersonate-User", List.of(user));
         }
         if (!uid.isEmpty()) {
-            headers.put(UID, List.of(uid));
+            headers.put(UID_HEADER, List.of(uid));
         }
         if (!groups.isEmpty()) {
             headers.put("Impersonate-Group", groups);
@@ -45,7 +45,7 @@ public record Impersonation(String user, String uid, List<String> groups, Map<St
         config.setImpersonateGroups(groups.toArray(String[]::new));
         config.setImpersonateExtras(escapedExtra());
         if (!uid.isEmpty()) {
-            config.setCustomHeaders(Map.of(UID, uid));
+            config.setCustomHeaders(Map.of(UID_HEADER, uid));
         }
     }
 

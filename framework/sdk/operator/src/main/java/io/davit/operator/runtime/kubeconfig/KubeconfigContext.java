@@ -87,8 +87,8 @@ public final class KubeconfigContext {
     /** Returns the headers that authenticate a request and name the identity to impersonate. */
     public Map<String, List<String>> headers(UserCredentials current) {
         Map<String, List<String>> headers = impersonation.headers();
-        if (!current.authorization().isEmpty()) {
-            headers.put("Authorization", List.of(current.authorization()));
+        if (!current.authorizationHeader().isEmpty()) {
+            headers.put("Authorization", List.of(current.authorizationHeader()));
         }
         return headers;
     }

@@ -44,9 +44,9 @@ public final class KubeconfigFiles {
         this.files = files;
         for (Path file : files) {
             Config parsed = KubeconfigParser.parse(file);
-            add(contexts, parsed.getContexts(), NamedContext::getName, file);
-            add(clusters, parsed.getClusters(), NamedCluster::getName, file);
-            add(users, parsed.getUsers(), NamedAuthInfo::getName, file);
+            mergeEntries(contexts, parsed.getContexts(), NamedContext::getName, file);
+            mergeEntries(clusters, parsed.getClusters(), NamedCluster::getName, file);
+            mergeEntries(users, parsed.getUsers(), NamedAuthInfo::getName, file);
             if (currentContext.isEmpty() && isNotNullOrEmpty(parsed.getCurrentContext())) {
                 currentContext = parsed.getCurrentContext();
             }
@@ -65,7 +65,7 @@ public final class KubeconfigFiles {
         return new KubeconfigFiles(existing.isEmpty() ? List.of(files.getFirst()) : existing);
     }
 
-    private static <T> void add(
+    private static <T> void mergeEntries(
             Map<String, Entry<T>> merged, @Nullable List<T> entries, Function<T, @Nullable String> name, Path file) {
         Objects.requireNonNullElse(entries, List.<T>of()).stream()
                 .filter(Objects::nonNull)
@@ -85,11 +85,11 @@ public final class KubeconfigFiles {
      * @param clock determines when credentials are refreshed
      * @throws KubeconfigException if the context is missing or incomplete, or has a field that cannot be honored
      */
-    public KubeconfigContext context(@Nullable String name, String as, Clock clock) {
+    public KubeconfigContext resolveContext(@Nullable String name, String as, Clock clock) {
         String selected = name == null || name.isEmpty() ? currentContext : name;
-        Context context = find(selected);
-        KubeconfigCluster cluster = cluster(context);
-        KubeconfigUser user = user(context, cluster);
+        Context context = findContext(selected);
+        KubeconfigCluster cluster = resolveCluster(context);
+        KubeconfigUser user = resolveUser(context, cluster);
         Impersonation impersonation = user.impersonation();
         return new KubeconfigContext(
                 contexts.values().stream().map(Entry::value).toList(),
@@ -112,12 +112,12 @@ public final class KubeconfigFiles {
         }
         try {
             KubeconfigFiles now = new KubeconfigFiles(files);
-            Context context = now.find(name);
-            return Optional.of(now.user(context, cluster))
+            Context context = now.findContext(name);
+            return Optional.of(now.resolveUser(context, cluster))
                     .filter(each -> each.impersonation().equals(user.impersonation())
                             && Objects.equals(
                                     each.entry().getExec(), user.entry().getExec())
-                            && now.cluster(context).server().equals(cluster.server()));
+                            && now.resolveCluster(context).server().equals(cluster.server()));
         } catch (KubeconfigException ignored) {
             return Optional.empty(); // the file may be half written
         }
@@ -126,7 +126,7 @@ public final class KubeconfigFiles {
     /** Returns all users by name. */
     public Map<String, KubeconfigUser> users() {
         Map<String, KubeconfigUser> all = new LinkedHashMap<>();
-        users.forEach((name, entry) -> all.put(name, user(entry)));
+        users.forEach((name, entry) -> all.put(name, resolveUser(entry)));
         return all;
     }
 
@@ -134,10 +134,10 @@ public final class KubeconfigFiles {
     public Optional<String> currentUser() {
         return currentContext.isEmpty()
                 ? Optional.empty()
-                : Optional.ofNullable(find(currentContext).getUser());
+                : Optional.ofNullable(findContext(currentContext).getUser());
     }
 
-    private Context find(String name) {
+    private Context findContext(String name) {
         Entry<NamedContext> entry = name.isEmpty() ? null : contexts.get(name);
         if (entry == null) {
             throw new KubeconfigException(
@@ -148,7 +148,7 @@ public final class KubeconfigFiles {
         return Objects.requireNonNullElseGet(entry.value().getContext(), Context::new);
     }
 
-    private KubeconfigCluster cluster(Context context) {
+    private KubeconfigCluster resolveCluster(Context context) {
         String name = Objects.requireNonNullElse(context.getCluster(), "");
         Entry<NamedCluster> entry = clusters.get(name);
         if (entry == null || entry.value().getCluster() == null) {
@@ -157,10 +157,10 @@ public final class KubeconfigFiles {
         return new KubeconfigCluster(entry.value().getCluster(), new SourceFile(entry.file()));
     }
 
-    private KubeconfigUser user(Context context, KubeconfigCluster cluster) {
+    private KubeconfigUser resolveUser(Context context, KubeconfigCluster cluster) {
         Entry<NamedAuthInfo> entry = users.get(Objects.requireNonNullElse(context.getUser(), ""));
         if (entry != null) {
-            return user(entry);
+            return resolveUser(entry);
         }
         // Without TLS, as behind kubectl proxy, kubectl needs no user.
         if (isNullOrEmpty(context.getUser()) || cluster.server().getScheme().equals("http")) {
@@ -169,7 +169,7 @@ public final class KubeconfigFiles {
         throw new KubeconfigException(this + " has no user '" + context.getUser() + "'");
     }
 
-    private static KubeconfigUser user(Entry<NamedAuthInfo> entry) {
+    private static KubeconfigUser resolveUser(Entry<NamedAuthInfo> entry) {
         return new KubeconfigUser(
                 Objects.requireNonNullElseGet(entry.value().getUser(), AuthInfo::new), new SourceFile(entry.file()));
     }

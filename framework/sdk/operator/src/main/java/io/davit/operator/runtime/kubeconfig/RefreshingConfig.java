@@ -38,7 +38,7 @@ final class RefreshingConfig extends Config {
         this.overrides = overrides;
         this.credentials = context.credentials();
         KubeConfigUtils.merge(this, context.name(), resolve(context, credentials));
-        setNamespace(orNull(context.namespace()));
+        setNamespace(emptyToNull(context.namespace()));
         overrides.accept(this);
         context.cluster().applyServerNameAndProxy(this);
         context.impersonation().applyTo(this);
@@ -57,11 +57,12 @@ final class RefreshingConfig extends Config {
         selected.setAdditionalProperty(CONTEXT_FILE, context.file().toFile());
 
         NamedCluster cluster = new NamedCluster(
-                cluster(context.cluster()), selected.getContext().getCluster());
+                toCluster(context.cluster()), selected.getContext().getCluster());
         cluster.setAdditionalProperty(
                 CLUSTER_FILE, context.cluster().source().path().toAbsolutePath().toFile());
 
-        NamedAuthInfo user = new NamedAuthInfo(selected.getContext().getUser(), user(context.user(), credentials));
+        NamedAuthInfo user =
+                new NamedAuthInfo(selected.getContext().getUser(), toAuthInfo(context.user(), credentials));
         user.setAdditionalProperty(USER_FILE, context.user().source().path().toFile());
 
         var kubeconfig = new io.fabric8.kubernetes.api.model.Config();
@@ -71,7 +72,7 @@ final class RefreshingConfig extends Config {
         return kubeconfig;
     }
 
-    private static Cluster cluster(KubeconfigCluster cluster) {
+    private static Cluster toCluster(KubeconfigCluster cluster) {
         return new ClusterBuilder()
                 .withServer(cluster.server().toString())
                 .withInsecureSkipTlsVerify(cluster.insecure())
@@ -79,15 +80,15 @@ final class RefreshingConfig extends Config {
                 .build();
     }
 
-    private static AuthInfo user(KubeconfigUser entry, UserCredentials credentials) {
+    private static AuthInfo toAuthInfo(KubeconfigUser entry, UserCredentials credentials) {
         AuthInfo user = new AuthInfo();
         user.setAuthProvider(entry.entry().getAuthProvider());
         user.setClientCertificateData(base64(credentials.certificate()));
         user.setClientKeyData(base64(credentials.key()));
-        user.setToken(orNull(credentials.token()));
+        user.setToken(emptyToNull(credentials.token()));
         if (credentials.token().isEmpty()) {
-            user.setUsername(orNull(credentials.username()));
-            user.setPassword(orNull(credentials.password()));
+            user.setUsername(emptyToNull(credentials.username()));
+            user.setPassword(emptyToNull(credentials.password()));
         }
         return user;
     }
@@ -111,10 +112,10 @@ final class RefreshingConfig extends Config {
     }
 
     private static @Nullable String base64(String pem) {
-        return orNull(Base64.getEncoder().encodeToString(pem.getBytes(StandardCharsets.UTF_8)));
+        return emptyToNull(Base64.getEncoder().encodeToString(pem.getBytes(StandardCharsets.UTF_8)));
     }
 
-    private static @Nullable String orNull(String text) {
+    private static @Nullable String emptyToNull(String text) {
         return text.isEmpty() ? null : text;
     }
 }

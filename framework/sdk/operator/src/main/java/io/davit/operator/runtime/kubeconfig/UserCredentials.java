@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.client.utils.HttpClientUtils;
 public record UserCredentials(String token, String username, String password, String certificate, String key) {
 
     /** Returns the value of the {@code Authorization} header, or an empty string. */
-    public String authorization() {
+    public String authorizationHeader() {
         if (!token.isEmpty()) {
             return "Bearer " + token;
         }
@@ -24,7 +24,7 @@ public record UserCredentials(String token, String username, String password, St
     }
 
     boolean isEmpty() {
-        return authorization().isEmpty() && certificate.isEmpty();
+        return authorizationHeader().isEmpty() && certificate.isEmpty();
     }
 
     @Override

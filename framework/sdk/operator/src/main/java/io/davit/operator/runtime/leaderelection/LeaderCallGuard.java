@@ -12,7 +12,7 @@ public final class LeaderCallGuard {
     private final BooleanSupplier isLeading;
 
     /** The threads that are in a call, and whether each was interrupted here. */
-    private final Map<Thread, Boolean> running = new HashMap<>();
+    private final Map<Thread, Boolean> interruptedByThread = new HashMap<>();
 
     public LeaderCallGuard(BooleanSupplier isLeading) {
         this.isLeading = isLeading;
@@ -24,17 +24,17 @@ public final class LeaderCallGuard {
 
     /** @throws NotLeadingException if this replica does not lead, or lost the leadership during the call */
     public <T extends @Nullable Object> T call(Callable<T> work) throws Exception {
-        enter();
+        beginCall();
         T result;
         try {
             result = work.call();
         } catch (Throwable thrown) {
-            if (leave() && thrown instanceof Exception) {
+            if (endCall() && thrown instanceof Exception) {
                 throw new NotLeadingException();
             }
             throw thrown;
         }
-        if (leave()) {
+        if (endCall()) {
             throw new NotLeadingException();
         }
         return result;
@@ -42,20 +42,20 @@ public final class LeaderCallGuard {
 
     /** Interrupts the calls that are running. */
     public synchronized void interruptAll() {
-        running.replaceAll((thread, before) -> true);
-        running.keySet().forEach(Thread::interrupt);
+        interruptedByThread.replaceAll((thread, before) -> true);
+        interruptedByThread.keySet().forEach(Thread::interrupt);
     }
 
-    private synchronized void enter() {
+    private synchronized void beginCall() {
         if (!isLeading.getAsBoolean()) {
             throw new NotLeadingException();
         }
-        running.put(Thread.currentThread(), false);
+        interruptedByThread.put(Thread.currentThread(), false);
     }
 
     /** Ends the call, clears its interrupt, and returns whether this class interrupted it. */
-    private synchronized boolean leave() {
-        boolean interrupted = Boolean.TRUE.equals(running.remove(Thread.currentThread()));
+    private synchronized boolean endCall() {
+        boolean interrupted = Boolean.TRUE.equals(interruptedByThread.remove(Thread.currentThread()));
         if (interrupted) {
             Thread.interrupted();
         }

@@ -133,7 +133,7 @@ public final class LeaderElection implements Leadership {
     private void run() {
         while (!closed) {
             tryAcquireOrRenew();
-            sleep(leading ? times.retry() : times.retry().plusMillis(jitter()));
+            sleep(leading ? times.retryPeriod() : times.retryPeriod().plusMillis(jitterMillis()));
         }
         if (leading) {
             // The interrupt that ended the loop must not end the last request.
@@ -145,20 +145,20 @@ public final class LeaderElection implements Leadership {
     /** Ends the leadership at the renew deadline: a request that hangs may outlast the Lease itself. */
     private void watchDeadline() {
         while (!closed) {
-            expire();
+            stopIfExpired();
             Duration left = times.renewDeadline().minusNanos(nanoTime.getAsLong() - renewedAt);
-            sleep(leading ? left : times.retry());
+            sleep(leading ? left : times.retryPeriod());
         }
     }
 
-    private synchronized void expire() {
+    private synchronized void stopIfExpired() {
         if (!isLeading()) {
-            onLost("the Lease could not be renewed in time");
+            onLeadershipLost("the Lease could not be renewed in time");
         }
     }
 
     private synchronized void onRenewed(long at) {
-        expire(); // after a pause of this process, another replica may have led meanwhile
+        stopIfExpired(); // after a pause of this process, another replica may have led meanwhile
         renewedAt = at;
         if (!leading) {
             leading = true;
@@ -177,12 +177,12 @@ public final class LeaderElection implements Leadership {
                 onRenewed(startTime);
                 return;
             }
-            onLost("another replica holds the Lease");
+            onLeadershipLost("another replica holds the Lease");
         } catch (KubernetesClientException e) {
             if (!closed) {
                 logFailure(e);
             }
-            expire();
+            stopIfExpired();
         }
     }
 
@@ -204,7 +204,7 @@ public final class LeaderElection implements Leadership {
         long now = nanoTime.getAsLong();
         if (lease == null) {
             Lease first = nextLease(null);
-            if (!holder.amend(first, false)) {
+            if (!holder.addStateTo(first, false)) {
                 return false;
             }
             client.resource(first).create();
@@ -220,13 +220,13 @@ public final class LeaderElection implements Leadership {
         boolean isHolder = holder.holds(lease);
         boolean free = current == null || current.isEmpty();
         Duration held = spec == null || spec.getLeaseDurationSeconds() == null
-                ? times.lease()
+                ? times.leaseDuration()
                 : Duration.ofSeconds(spec.getLeaseDurationSeconds());
         if (!isHolder && !free && now - observedTime < held.toNanos()) {
             return false;
         }
         Lease next = nextLease(lease);
-        if (!holder.amend(next, isHolder)) {
+        if (!holder.addStateTo(next, isHolder)) {
             return false;
         }
         client.resource(next).update();
@@ -248,7 +248,7 @@ public final class LeaderElection implements Leadership {
                 .withNewSpec()
                 .withHolderIdentity(holder.identity())
                 .withLeaseDurationSeconds(
-                        Math.toIntExact(Math.max(1, times.lease().toSeconds())))
+                        Math.toIntExact(Math.max(1, times.leaseDuration().toSeconds())))
                 .withAcquireTime(isHolder && spec != null ? spec.getAcquireTime() : now)
                 .withRenewTime(now)
                 .withLeaseTransitions(before == null || isHolder ? transitions : transitions + 1)
@@ -257,27 +257,27 @@ public final class LeaderElection implements Leadership {
     }
 
     private void release() {
-        onLost("the application is shutting down");
+        onLeadershipLost("the application is shutting down");
         try {
-            retryOnConflict(this::withdraw);
+            retryOnConflict(this::tryRelease);
         } catch (KubernetesClientException e) {
             LOG.info("Failed to release Lease {}/{}, which will expire: {}", namespace, name, e.getMessage());
         }
     }
 
-    private boolean withdraw() {
+    private boolean tryRelease() {
         Lease lease = client.leases().inNamespace(namespace).withName(name).get();
         if (lease == null || !holder.holds(lease)) {
             return false;
         }
-        if (holder.withdraw(lease)) {
+        if (holder.removeStateFrom(lease)) {
             lease.getSpec().setHolderIdentity("");
         }
         client.resource(lease).update();
         return true;
     }
 
-    private synchronized void onLost(String reason) {
+    private synchronized void onLeadershipLost(String reason) {
         if (leading) {
             leading = false;
             LOG.info("{}: {}", holder.describeEnd(), reason);
@@ -297,8 +297,8 @@ public final class LeaderElection implements Leadership {
         }
     }
 
-    private long jitter() {
-        return ThreadLocalRandom.current().nextLong(times.retry().toMillis() + 1);
+    private long jitterMillis() {
+        return ThreadLocalRandom.current().nextLong(times.retryPeriod().toMillis() + 1);
     }
 
     private void sleep(Duration time) {

@@ -19,7 +19,7 @@ public interface LeaseHolder {
      * @param renewal false if the Lease is being created, or taken over from another holder
      * @return false to end this replica's term instead of writing the Lease
      */
-    default boolean amend(Lease lease, boolean renewal) {
+    default boolean addStateTo(Lease lease, boolean renewal) {
         return true;
     }
 
@@ -27,7 +27,7 @@ public interface LeaseHolder {
     default void onWritten() {}
 
     /** Removes this replica's state from the Lease on shutdown, and returns whether the Lease is then vacant. */
-    default boolean withdraw(Lease lease) {
+    default boolean removeStateFrom(Lease lease) {
         return true;
     }
 

@@ -32,7 +32,7 @@ final class ActuatorRoutes {
 
     private ActuatorRoutes() {}
 
-    static Stream<Route> operations(String basePath, Collection<ExposableWebEndpoint> endpoints) {
+    static Stream<Route> operationRoutes(String basePath, Collection<ExposableWebEndpoint> endpoints) {
         return endpoints.stream()
                 .flatMap(endpoint -> endpoint.getOperations().stream())
                 .map(operation -> new Route(
@@ -43,7 +43,7 @@ final class ActuatorRoutes {
     }
 
     /** Returns the discovery page, which links to the endpoints. */
-    static Route links(String basePath, Collection<ExposableWebEndpoint> endpoints) {
+    static Route linksRoute(String basePath, Collection<ExposableWebEndpoint> endpoints) {
         EndpointLinksResolver links = new EndpointLinksResolver(endpoints);
         return new Route(
                 "GET",
@@ -61,7 +61,7 @@ final class ActuatorRoutes {
             }
             Object result = operation.invoke(new InvocationContext(
                     SecurityContext.NONE,
-                    arguments(request, variables, body),
+                    parseArguments(request, variables, body),
                     OperationArgumentResolver.of(WebServerNamespace.class, () -> WebServerNamespace.SERVER),
                     new ProducibleOperationArgumentResolver(
                             () -> request.headers().getAll("Accept"))));
@@ -85,7 +85,7 @@ final class ActuatorRoutes {
         }
     }
 
-    private static Map<String, Object> arguments(
+    private static Map<String, Object> parseArguments(
             HttpServerRequest request, Map<String, Object> variables, Buffer body) {
         Map<String, Object> arguments = new HashMap<>();
         if (body.length() > 0) {

@@ -103,10 +103,10 @@ final class ManagementServerAutoConfiguration {
                 ? ""
                 : environment.getProperty("management.server.base-path", "");
         String basePath = prefix + properties.getBasePath();
-        List<Route> routes =
-                new ArrayList<>(ActuatorRoutes.operations(basePath, endpoints).toList());
+        List<Route> routes = new ArrayList<>(
+                ActuatorRoutes.operationRoutes(basePath, endpoints).toList());
         if (properties.getDiscovery().isEnabled()) {
-            routes.add(ActuatorRoutes.links(basePath, endpoints));
+            routes.add(ActuatorRoutes.linksRoute(basePath, endpoints));
         }
         additional.orderedStream().map(Route::of).forEach(routes::add);
         boolean disabled = "none".equalsIgnoreCase(environment.getProperty("spring.main.web-application-type"));

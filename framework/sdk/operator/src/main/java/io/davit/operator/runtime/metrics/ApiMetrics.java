@@ -12,7 +12,7 @@ import java.util.List;
 /** Counts requests to the API server as client-go does: {@code rest_client_requests_total} by code, method and host. */
 public final class ApiMetrics implements Interceptor {
 
-    public static final String NAME = "rest.client.requests";
+    public static final String METRIC_NAME = "rest.client.requests";
 
     private final MeterRegistry meters;
 
@@ -22,16 +22,16 @@ public final class ApiMetrics implements Interceptor {
 
     @Override
     public void after(HttpRequest request, HttpResponse<?> response, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
-        count(request, String.valueOf(response.code()));
+        countRequest(request, String.valueOf(response.code()));
     }
 
     @Override
     public void afterConnectionFailure(HttpRequest request, Throwable failure) {
-        count(request, "<error>");
+        countRequest(request, "<error>");
     }
 
-    private void count(HttpRequest request, String code) {
-        Counter.builder(NAME)
+    private void countRequest(HttpRequest request, String code) {
+        Counter.builder(METRIC_NAME)
                 .description("Requests to the API server, by code, method and host")
                 .tag("code", code)
                 .tag("method", request.method())

@@ -48,17 +48,17 @@ public final class QueueMeters implements AutoCloseable {
                 .description("Total number of retries handled by the work queue")
                 .tags(tags)
                 .register(registry);
-        this.queueDuration = timer(
+        this.queueDuration = registerTimer(
                 "workqueue.queue.duration",
                 "How long an item waits in the work queue before it is processed",
                 tags,
                 registry);
-        this.workDuration = timer(
+        this.workDuration = registerTimer(
                 "workqueue.work.duration", "How long it takes to process an item from the work queue", tags, registry);
         this.gauges = new Gauges(telemetry);
     }
 
-    private static Timer timer(String name, String description, Tags tags, MeterRegistry registry) {
+    private static Timer registerTimer(String name, String description, Tags tags, MeterRegistry registry) {
         return Timer.builder(name)
                 .description(description)
                 .tags(tags)

@@ -39,7 +39,7 @@ public record StorageVersionMigrator(Set<String> crds) implements Controller {
     /** API servers load a changed CRD asynchronously, and write the former version until then. */
     private static final Duration PROPAGATION_DELAY = Duration.ofSeconds(15);
 
-    private record Observed(String resourceVersion, Instant since) {}
+    private record ObservedCrd(String resourceVersion, Instant since) {}
 
     @Override
     public String name() {
@@ -48,7 +48,7 @@ public record StorageVersionMigrator(Set<String> crds) implements Controller {
 
     @Override
     public Reconciler start(Cluster cluster) {
-        Map<String, Observed> observed = new ConcurrentHashMap<>();
+        Map<String, ObservedCrd> observed = new ConcurrentHashMap<>();
         crds.forEach(name -> cluster.enqueue(new Key(null, name)));
         return key -> {
             CustomResourceDefinition crd = cluster.api()
@@ -59,9 +59,9 @@ public record StorageVersionMigrator(Set<String> crds) implements Controller {
                     || crd.getStatus().getStoredVersions().size() < 2) {
                 return Result.requeueAfter(RESYNC_PERIOD);
             }
-            Observed first = observed.merge(
+            ObservedCrd first = observed.merge(
                     key.name(),
-                    new Observed(crd.getMetadata().getResourceVersion(), cluster.now()),
+                    new ObservedCrd(crd.getMetadata().getResourceVersion(), cluster.now()),
                     (before, now) -> before.resourceVersion().equals(now.resourceVersion()) ? before : now);
             Duration remaining = Duration.between(cluster.now(), first.since().plus(PROPAGATION_DELAY));
             if (remaining.isPositive()) {

@@ -27,7 +27,7 @@ public final class DryRunWrites implements WriteHandler {
     private static final JsonNode ABSENT = MissingNode.getInstance();
 
     /** @param deleted whether the live object is deleted on the way */
-    private record PlannedWrite(JsonNode live, JsonNode next, boolean deleted) {}
+    private record PlannedWrite(JsonNode liveObject, JsonNode plannedObject, boolean deleted) {}
 
     private final ApiClient api;
     private final Map<String, PlannedWrite> plannedWrites = new LinkedHashMap<>();
@@ -40,9 +40,9 @@ public final class DryRunWrites implements WriteHandler {
     }
 
     /** Returns the net effects of the writes since the last call. */
-    public List<Finding> drain() {
+    public List<Finding> drainFindings() {
         List<Finding> findings = plannedWrites.values().stream()
-                .flatMap(each -> finding(each).stream())
+                .flatMap(each -> toFinding(each).stream())
                 .toList();
         plannedWrites.clear();
         return findings;
@@ -57,13 +57,13 @@ public final class DryRunWrites implements WriteHandler {
         if (request.contains("dryRun=All")) {
             return send(method, request, contentType, body);
         }
-        PlannedWrite before = plannedWrites.containsKey(path) ? plannedWrites.get(path) : read(path);
+        PlannedWrite before = plannedWrites.containsKey(path) ? plannedWrites.get(path) : readLiveObject(path);
         if (method.equals("DELETE")) {
-            plannedWrites.put(path, new PlannedWrite(before.live(), ABSENT, true));
+            plannedWrites.put(path, new PlannedWrite(before.liveObject(), ABSENT, true));
             return body;
         }
         if (!(body instanceof ObjectNode patch)) {
-            return before.next(); // JSON patches edit only managed fields
+            return before.plannedObject(); // JSON patches edit only managed fields
         }
         // A replacement has already passed a dry run, and nothing can pass one in a namespace that is only planned.
         ObjectNode next = before.deleted() || isInPlannedNamespace(patch)
@@ -75,16 +75,16 @@ public final class DryRunWrites implements WriteHandler {
         }
         metadata.put(
                 "resourceVersion",
-                ObjectDiff.between(before.next(), next).isEmpty()
-                        ? before.next().at("/metadata/resourceVersion").asText()
+                ObjectDiff.between(before.plannedObject(), next).isEmpty()
+                        ? before.plannedObject().at("/metadata/resourceVersion").asText()
                         : String.valueOf(++revision));
-        plannedWrites.put(path, new PlannedWrite(before.live(), next, before.deleted()));
+        plannedWrites.put(path, new PlannedWrite(before.liveObject(), next, before.deleted()));
         return next;
     }
 
     private ObjectNode dryRun(
             String method, String request, String contentType, ObjectNode patch, PlannedWrite before) {
-        boolean followsAnotherWrite = !before.next().equals(before.live());
+        boolean followsAnotherWrite = !before.plannedObject().equals(before.liveObject());
         if (followsAnotherWrite) {
             patch.withObjectProperty("metadata").remove(List.of("resourceVersion", "uid"));
         }
@@ -92,9 +92,12 @@ public final class DryRunWrites implements WriteHandler {
             return send(method, request + (request.contains("?") ? "&" : "?") + "dryRun=All", contentType, patch);
         } catch (KubernetesClientException e) {
             if (e.getCode() == 422
-                    && !before.next().path("spec").equals(before.live().path("spec"))) {
+                    && !before.plannedObject()
+                            .path("spec")
+                            .equals(before.liveObject().path("spec"))) {
                 throw new Waiting(
-                        "DryRun", "further changes to %s depend on the first one".formatted(describe(before.next())));
+                        "DryRun",
+                        "further changes to %s depend on the first one".formatted(describe(before.plannedObject())));
             }
             throw e;
         }
@@ -127,10 +130,10 @@ public final class DryRunWrites implements WriteHandler {
     private boolean isInPlannedNamespace(JsonNode object) {
         PlannedWrite namespace = plannedWrites.get(
                 "/api/v1/namespaces/" + object.at("/metadata/namespace").asText());
-        return namespace != null && namespace.live().isMissingNode();
+        return namespace != null && namespace.liveObject().isMissingNode();
     }
 
-    private PlannedWrite read(String path) {
+    private PlannedWrite readLiveObject(String path) {
         try {
             JsonNode live = api.read(path, "application/json", JsonNode.class);
             return new PlannedWrite(live, live, false);
@@ -142,9 +145,9 @@ public final class DryRunWrites implements WriteHandler {
         }
     }
 
-    private static Optional<Finding> finding(PlannedWrite change) {
-        JsonNode live = change.live();
-        JsonNode next = change.next();
+    private static Optional<Finding> toFinding(PlannedWrite change) {
+        JsonNode live = change.liveObject();
+        JsonNode next = change.plannedObject();
         if (live.isMissingNode()) {
             return next.isMissingNode()
                     ? Optional.empty()

@@ -22,7 +22,7 @@ public final class PackagedDefaults<T extends HasMetadata> {
     public PackagedDefaults(ApiClient api, Kind<T> kind) {
         this.api = api;
         this.kind = kind;
-        this.schema = schema(kind.type());
+        this.schema = loadSchema(kind.type());
     }
 
     /** Reads the resource again, because its class cannot tell an absent primitive field from a zero. */
@@ -53,7 +53,7 @@ public final class PackagedDefaults<T extends HasMetadata> {
         }
     }
 
-    private static JsonNode schema(Class<?> type) {
+    private static JsonNode loadSchema(Class<?> type) {
         try (InputStream crd =
                 type.getResourceAsStream("/META-INF/fabric8/" + HasMetadata.getFullResourceName(type) + "-v1.yml")) {
             if (crd != null) {

@@ -26,10 +26,10 @@ public final class PreviewReport {
 
     public void addResource(String resource, List<Finding> findings) {
         resourceCount++;
-        add(resource, findings);
+        addSection(resource, findings);
     }
 
-    public void add(String heading, List<Finding> findings) {
+    public void addSection(String heading, List<Finding> findings) {
         if (!findings.isEmpty()) {
             output.accept("");
             output.accept(heading);
@@ -47,19 +47,19 @@ public final class PreviewReport {
         counts.forEach((type, count) -> totals.add(type.label() + " " + count));
         output.accept("");
         output.accept("Resources: %d. %s.".formatted(resourceCount, StringUtils.capitalize(totals.toString())));
-        if (has(Type.ERROR)) {
+        if (hasFindings(Type.ERROR)) {
             return 1;
         }
-        if (has(Type.DELETE, Type.REPLACE)) {
+        if (hasFindings(Type.DELETE, Type.REPLACE)) {
             return 3;
         }
-        if (has(Type.CREATE, Type.CHANGE, Type.RESTART)) {
+        if (hasFindings(Type.CREATE, Type.CHANGE, Type.RESTART)) {
             return 2;
         }
-        return has(Type.UNKNOWN) ? 4 : 0;
+        return hasFindings(Type.UNKNOWN) ? 4 : 0;
     }
 
-    private boolean has(Type... types) {
+    private boolean hasFindings(Type... types) {
         return Stream.of(types).anyMatch(counts::containsKey);
     }
 }

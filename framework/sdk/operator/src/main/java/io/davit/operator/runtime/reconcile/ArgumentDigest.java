@@ -21,7 +21,7 @@ final class ArgumentDigest {
     private ArgumentDigest() {}
 
     /** Returns a hash of the resource's spec, labels and annotations, and of the results of other methods. */
-    static long of(ApiClient api, Step step, Object[] arguments) {
+    static long compute(ApiClient api, Step step, Object[] arguments) {
         ArrayNode parts = JsonNodeFactory.instance.arrayNode();
         HasMetadata resource = (HasMetadata) arguments[0];
         if (resource instanceof CustomResource<?, ?> custom) {
@@ -35,20 +35,20 @@ final class ArgumentDigest {
         parts.add(api.valueTree(resource.getMetadata().getLabels()))
                 .add(api.valueTree(StateAnnotation.otherAnnotations(resource.getMetadata())));
         for (int i = 1; i < arguments.length; i++) {
-            if (step.inputs().get(i) instanceof Input.Result || step.inputs().get(i) instanceof Input.OfTask) {
-                add(arguments[i], parts);
+            if (step.inputs().get(i) instanceof Input.Result || step.inputs().get(i) instanceof Input.TaskStateInput) {
+                addArgument(arguments[i], parts);
             }
         }
-        return Digest.of(parts);
+        return Digest.compute(parts);
     }
 
-    private static void add(@Nullable Object argument, ArrayNode parts) {
+    private static void addArgument(@Nullable Object argument, ArrayNode parts) {
         switch (argument) {
             case null -> parts.addNull();
-            case Optional<?> optional -> add(optional.orElse(null), parts);
+            case Optional<?> optional -> addArgument(optional.orElse(null), parts);
             case List<?> list -> {
                 ArrayNode items = parts.addArray();
-                list.forEach(each -> add(each, items));
+                list.forEach(each -> addArgument(each, items));
             }
             case HasMetadata object
             when object.getMetadata() instanceof ObservedMeta meta ->

@@ -72,24 +72,24 @@ final class ArgumentResolver {
         this.previousResults = previousResults;
     }
 
-    Object[] of(Step step) throws Exception {
+    Object[] resolve(Step step) throws Exception {
         Object[] arguments = new Object[step.inputs().size()];
         for (int i = 0; i < arguments.length; i++) {
             arguments[i] = switch (step.inputs().get(i)) {
                 case Input.Resource ignored -> resource;
                 case Input.Time ignored -> now;
-                case Input.Recorder ignored -> events;
+                case Input.EventRecorderInput ignored -> events;
                 // These are filled in when the call starts.
                 case Input.Progress placeholder -> placeholder;
                 case Input.Identity placeholder -> placeholder;
-                case Input.OfTask task -> taskState(step, task.step());
+                case Input.TaskStateInput task -> taskState(step, task.step());
                 case Input.Asked ignored ->
                     throw new IllegalStateException(step + " can be called only during admission");
                 case Input.Previous previous -> copyObjects(previousResults.apply(step.name()), previous.many());
-                case Input.Result result -> result(step, result);
+                case Input.Result result -> resolveResult(step, result);
             };
         }
-        UnreadableObjects.reject(Arrays.asList(arguments));
+        UnreadableObjects.requireReadable(Arrays.asList(arguments));
         return arguments;
     }
 
@@ -100,7 +100,7 @@ final class ArgumentResolver {
     boolean areResolved(Step step, Object[] arguments) {
         for (int i = 0; i < arguments.length; i++) {
             if (step.inputs().get(i) instanceof Input.Result result
-                    && resultOf(result.step()) instanceof StepResult.None(Problem cause)
+                    && resultOf(result.step()) instanceof StepResult.Unavailable(Problem cause)
                     && !cause.reason().equals("Missing")
                     && arguments[i].equals(Optional.empty())) {
                 return false;
@@ -110,7 +110,7 @@ final class ArgumentResolver {
     }
 
     /** Returns the arguments with those of one type replaced. */
-    static Object[] with(Step step, Object[] arguments, Class<? extends Input> input, Object value) {
+    static Object[] replaceArgument(Step step, Object[] arguments, Class<? extends Input> input, Object value) {
         Object[] renewed = arguments.clone();
         for (int i = 0; i < renewed.length; i++) {
             if (input.isInstance(step.inputs().get(i))) {
@@ -127,7 +127,7 @@ final class ArgumentResolver {
         Object[] renewed = arguments.clone();
         for (int i = 0; i < renewed.length; i++) {
             if (step.inputs().get(i) instanceof Input.Previous(Cardinality cardinality)) {
-                renewed[i] = wrap(sorted, cardinality);
+                renewed[i] = toCardinality(sorted, cardinality);
             }
         }
         return renewed;
@@ -135,21 +135,21 @@ final class ArgumentResolver {
 
     private @Nullable StepResult resultOf(String method) {
         StepResult result = results.get(method);
-        return result instanceof StepResult.OfTask task ? task.result() : result;
+        return result instanceof StepResult.TaskResult task ? task.result() : result;
     }
 
     private TaskState<Object> taskState(Step step, String task) throws UnresolvedArgumentException {
-        if (results.get(task) instanceof StepResult.OfTask result) {
+        if (results.get(task) instanceof StepResult.TaskResult result) {
             return result.state();
         }
         throw new UnresolvedArgumentException(waitingProblem(step, "Waiting", "waits for " + task));
     }
 
-    private Object result(Step step, Input.Result input) throws Exception {
+    private Object resolveResult(Step step, Input.Result input) throws Exception {
         StepResult result = resultOf(input.step());
         return switch (result) {
             case StepResult.Objects objects -> {
-                UnreadableObjects.reject(objects.objects());
+                UnreadableObjects.requireReadable(objects.objects());
                 rejectUnready(step, input, objects.objects());
                 yield singleObject(step, input, objects.objects());
             }
@@ -159,10 +159,10 @@ final class ArgumentResolver {
             case StepResult.Value(Object value) when value != null -> value;
             case StepResult.Value ignored ->
                 throw new UnresolvedArgumentException(waitingProblem(step, "Waiting", "waits for " + input.step()));
-            case StepResult.None(Problem cause)
+            case StepResult.Unavailable(Problem cause)
             when input.cardinality() == Cardinality.OPTIONAL && !mustWait(input, cause) ->
                 copyObjects(previousResults.apply(input.step()), Cardinality.OPTIONAL);
-            case StepResult.None(Problem cause) -> throw new UnresolvedArgumentException(cause);
+            case StepResult.Unavailable(Problem cause) -> throw new UnresolvedArgumentException(cause);
             case null, default -> copyObjects(previousResults.apply(input.step()), input.cardinality());
         };
     }
@@ -186,17 +186,17 @@ final class ArgumentResolver {
 
     /** Copies objects from the cache, so that methods cannot modify it. */
     private Object copyObjects(List<?> objects, Cardinality cardinality) {
-        return wrap(
+        return toCardinality(
                 objects.stream()
                         .<Object>map(each ->
                                 each instanceof HasMetadata object && object.getMetadata() instanceof ObservedMeta
-                                        ? DeepCopy.of(api, object)
+                                        ? DeepCopy.copy(api, object)
                                         : each)
                         .toList(),
                 cardinality);
     }
 
-    private static Object wrap(List<?> objects, Cardinality cardinality) {
+    private static Object toCardinality(List<?> objects, Cardinality cardinality) {
         return switch (cardinality) {
             case ONE -> objects.getFirst();
             case OPTIONAL -> objects.stream().findFirst();

@@ -19,7 +19,7 @@ final class BackgroundWork {
     private final Map<Key, List<Call>> calls = new ConcurrentHashMap<>();
     private BiConsumer<Key, String> listener = (resource, reason) -> {};
     private boolean closed;
-    private int term;
+    private int leadershipTerm;
 
     /** @param enqueue receives the resource to enqueue and the reason */
     void onEvent(BiConsumer<Key, String> enqueue) {
@@ -55,12 +55,12 @@ final class BackgroundWork {
     }
 
     /** Returns the calls of a resource that have not ended. */
-    Stream<Call> of(Key resource) {
+    Stream<Call> callsFor(Key resource) {
         return calls.getOrDefault(resource, List.of()).stream().filter(call -> !call.isFinished());
     }
 
     boolean isRunning(Key resource, Step step) {
-        return of(resource).anyMatch(call -> call.step().equals(step));
+        return callsFor(resource).anyMatch(call -> call.step().equals(step));
     }
 
     boolean isIdle() {
@@ -74,12 +74,12 @@ final class BackgroundWork {
 
     /** Returns the resources with a call that will finish by itself, or that was interrupted and still runs. */
     Stream<Key> pinnedResources() {
-        return resources().filter(key -> of(key).anyMatch(call -> !call.hasNoTimeout() || call.isInterrupted()));
+        return resources().filter(key -> callsFor(key).anyMatch(call -> !call.hasNoTimeout() || call.isInterrupted()));
     }
 
     /** Interrupts all calls of a resource that no longer exists, and returns false if any of them has not stopped. */
     boolean cancelAll(Key resource) {
-        return stop(of(resource), STOP_TIMEOUT);
+        return stop(callsFor(resource), STOP_TIMEOUT);
     }
 
     /** Interrupts the long-running calls of these resources. Other calls finish, so that their results are stored. */
@@ -93,24 +93,24 @@ final class BackgroundWork {
     }
 
     private Stream<Call> longRunningCalls(Key resource) {
-        return of(resource).filter(call -> call.step().runsInBackground());
+        return callsFor(resource).filter(call -> call.step().runsInBackground());
     }
 
     /** Allows new calls, when this replica becomes the leader. */
     synchronized void open() {
         closed = false;
-        term++;
+        leadershipTerm++;
     }
 
     /** Returns a number that changes whenever another replica may have made calls. */
-    synchronized int term() {
-        return term;
+    synchronized int leadershipTerm() {
+        return leadershipTerm;
     }
 
     /** Waits for the calls that are not long-running, until the given {@link System#nanoTime()} at most. */
     void drain(long until) {
         resources()
-                .flatMap(this::of)
+                .flatMap(this::callsFor)
                 .filter(call -> !call.step().runsInBackground() && !call.isInterrupted())
                 .forEach(call -> call.join(until));
     }
@@ -127,7 +127,7 @@ final class BackgroundWork {
 
     private synchronized Stream<Call> close() {
         closed = true;
-        return resources().flatMap(this::of);
+        return resources().flatMap(this::callsFor);
     }
 
     private static boolean stop(Stream<Call> running, Duration timeout) {

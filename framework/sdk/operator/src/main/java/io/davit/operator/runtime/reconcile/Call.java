@@ -90,7 +90,7 @@ final class Call {
     }
 
     /** Sets the intermediate result, and enqueues the resource at most once per second. */
-    void report(Object progress) {
+    void reportProgress(Object progress) {
         value = progress;
         if (reportPending.compareAndSet(false, true)) {
             long delay = Math.max(0, lastReport + REPORT_INTERVAL - System.nanoTime());

@@ -23,8 +23,9 @@ record CallFailure(Problem problem, int count, @Nullable Instant retryAt) {
         Problems problems = new Problems(operator.kind().describe(key.namespace(), key.name()));
         Problem problem = problems.addException(step.name(), thrown);
         int before = previous == null ? 0 : previous.count();
-        Optional<Duration> delay =
-                problems.retry() ? Optional.of(operator.external().backoff().delay(before)) : problems.retryAfter();
+        Optional<Duration> delay = problems.retry()
+                ? Optional.of(operator.external().backoff().delayAfter(before))
+                : problems.retryAfter();
         return new CallFailure(
                 problem,
                 before + 1,

@@ -36,26 +36,26 @@ final class CleanupArguments<P extends HasMetadata> {
                         context.now(),
                         Map.of(),
                         name -> resultsByMethod.getOrDefault(name, List.of()))
-                .of(cleanup);
+                .resolve(cleanup);
     }
 
     private void findInputs(Step step) throws Exception {
         for (String name : step.inputNames().toList()) {
             if (!resultsByMethod.containsKey(name)) {
-                resultsByMethod.put(name, find(operator.plan().step(name)));
+                resultsByMethod.put(name, findResults(operator.plan().step(name)));
             }
         }
     }
 
-    private List<?> find(Step step) throws Exception {
+    private List<?> findResults(Step step) throws Exception {
         CleanupCopies<P> copies = new CleanupCopies<>(operator, context.state().store());
         return switch (step.role()) {
-            case DESIRED -> copies.withSavedCopies(step, operator.dependents().of(Key.of(resource), step));
+            case DESIRED -> copies.withSavedCopies(step, operator.dependents().listDependents(Key.of(resource), step));
             case RELATED -> copies.withSavedCopies(step, resolveRelated(step));
             case EXTERNAL ->
                 lastExternalResult(step).<List<?>>map(DesiredObjects::asList).orElse(List.of());
             case TASK ->
-                context.state().task(step).latestResult(resource).stream().toList();
+                context.state().taskFor(step).latestResult(resource).stream().toList();
             default -> List.of();
         };
     }
@@ -63,7 +63,7 @@ final class CleanupArguments<P extends HasMetadata> {
     private List<?> resolveRelated(Step step) throws Exception {
         findInputs(step);
         try {
-            Object references = operator.invoker().callForValue(step, arguments(step));
+            Object references = operator.invoker().callForValue(step, resolveArguments(step));
             return switch (operator.related()
                     .find(Key.of(resource), step, references, operator.invoker().describe(step))) {
                 case RelatedObjects.Resolution.Objects(var objects) -> objects;
@@ -81,7 +81,7 @@ final class CleanupArguments<P extends HasMetadata> {
      * unless the cleanup can find that by its idempotency key.
      */
     private Optional<Object> lastExternalResult(Step step) throws Exception {
-        ExternalMethod method = context.state().method(step);
+        ExternalMethod method = context.state().methodFor(step);
         Optional<Object> last = method.result().lastResult();
         if (last.isPresent() || !isRepeatable(step)) {
             return last;
@@ -89,9 +89,9 @@ final class CleanupArguments<P extends HasMetadata> {
         findInputs(step);
         Object[] arguments;
         try {
-            arguments = arguments(step);
+            arguments = resolveArguments(step);
         } catch (ArgumentResolver.UnresolvedArgumentException e) {
-            operator.warn(
+            operator.recordWarning(
                     resource,
                     "ResultMissing",
                     "the cleanup runs without the result of %s: %s".formatted(step.name(), e.getMessage()));
@@ -121,9 +121,9 @@ final class CleanupArguments<P extends HasMetadata> {
                 && !(cleanup.hasIdentityParameter() && cleanup.cleanup().value().equals(step.name()));
     }
 
-    private Object[] arguments(Step step) throws Exception {
+    private Object[] resolveArguments(Step step) throws Exception {
         Map<String, StepResult> results = new HashMap<>();
         resultsByMethod.forEach((name, objects) -> results.put(name, new StepResult.Objects(objects)));
-        return new ArgumentResolver(operator, resource, context.now(), results, any -> List.of()).of(step);
+        return new ArgumentResolver(operator, resource, context.now(), results, any -> List.of()).resolve(step);
     }
 }

@@ -32,19 +32,19 @@ record CleanupCopies<P extends HasMetadata>(OperatorContext<P> operator, StateSt
         ExternalPlan plan = operator.external().plan();
         Map<String, JsonNode> copies = new LinkedHashMap<>();
         if (plan.storesSpec()) {
-            copies.put(SPEC_KEY, content(resource));
+            copies.put(SPEC_KEY, contentToSave(resource));
         }
         plan.credentialSteps().forEach(step -> {
             if (results.get(step.name()) instanceof StepResult.Objects(var objects) && !hasShrunk(step, objects)) {
                 ArrayNode list = JsonNodeFactory.instance.arrayNode();
-                objects.forEach(object -> list.add(content((HasMetadata) object)));
+                objects.forEach(object -> list.add(contentToSave((HasMetadata) object)));
                 copies.put(step.name(), list);
             }
         });
         if (!copies.isEmpty()) {
             store.update(state -> copies.forEach((name, copy) -> {
-                if (!state.retain(name, copy)) {
-                    operator.warn(
+                if (!state.saveCopy(name, copy)) {
+                    operator.recordWarning(
                             resource, "CopyTooLarge", "'%s' is too large to be stored for the cleanup".formatted(name));
                 }
             }));
@@ -54,7 +54,7 @@ record CleanupCopies<P extends HasMetadata>(OperatorContext<P> operator, StateSt
     /** A selection does not report that an object is missing. It only yields fewer of them. */
     private boolean hasShrunk(Step step, List<?> objects) {
         return step.method().getReturnType() == Selection.class
-                && objects.size() < store.get().retained(step.name()).size()
+                && objects.size() < store.get().savedCopy(step.name()).size()
                 && keys(withSavedCopies(step, List.of())).containsAll(keys(objects));
     }
 
@@ -62,7 +62,7 @@ record CleanupCopies<P extends HasMetadata>(OperatorContext<P> operator, StateSt
     List<?> withSavedCopies(Step step, List<?> live) {
         Set<Key> existing = keys(live);
         Stream<HasMetadata> deleted = store.get()
-                .retained(step.name())
+                .savedCopy(step.name())
                 .valueStream()
                 .map(copy -> (HasMetadata)
                         operator.api().value(copy, step.resultShape().type()))
@@ -72,7 +72,7 @@ record CleanupCopies<P extends HasMetadata>(OperatorContext<P> operator, StateSt
 
     /** Returns the resource with the spec, labels and annotations that last passed the checks. */
     Optional<P> lastAccepted(P resource) {
-        if (!(store.get().retained(SPEC_KEY) instanceof ObjectNode copy)) {
+        if (!(store.get().savedCopy(SPEC_KEY) instanceof ObjectNode copy)) {
             return Optional.empty();
         }
         ObjectNode current = operator.api().tree(resource).retain("metadata", "status");
@@ -83,7 +83,7 @@ record CleanupCopies<P extends HasMetadata>(OperatorContext<P> operator, StateSt
                 operator.api().value(copy.setAll(current), operator.kind().type()));
     }
 
-    private ObjectNode content(HasMetadata object) {
+    private ObjectNode contentToSave(HasMetadata object) {
         ObjectNode content = operator.api().tree(object).without("status");
         Map<String, String> annotations = StateAnnotation.otherAnnotations(object.getMetadata());
         annotations.remove("kubectl.kubernetes.io/last-applied-configuration");

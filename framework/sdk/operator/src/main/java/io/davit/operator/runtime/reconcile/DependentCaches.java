@@ -24,7 +24,7 @@ final class DependentCaches {
     private static final String RESOURCE_INDEX = "resource";
 
     private final OwnershipMetadata metadata;
-    private final Map<Class<?>, InformerCache<?>> watches = new LinkedHashMap<>();
+    private final Map<Class<?>, InformerCache<?>> caches = new LinkedHashMap<>();
 
     DependentCaches(OperatorPlan plan, OwnershipMetadata metadata, InformerFactory shared, Set<String> namespaces) {
         this.metadata = metadata;
@@ -32,7 +32,7 @@ final class DependentCaches {
                         plan.steps(Role.DESIRED).<Class<?>>flatMap(step -> step.kinds().stream()),
                         plan.retired().stream())
                 .distinct()
-                .forEach(type -> watches.put(
+                .forEach(type -> caches.put(
                         type,
                         watch(
                                 type.asSubclass(HasMetadata.class),
@@ -50,41 +50,43 @@ final class DependentCaches {
 
     private <T extends HasMetadata> InformerCache<T> watch(
             Class<T> type, InformerFactory shared, Set<String> namespaces) {
-        WatchScope<T> scope = new WatchScope<>(Kind.of(type), metadata.selector(), "", namespaces, metadata.operator());
+        WatchScope<T> scope =
+                new WatchScope<>(Kind.of(type), metadata.selector(), "", namespaces, metadata.operatorName());
         return shared.dependentCache(scope, RESOURCE_INDEX, metadata::resourceOf);
     }
 
-    Collection<InformerCache<?>> watches() {
-        return watches.values();
+    Collection<InformerCache<?>> caches() {
+        return caches.values();
     }
 
     @SuppressWarnings("unchecked")
-    <T extends HasMetadata> InformerCache<T> of(Class<T> type) {
-        return (InformerCache<T>) Objects.requireNonNull(watches.get(type), () -> "no watch of " + type);
+    <T extends HasMetadata> InformerCache<T> cacheFor(Class<T> type) {
+        return (InformerCache<T>) Objects.requireNonNull(caches.get(type), () -> "no watch of " + type);
     }
 
     /** Returns the existing objects that the method created for the resource, sorted by name. */
-    List<? extends HasMetadata> of(Key resource, Step desired) {
+    List<? extends HasMetadata> listDependents(Key resource, Step desired) {
         return desired.kinds().stream()
-                .<HasMetadata>flatMap(type -> of(resource, type).stream())
+                .<HasMetadata>flatMap(type -> listDependents(resource, type).stream())
                 .filter(object ->
                         metadata.partOf(object).equals(desired.desired().value()))
                 .toList();
     }
 
     /** Returns the resource's dependents of one kind. */
-    <T extends HasMetadata> List<T> of(Key resource, Class<T> type) {
-        return of(type).find(RESOURCE_INDEX, resource.toString());
+    <T extends HasMetadata> List<T> listDependents(Key resource, Class<T> type) {
+        return cacheFor(type).find(RESOURCE_INDEX, resource.toString());
     }
 
     /** Returns all dependents of the resource. */
     Stream<? extends HasMetadata> listAll(Key resource) {
-        return watches.keySet().stream().flatMap(type -> of(resource, type.asSubclass(HasMetadata.class)).stream());
+        return caches.keySet().stream()
+                .flatMap(type -> listDependents(resource, type.asSubclass(HasMetadata.class)).stream());
     }
 
     /** Returns the resources that have dependents. */
-    Stream<Key> resources() {
-        return watches.values().stream()
+    Stream<Key> ownerKeys() {
+        return caches.values().stream()
                 .flatMap(informerCache -> informerCache.indexKeys(RESOURCE_INDEX))
                 .map(Key::parse)
                 .distinct();

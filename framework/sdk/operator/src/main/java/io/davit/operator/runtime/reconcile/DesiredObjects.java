@@ -8,7 +8,7 @@ import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.DeepCopy;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.ObservedMeta;
-import io.davit.operator.runtime.apply.Applied;
+import io.davit.operator.runtime.apply.ApplyResult;
 import io.davit.operator.runtime.apply.ComponentSettings;
 import io.davit.operator.runtime.apply.InvalidResultException;
 import io.davit.operator.runtime.explain.Explanation.Action;
@@ -64,7 +64,7 @@ final class DesiredObjects<P extends HasMetadata> {
     void claimExisting(P owner, Problems problems) {
         operator.plan().steps(Role.DESIRED).forEach(step -> {
             ComponentSettings settings = ComponentSettings.of(operator.plan(), step);
-            for (HasMetadata object : operator.dependents().of(resource, step)) {
+            for (HasMetadata object : operator.dependents().listDependents(resource, step)) {
                 // A kept object loses that protection only when a method without keep returns it.
                 if (settings.keep() || !operator.ownershipMetadata().isRetained(object, settings)) {
                     try {
@@ -83,11 +83,11 @@ final class DesiredObjects<P extends HasMetadata> {
      * <p>A method that takes its previous result is called again after that result changes, so that it can, for
      * example, schedule the renewal of what it has just created.
      *
-     * @param informed false if an argument is empty because its method failed or has not finished, in which case this
+     * @param argumentsResolved false if an argument is empty because its method failed or has not finished, in which case this
      *     method's objects are not pruned
      */
-    List<HasMetadata> apply(Step step, P owner, Object[] arguments, boolean informed) throws Exception {
-        if (!informed) {
+    List<HasMetadata> apply(Step step, P owner, Object[] arguments, boolean argumentsResolved) throws Exception {
+        if (!argumentsResolved) {
             incompleteSteps.add(step);
         }
         int writes = actions.size();
@@ -102,12 +102,12 @@ final class DesiredObjects<P extends HasMetadata> {
     private List<HasMetadata> applyOnce(Step step, P owner, Object[] resolvedArguments) throws Exception {
         ComponentSettings settings = ComponentSettings.of(operator.plan(), step);
         Object[] arguments = resolvedArguments;
-        Map<Target, HasMetadata> desired = call(step, settings, owner, arguments);
+        Map<Target, HasMetadata> desired = invokeStep(step, settings, owner, arguments);
         if (claimAll(step, settings, desired, owner) && step.hasPreviousParameter()) {
             // The method ran without seeing an orphaned object, such as a Secret whose password it would have kept.
             arguments =
-                    withPrevious(step, resolvedArguments, operator.dependents().of(resource, step));
-            desired = call(step, settings, owner, arguments);
+                    withPrevious(step, resolvedArguments, operator.dependents().listDependents(resource, step));
+            desired = invokeStep(step, settings, owner, arguments);
             claimAll(step, settings, desired, owner);
         }
         Set<HasMetadata> previous = hashCachedArguments(step, arguments).keySet();
@@ -149,12 +149,12 @@ final class DesiredObjects<P extends HasMetadata> {
                 step,
                 arguments,
                 previous.stream()
-                        .<HasMetadata>map(object -> DeepCopy.of(operator.api(), object))
+                        .<HasMetadata>map(object -> DeepCopy.copy(operator.api(), object))
                         .toList());
     }
 
     /** Calls the method and returns its objects by their keys. */
-    private Map<Target, HasMetadata> call(Step step, ComponentSettings settings, P owner, Object[] arguments)
+    private Map<Target, HasMetadata> invokeStep(Step step, ComponentSettings settings, P owner, Object[] arguments)
             throws Exception {
         String method = operator.invoker().describe(step);
         IdentityHashMap<HasMetadata, Integer> shared = hashCachedArguments(step, arguments);
@@ -175,7 +175,7 @@ final class DesiredObjects<P extends HasMetadata> {
             }
             HasMetadata object = shared.containsKey(returnedObject)
                     ? returnedObject
-                    : ReturnedObjects.complete(operator, step, returnedObject, arguments);
+                    : ReturnedObjects.prepareForApply(operator, step, returnedObject, arguments);
             Key key = settings.keyOf(
                     object,
                     owner,
@@ -197,7 +197,7 @@ final class DesiredObjects<P extends HasMetadata> {
     private Optional<? extends HasMetadata> findClaimable(
             HasMetadata desired, Key key, ComponentSettings settings, P owner) {
         return operator.dependents()
-                .of(desired.getClass())
+                .cacheFor(desired.getClass())
                 .get(key)
                 .filter(live -> operator.ownershipMetadata().canAdopt(live, owner, settings));
     }
@@ -216,7 +216,7 @@ final class DesiredObjects<P extends HasMetadata> {
                         object,
                         owner,
                         settings,
-                        operator.dependents().of(Kind.of(object).type()))) {
+                        operator.dependents().cacheFor(Kind.of(object).type()))) {
             actions.add(new Action(step.name(), "adopted", Kind.describe(object), List.of()));
         }
     }
@@ -231,14 +231,14 @@ final class DesiredObjects<P extends HasMetadata> {
             @Nullable List<HasMetadata> decidedFrom) {
         String method = operator.invoker().describe(step);
         InformerCache<T> informerCache =
-                operator.dependents().of(Kind.of(object).type());
+                operator.dependents().cacheFor(Kind.of(object).type());
         List<HasMetadata> ofKind = decidedFrom == null
                 ? null
                 : decidedFrom.stream().filter(object.getClass()::isInstance).toList();
-        Applied<T> applied =
+        ApplyResult<T> applied =
                 operator.applier().apply(object, key, owner, settings, (List<T>) ofKind, method, informerCache);
-        if (applied.outcome() != Applied.Outcome.UNCHANGED) {
-            String verb = applied.outcome() == Applied.Outcome.CREATED ? "created" : "changed";
+        if (applied.outcome() != ApplyResult.Outcome.UNCHANGED) {
+            String verb = applied.outcome() == ApplyResult.Outcome.CREATED ? "created" : "changed";
             actions.add(new Action(step.name(), verb, Kind.describe(applied.object()), applied.changedFields()));
         }
         return applied.object();
@@ -256,7 +256,7 @@ final class DesiredObjects<P extends HasMetadata> {
             if (desired != null && !incompleteSteps.contains(step)) {
                 Set<Target> names = new HashSet<>(unservedTargets);
                 desired.forEach(object -> names.add(Target.of(object)));
-                operator.dependents().of(resource, step).stream()
+                operator.dependents().listDependents(resource, step).stream()
                         .filter(object -> !names.contains(Target.of(object)))
                         .forEach(object -> undesired.add(Map.entry(step.name(), object)));
             }
@@ -278,7 +278,7 @@ final class DesiredObjects<P extends HasMetadata> {
 
     private void delete(String method, HasMetadata object, Problems problems) {
         try {
-            operator.applier().delete(object, operator.dependents().of(object.getClass()));
+            operator.applier().delete(object, operator.dependents().cacheFor(object.getClass()));
             actions.add(new Action(method, "deleted", Kind.describe(object), List.of()));
         } catch (KubernetesClientException e) {
             problems.addException(method, e);

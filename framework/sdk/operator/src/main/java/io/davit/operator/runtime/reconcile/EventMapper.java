@@ -22,8 +22,8 @@ final class EventMapper<P extends HasMetadata> {
         this.operator = operator;
         this.enqueue = enqueue;
         operator.resources().onChange(this::onResourceChange);
-        operator.dependents().watches().forEach(informerCache -> informerCache.onChange(this::onDependentChange));
-        operator.dependents().watches().forEach(informerCache -> informerCache.onEviction(operator.applier()::forget));
+        operator.dependents().caches().forEach(informerCache -> informerCache.onChange(this::onDependentChange));
+        operator.dependents().caches().forEach(informerCache -> informerCache.onEviction(operator.applier()::forget));
         operator.related().onChange(enqueue);
     }
 

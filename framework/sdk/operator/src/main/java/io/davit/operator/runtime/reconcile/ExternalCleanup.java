@@ -46,7 +46,8 @@ record ExternalCleanup<P extends HasMetadata>(
 
     private void cleanUp(ExternalPlan plan, Step step, P resource) throws Exception {
         StateRecord stored = state.store().get();
-        List<String> undone = plan.undoneBy(step).stream().map(Step::storedName).toList();
+        List<String> undone =
+                plan.stepsUndoneBy(step).stream().map(Step::storedName).toList();
         // The general cleanup also covers methods that an earlier release of the operator had.
         boolean started = undone.isEmpty()
                 || undone.stream().anyMatch(stored::hasStarted)
@@ -54,9 +55,9 @@ record ExternalCleanup<P extends HasMetadata>(
         if (started && !stored.isCleaned(step.name())) {
             Object[] arguments = new CleanupArguments<>(this, resource, step).resolve();
             state.store().flush();
-            state.method(step).call(arguments, now, problems, actions);
+            state.methodFor(step).call(arguments, now, problems, actions);
             if (plan.storesState()) {
-                state.store().record(each -> each.setCleaned(step.name(), undone));
+                state.store().updateUnconditionally(each -> each.setCleaned(step.name(), undone));
             }
         }
     }
@@ -78,21 +79,21 @@ record ExternalCleanup<P extends HasMetadata>(
                 && !state.store().get().exists()) {
             return null; // the finalizer and the state were copied from another resource
         }
-        UnreadableObjects.reject(resource);
+        UnreadableObjects.requireReadable(resource);
         P complete = Specs.withDefaults(operator, resource, problems);
         if (complete == null) {
             return null;
         }
         Problems rejections = new Problems(Kind.describe(resource));
         if ((inherited && operator.statusWriter().wasReadyWhenDeleted(resource))
-                || Specs.check(operator, complete, rejections)) {
+                || Specs.runChecks(operator, complete, rejections)) {
             if (inherited) {
-                state.accept(resource);
+                state.recordAccepted(resource);
             }
             return complete;
         }
         if (inherited && rejections.problems().stream().allMatch(each -> each.severity() == Severity.STALLED)) {
-            operator.warn(
+            operator.recordWarning(
                     resource, "CleanupSkipped", "the resource fails its checks, and has no record of external work");
             return null;
         }

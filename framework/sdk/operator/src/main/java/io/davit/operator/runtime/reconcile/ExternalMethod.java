@@ -38,7 +38,7 @@ final class ExternalMethod {
     /**
      * What a call depends on.
      *
-     * @param term see {@link BackgroundWork#term}
+     * @param term see {@link BackgroundWork#leadershipTerm}
      */
     private record Inputs(long digest, @Nullable Long generation, int term) {}
 
@@ -77,21 +77,21 @@ final class ExternalMethod {
                 ? custom.getMetadata().getGeneration()
                 : null;
         Inputs inputs = new Inputs(
-                ArgumentDigest.of(operator.api(), step, arguments),
+                ArgumentDigest.compute(operator.api(), step, arguments),
                 generation,
-                operator.background().term());
-        boolean finished = collect(now, problems, actions);
+                operator.background().leadershipTerm());
+        boolean finished = collectFinishedCall(now, problems, actions);
         if (finished && failure == null && step.runsInBackground()) {
             // The result is passed on once even if it is outdated, so that frequent changes cannot starve its readers.
             if (!inputs.equals(lastInputs)) {
                 now.reached(now.instant().plus(SHORT_INLINE_TIMEOUT));
                 if (step.external().awaited()) {
-                    problems.add(inProgress(step));
+                    problems.add(inProgressProblem(step));
                 }
             }
         } else if (runningAttempt == null && isDue(inputs, now)) {
             start(arguments, inputs);
-            collect(now, problems, actions);
+            collectFinishedCall(now, problems, actions);
         }
         if (runningAttempt != null) {
             return interimResult(runningAttempt, inputs, now);
@@ -109,7 +109,7 @@ final class ExternalMethod {
         return result.returnedValue();
     }
 
-    static Problem inProgress(Step step) {
+    static Problem inProgressProblem(Step step) {
         return new Problem(step.name(), Severity.WAITING, "Progressing", "in progress");
     }
 
@@ -149,23 +149,25 @@ final class ExternalMethod {
 
     private void start(Object[] arguments, Inputs inputs) throws ArgumentResolver.UnresolvedArgumentException {
         if (operator.background().isRunning(key, step)) {
-            throw new ArgumentResolver.UnresolvedArgumentException(inProgress(step));
+            throw new ArgumentResolver.UnresolvedArgumentException(inProgressProblem(step));
         }
         result.recordIntent((HasMetadata) arguments[0]);
         Now time = Now.at(operator.clock().now());
-        Object[] complete = ArgumentResolver.with(step, result.addTo(arguments), Input.Time.class, time);
+        Object[] complete = ArgumentResolver.replaceArgument(step, result.addTo(arguments), Input.Time.class, time);
         Observation parent = operator.observations().getCurrentObservation();
         Call call = operator.background().start(key, step, time.instant(), self -> {
-            Progress<Object> progress = self::report;
+            Progress<Object> progress = self::reportProgress;
             Object value = Observation.tryScopedChecked(
                     parent,
                     () -> operator.invoker()
-                            .callForValue(step, ArgumentResolver.with(step, complete, Input.Progress.class, progress)));
+                            .callForValue(
+                                    step,
+                                    ArgumentResolver.replaceArgument(step, complete, Input.Progress.class, progress)));
             // An interrupted background method returns early, whereas any other late result identifies what was
             // created.
             if (!self.isInterrupted() || !step.runsInBackground()) {
                 Thread.interrupted();
-                result.record(value);
+                result.recordResult(value);
             }
             return value;
         });
@@ -177,7 +179,7 @@ final class ExternalMethod {
     }
 
     /** Takes over the outcome of a call that has ended, and returns whether there was one. */
-    private boolean collect(Now now, Problems problems, List<Action> actions) {
+    private boolean collectFinishedCall(Now now, Problems problems, List<Action> actions) {
         Attempt attempt = runningAttempt;
         if (attempt == null || !attempt.call().isFinished()) {
             return false;
@@ -231,7 +233,7 @@ final class ExternalMethod {
                 throw new ArgumentResolver.UnresolvedArgumentException(failure.problem());
             }
         }
-        throw new ArgumentResolver.UnresolvedArgumentException(inProgress(step));
+        throw new ArgumentResolver.UnresolvedArgumentException(inProgressProblem(step));
     }
 
     private Waiting timeoutException() {

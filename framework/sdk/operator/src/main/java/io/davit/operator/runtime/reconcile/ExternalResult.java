@@ -63,7 +63,7 @@ final class ExternalResult {
         Object[] complete = arguments;
         if (step.hasPreviousParameter()) {
             List<?> previous = lastResult().<List<?>>map(DesiredObjects::asList).orElse(List.of());
-            complete = ArgumentResolver.with(
+            complete = ArgumentResolver.replaceArgument(
                     step,
                     complete,
                     Input.Previous.class,
@@ -75,7 +75,7 @@ final class ExternalResult {
             Step owner = step.role() == Role.CLEANUP ? plan.step(step.cleanup().value()) : step;
             Optional<String> name =
                     Annotations.get((HasMetadata) arguments[0], EXTERNAL_NAME).filter(each -> !each.isBlank());
-            complete = ArgumentResolver.with(
+            complete = ArgumentResolver.replaceArgument(
                     step,
                     complete,
                     Input.Identity.class,
@@ -85,14 +85,14 @@ final class ExternalResult {
     }
 
     /** Stores a result. This runs on the call's thread, so it does not depend on another reconciliation. */
-    void record(Object value) {
+    void recordResult(Object value) {
         returnedValue = value;
         if (!external.storesResult(step)) {
             return;
         }
         String json = encode(value);
         try {
-            store.record(state -> state.setResult(step.storedName(), json));
+            store.updateUnconditionally(state -> state.setResult(step.storedName(), json));
         } catch (StaleObjectException | KubernetesClientException e) {
             LOG.debug("The result of {} is left to the reconciliation to store: {}", step.name(), e.getMessage());
         }

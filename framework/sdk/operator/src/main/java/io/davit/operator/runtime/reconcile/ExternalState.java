@@ -30,12 +30,12 @@ final class ExternalState {
         this.store = new StateStore(operator.api(), operator.external().annotation(), resource);
     }
 
-    ExternalMethod method(Step step) {
+    ExternalMethod methodFor(Step step) {
         return methods.computeIfAbsent(
                 step.name(), any -> new ExternalMethod(operator, key, step, new ExternalResult(operator, step, store)));
     }
 
-    TaskMethod task(Step step) {
+    TaskMethod taskFor(Step step) {
         return tasks.computeIfAbsent(step.name(), any -> new TaskMethod(operator, key, step));
     }
 
@@ -60,7 +60,7 @@ final class ExternalState {
      * Records that the resource has passed its checks. This precedes the finalizer, so a finalizer without a record was
      * added by an earlier release or implementation, which may have begun any of the work.
      */
-    void accept(HasMetadata resource) {
+    void recordAccepted(HasMetadata resource) {
         if (!plan.storesState()) {
             return;
         }
@@ -99,7 +99,7 @@ final class ExternalState {
      */
     void abortCleanup() {
         if (cleaningUp) {
-            if (operator.background().of(key).findAny().isPresent()) {
+            if (operator.background().callsFor(key).findAny().isPresent()) {
                 throw new Waiting("Stopping", "its cleanup has not finished yet");
             }
             methods.clear();
@@ -108,9 +108,9 @@ final class ExternalState {
     }
 
     /** Returns the resource as the last write of the state left it, unless another client has changed it too. */
-    <P extends HasMetadata> P refresh(P resource) {
+    <P extends HasMetadata> P withLatestState(P resource) {
         ObjectMeta before = resource.getMetadata();
-        return store.writtenAfter(resource)
+        return store.findNewerWrite(resource)
                 .filter(written -> Objects.equals(
                                 before.getGeneration(), written.getMetadata().getGeneration())
                         && Objects.equals(

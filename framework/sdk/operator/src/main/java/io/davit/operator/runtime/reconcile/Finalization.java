@@ -46,9 +46,9 @@ final class Finalization<P extends HasMetadata> {
         boolean ordered = finalizer.teardownFinalizer().isPresentOn(resource);
         boolean finalized = finalizer.isPresentOn(resource) && (!resourceRemains || wasManaged(resource));
         operator.background().interrupt(key);
-        operator.background().of(key).forEach(call -> call.enforceTimeout(now));
+        operator.background().callsFor(key).forEach(call -> call.enforceTimeout(now));
         Optional<Step> running = operator.background()
-                .of(key)
+                .callsFor(key)
                 .map(Call::step)
                 .filter(step -> step.role() != Role.CLEANUP)
                 .findFirst();
@@ -66,7 +66,7 @@ final class Finalization<P extends HasMetadata> {
                 delete(deletableDependents(key, resourceRemains ? resource : null), problems, actions);
             }
             if (problems.problems().isEmpty() && finalized) {
-                written = finalizer.remove(state.refresh(resource));
+                written = finalizer.remove(state.withLatestState(resource));
             }
             if (problems.problems().isEmpty() && ordered) {
                 if (written != null && !resourceRemains) {
@@ -85,7 +85,7 @@ final class Finalization<P extends HasMetadata> {
         } else if (!resourceRemains) {
             written = operator.statusWriter()
                     .write(
-                            written != null ? written : state.refresh(resource),
+                            written != null ? written : state.withLatestState(resource),
                             null,
                             List.of(),
                             problems.problems(),
@@ -113,7 +113,7 @@ final class Finalization<P extends HasMetadata> {
     /** Removes the operator's own finalizers. The state remains, in case the resource matches the selector again. */
     private P release(P resource, ExternalState state, boolean finalized) {
         state.store().flush();
-        P current = state.refresh(resource);
+        P current = state.withLatestState(resource);
         return finalizer.teardownFinalizer().release(finalized ? finalizer.release(current) : current);
     }
 
@@ -132,10 +132,10 @@ final class Finalization<P extends HasMetadata> {
                 .filter(object -> object.getMetadata() instanceof ObservedMeta meta && meta.appliedDigest() != 0)
                 .toList();
         if (!left.isEmpty()
-                && LiveMetadata.of(operator.api(), operator.kind(), key.namespace(), key.name())
+                && LiveMetadata.fetch(operator.api(), operator.kind(), key.namespace(), key.name())
                         .isEmpty()) {
             left.forEach(object ->
-                    operator.applier().delete(object, operator.dependents().of(object.getClass())));
+                    operator.applier().delete(object, operator.dependents().cacheFor(object.getClass())));
         }
     }
 
@@ -150,7 +150,7 @@ final class Finalization<P extends HasMetadata> {
     private void delete(List<? extends HasMetadata> objects, Problems problems, List<Action> actions) {
         for (HasMetadata object : objects) {
             try {
-                operator.applier().delete(object, operator.dependents().of(object.getClass()));
+                operator.applier().delete(object, operator.dependents().cacheFor(object.getClass()));
                 actions.add(new Action("deletion", "deleted", Kind.describe(object), List.of()));
             } catch (KubernetesClientException e) {
                 problems.addException("deletion", e);

@@ -52,21 +52,21 @@ final class Finalizer {
     }
 
     <P extends HasMetadata> P add(P resource) {
-        return write(resource, each -> true, true);
+        return patchFinalizers(resource, each -> true, true);
     }
 
     <P extends HasMetadata> P remove(P resource) {
-        return write(resource, each -> !isOwnFinalizer(each), false);
+        return patchFinalizers(resource, each -> !isOwnFinalizer(each), false);
     }
 
     /** Removes this finalizer if it is present, unless an earlier implementation has the same one. */
     <P extends HasMetadata> P release(P resource) {
         return resource.hasFinalizer(name) && !formerFinalizers.contains(name)
-                ? write(resource, each -> !each.equals(name), false)
+                ? patchFinalizers(resource, each -> !each.equals(name), false)
                 : resource;
     }
 
-    private <P extends HasMetadata> P write(P resource, Predicate<String> keep, boolean add) {
+    private <P extends HasMetadata> P patchFinalizers(P resource, Predicate<String> keep, boolean add) {
         ObjectMeta meta = resource.getMetadata();
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         ObjectNode metadata = patch.putObject("metadata").put("resourceVersion", meta.getResourceVersion());

@@ -61,7 +61,7 @@ public final class MethodInvoker {
      * exception.
      */
     public @Nullable Object call(Step step, Object[] resolved) throws Exception {
-        UnreadableObjects.reject(Arrays.asList(resolved));
+        UnreadableObjects.requireReadable(Arrays.asList(resolved));
         Object[] arguments = resolved.clone();
         if (arguments[0] instanceof HasMetadata resource) {
             HasMetadata copied = copier.apply(resource);

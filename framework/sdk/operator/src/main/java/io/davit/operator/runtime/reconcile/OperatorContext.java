@@ -89,27 +89,27 @@ record OperatorContext<P extends HasMetadata>(
                         plan.type(),
                         plan.steps(),
                         bean,
-                        resource -> DeepCopy.ofResource(api, resource),
+                        resource -> DeepCopy.copyResource(api, resource),
                         asLeader,
                         externalCalls),
                 metadata,
                 api,
                 ownership,
-                new Applier(api.forCaches(metadata.operator()), metadata, ownership),
+                new Applier(api.forCaches(metadata.operatorName()), metadata, ownership),
                 new PartialApplier(api, plan.name()),
                 new StatusWriter<>(
                         api.forCaches(""),
                         kind,
                         plan.name(),
                         ownership::claimStatus,
-                        plan.steps(Role.TASK).map(TaskCondition::type).collect(Collectors.toSet())),
+                        plan.steps(Role.TASK).map(TaskCondition::conditionType).collect(Collectors.toSet())),
                 dependents,
                 related,
                 new OptionalKinds(
                         plan,
                         api,
                         informerFactory,
-                        Stream.concat(dependents.watches().stream(), related.watches().stream())),
+                        Stream.concat(dependents.caches().stream(), related.informerCaches().stream())),
                 new Finalizer(api, plan.name(), plan.formerFinalizers()),
                 ExternalSupport.of(plan, api, clock, backoff),
                 new BackgroundWork(),
@@ -161,19 +161,19 @@ record OperatorContext<P extends HasMetadata>(
     }
 
     /** Records a Warning Event. */
-    void warn(HasMetadata resource, String reason, String message) {
+    void recordWarning(HasMetadata resource, String reason, String message) {
         events.record(resource, plan.name(), EventRecorder.Type.Warning, reason, message);
     }
 
     /** Returns the caches of the kinds that the cluster serves. */
-    Stream<InformerCache<?>> watches() {
-        return Stream.of(List.of(resources), dependents.watches(), related.watches())
+    Stream<InformerCache<?>> informerCaches() {
+        return Stream.of(List.of(resources), dependents.caches(), related.informerCaches())
                 .<InformerCache<?>>flatMap(Collection::stream)
                 .filter(cache -> !optionalKinds.isMissing(cache.scope().kind()));
     }
 
     /** Runs a step of a reconciliation in its own observation. */
-    void observe(Step step, Runnable part) {
+    void observeStep(Step step, Runnable part) {
         Observation.createNotStarted("controller.runtime.reconcile.method", observations)
                 .contextualName(plan.name() + " " + step.name())
                 .lowCardinalityKeyValue("controller", plan.name())

@@ -54,15 +54,15 @@ public final class OperatorPreview<P extends HasMetadata> implements AutoCloseab
 
     public void run(Duration syncTimeout, PreviewReport report) {
         operator.optionalKinds().discover();
-        informers.start(operator.watches().toList(), syncTimeout);
+        informers.start(operator.informerCaches().toList(), syncTimeout);
         for (String namespace : operator.namespaces()) {
-            if (operator.watches().anyMatch(cache -> cache.isForbidden(namespace))) {
+            if (operator.informerCaches().anyMatch(cache -> cache.isForbidden(namespace))) {
                 throw new IllegalStateException("listing objects in namespace %s is forbidden".formatted(namespace));
             }
         }
         PackagedDefaults<P> defaults = new PackagedDefaults<>(operator.api(), operator.kind());
         for (P resource : operator.resources().all()) {
-            add(
+            addToReport(
                     Key.of(resource),
                     () -> new PreviewReconciliation<>(operator, defaults.applyTo(resource)).run(),
                     report);
@@ -72,7 +72,7 @@ public final class OperatorPreview<P extends HasMetadata> implements AutoCloseab
         managed.stream()
                 .filter(key ->
                         !isOutOfScope(key) && operator.resources().get(key).isEmpty())
-                .forEach(key -> add(key, () -> previewFinalization(key), report));
+                .forEach(key -> addToReport(key, () -> previewFinalization(key), report));
     }
 
     private boolean isOutOfScope(Key key) {
@@ -98,7 +98,7 @@ public final class OperatorPreview<P extends HasMetadata> implements AutoCloseab
                 .filter(object -> operator.isDeletable(object, resource))
                 .toList()
                 .forEach(object ->
-                        operator.applier().delete(object, operator.dependents().of(object.getClass())));
+                        operator.applier().delete(object, operator.dependents().cacheFor(object.getClass())));
         return operator.plan()
                 .steps(Role.CLEANUP)
                 .filter(step -> operator.finalizer().isPresentOn(resource))
@@ -109,14 +109,14 @@ public final class OperatorPreview<P extends HasMetadata> implements AutoCloseab
                 .toList();
     }
 
-    private void add(Key key, Supplier<List<Finding>> preview, PreviewReport report) {
+    private void addToReport(Key key, Supplier<List<Finding>> preview, PreviewReport report) {
         List<Finding> findings = new ArrayList<>();
         try {
             findings.addAll(preview.get());
         } catch (RuntimeException e) {
             findings.add(Finding.error(CredentialRedactor.redact(Causes.describe(e))));
         }
-        findings.addAll(0, writes.drain());
+        findings.addAll(0, writes.drainFindings());
         report.addResource(operator.kind().describe(key.namespace(), key.name()), findings);
     }
 

@@ -49,7 +49,7 @@ final class OptionalKinds implements AutoCloseable {
     private final ApiClient api;
     private final InformerFactory informers;
     private final Map<Resource, List<InformerCache<?>>> caches;
-    private final Set<Resource> missing = ConcurrentHashMap.newKeySet();
+    private final Set<Resource> missingResources = ConcurrentHashMap.newKeySet();
     private final CountDownLatch closed = new CountDownLatch(1);
 
     OptionalKinds(OperatorPlan plan, ApiClient api, InformerFactory informers, Stream<InformerCache<?>> watches) {
@@ -77,7 +77,7 @@ final class OptionalKinds implements AutoCloseable {
     }
 
     boolean isMissing(Kind<?> kind) {
-        return missing.contains(Resource.of(kind));
+        return missingResources.contains(Resource.of(kind));
     }
 
     boolean isMissing(HasMetadata object) {
@@ -90,7 +90,7 @@ final class OptionalKinds implements AutoCloseable {
             Thread.ofVirtual().name("optional kinds of " + operator).start(() -> {
                 try {
                     while (!closed.await(INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
-                        caches.forEach((resource, watches) -> check(resource, watches, onChange));
+                        caches.forEach((resource, watches) -> refreshAvailability(resource, watches, onChange));
                     }
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
@@ -99,8 +99,8 @@ final class OptionalKinds implements AutoCloseable {
         }
     }
 
-    private void check(Resource resource, List<InformerCache<?>> watches, Consumer<String> onChange) {
-        boolean wasMissing = missing.contains(resource);
+    private void refreshAvailability(Resource resource, List<InformerCache<?>> watches, Consumer<String> onChange) {
+        boolean wasMissing = missingResources.contains(resource);
         if (!wasMissing && watches.stream().allMatch(InformerCache::isHealthy)) {
             return;
         }
@@ -109,7 +109,7 @@ final class OptionalKinds implements AutoCloseable {
             if (served && wasMissing && closed.getCount() > 0) {
                 informers.start(watches, SYNC_TIMEOUT);
                 if (watches.stream().allMatch(InformerCache::isHealthy)) {
-                    missing.remove(resource);
+                    missingResources.remove(resource);
                     LOG.info("{} is watching {}", operator, resource);
                     onChange.accept("the cluster now serves " + resource);
                 }
@@ -123,7 +123,7 @@ final class OptionalKinds implements AutoCloseable {
     }
 
     private void markMissing(Resource resource) {
-        missing.add(resource);
+        missingResources.add(resource);
         LOG.info("{} continues without {}, which the cluster does not serve", operator, resource);
     }
 

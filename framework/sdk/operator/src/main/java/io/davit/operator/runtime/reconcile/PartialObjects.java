@@ -4,7 +4,7 @@ import io.davit.operator.cache.Key;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.apply.Applied;
+import io.davit.operator.runtime.apply.ApplyResult;
 import io.davit.operator.runtime.apply.InvalidResultException;
 import io.davit.operator.runtime.explain.Explanation.Action;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -65,9 +65,9 @@ final class PartialObjects {
         String part = step.desired().value();
         for (Map.Entry<String, HasMetadata> each : desired.entrySet()) {
             try {
-                Applied<HasMetadata> applied = operator.partialApplier()
+                ApplyResult<HasMetadata> applied = operator.partialApplier()
                         .apply(each.getValue(), Objects.requireNonNull(related.get(each.getKey())), resource, part);
-                if (applied.outcome() != Applied.Outcome.UNCHANGED) {
+                if (applied.outcome() != ApplyResult.Outcome.UNCHANGED) {
                     actions.add(new Action(step.name(), "changed", each.getKey(), applied.changedFields()));
                 }
                 live.add(applied.object());
@@ -76,7 +76,7 @@ final class PartialObjects {
             }
         }
         operator.partialApplier()
-                .retain(
+                .forgetAllExcept(
                         resource,
                         part,
                         step.kinds(),

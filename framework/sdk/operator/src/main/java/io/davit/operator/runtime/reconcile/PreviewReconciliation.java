@@ -43,10 +43,10 @@ final class PreviewReconciliation<P extends HasMetadata> {
         if (Annotations.isTrue(resource, Reconciliation.PAUSED_ANNOTATION)) {
             return List.of(Finding.unknown("reconciliation is paused"));
         }
-        UnreadableObjects.problem(null, resource).ifPresent(problems::add);
+        UnreadableObjects.findProblem(null, resource).ifPresent(problems::add);
         P complete = problems.problems().isEmpty() ? Specs.withDefaults(operator, resource, problems) : null;
         desired.claimExisting(resource, problems);
-        if (complete != null && Specs.check(operator, complete, problems)) {
+        if (complete != null && Specs.runChecks(operator, complete, problems)) {
             ArgumentResolver arguments = new ArgumentResolver(
                     operator, complete, Now.at(operator.clock().now()), results, this::previousResult);
             operator.plan().steps().forEach(step -> run(step, arguments));
@@ -74,7 +74,7 @@ final class PreviewReconciliation<P extends HasMetadata> {
             return;
         }
         try {
-            Object[] arguments = from.of(step);
+            Object[] arguments = from.resolve(step);
             results.put(
                     step.name(),
                     switch (step.role()) {
@@ -93,6 +93,6 @@ final class PreviewReconciliation<P extends HasMetadata> {
 
     private List<?> previousResult(String method) {
         Step step = operator.plan().step(method);
-        return step.role() == Role.DESIRED ? operator.dependents().of(key, step) : List.of();
+        return step.role() == Role.DESIRED ? operator.dependents().listDependents(key, step) : List.of();
     }
 }

@@ -73,20 +73,20 @@ final class Problems {
             case ArgumentResolver.UnresolvedArgumentException unresolved -> unresolved.problem();
             case Waiting waiting -> {
                 waiting.retryAfter().ifPresentOrElse(this::requeueAfter, () -> retry = true);
-                yield new Problem(method, Severity.WAITING, waiting.reason(), message(waiting));
+                yield new Problem(method, Severity.WAITING, waiting.reason(), messageOf(waiting));
             }
-            case Stalled stalled -> new Problem(method, Severity.STALLED, stalled.reason(), message(stalled));
+            case Stalled stalled -> new Problem(method, Severity.STALLED, stalled.reason(), messageOf(stalled));
             case WriteLoopException loop -> {
                 requeueAfter(HOT_LOOP_DELAY);
-                yield new Problem(method, Severity.STALLED, "WriteLoop", message(loop));
+                yield new Problem(method, Severity.STALLED, "WriteLoop", messageOf(loop));
             }
             case StaleObjectException conflict -> {
                 retry = true;
-                yield new Problem(method, Severity.FAILED, "Conflict", message(conflict) + ", on every attempt");
+                yield new Problem(method, Severity.FAILED, "Conflict", messageOf(conflict) + ", on every attempt");
             }
             case InvalidResultException unusable -> {
                 retry = true;
-                yield new Problem(method, Severity.FAILED, "InvalidResult", message(unusable));
+                yield new Problem(method, Severity.FAILED, "InvalidResult", messageOf(unusable));
             }
             case KubernetesClientException rejection -> {
                 retry = true;
@@ -121,7 +121,7 @@ final class Problems {
         retryAfter = retryAfter == null || time.compareTo(retryAfter) < 0 ? time : retryAfter;
     }
 
-    private static String message(Throwable thrown) {
+    private static String messageOf(Throwable thrown) {
         return thrown.getMessage() == null ? Causes.describe(thrown) : thrown.getMessage();
     }
 }

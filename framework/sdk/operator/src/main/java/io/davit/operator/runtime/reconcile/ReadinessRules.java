@@ -16,32 +16,33 @@ record ReadinessRules(OperatorContext<?> operator, HasMetadata resource) {
 
     /** Returns why the resource waits for one of the method's objects. */
     Optional<Problem> checkResult(Step source, HasMetadata object) throws Exception {
-        return problem(source, object, source.name(), "");
+        return findProblem(source, object, source.name(), "");
     }
 
     /** Returns why a method waits for its {@code @Ready} argument. */
     Optional<Problem> checkArgument(Step source, HasMetadata object, Step waiting) throws Exception {
-        Optional<Problem> problem = problem(source, object, waiting.name(), "waits for ");
+        Optional<Problem> problem = findProblem(source, object, waiting.name(), "waits for ");
         return problem.isEmpty() && operator.plan().readinessStepOf(source).isEmpty() && Readiness.hasNoStatus(object)
-                ? progressing(waiting.name(), "waits for ", object, "its operator has not reported a status")
+                ? progressingProblem(waiting.name(), "waits for ", object, "its operator has not reported a status")
                 : problem;
     }
 
-    private Optional<Problem> problem(Step source, HasMetadata object, String method, String prefix) throws Exception {
-        Optional<Problem> standard = Readiness.problem(method, prefix, object);
+    private Optional<Problem> findProblem(Step source, HasMetadata object, String method, String prefix)
+            throws Exception {
+        Optional<Problem> standard = Readiness.findProblem(method, prefix, object);
         Step custom = operator.plan().readinessStepOf(source).orElse(null);
         if (custom != null && !object.isMarkedForDeletion()) {
             Object ready =
-                    operator.invoker().call(custom, new Object[] {resource, DeepCopy.of(operator.api(), object)});
+                    operator.invoker().call(custom, new Object[] {resource, DeepCopy.copy(operator.api(), object)});
             return Boolean.TRUE.equals(ready)
                     ? Optional.empty()
                     : standard.filter(problem -> problem.severity() == Severity.STALLED)
-                            .or(() -> progressing(
+                            .or(() -> progressingProblem(
                                     method, prefix, object, operator.invoker().describe(custom) + " returned false"));
         }
         boolean once = source.role() == Role.DESIRED && source.desired().once();
         return standard.isEmpty() && once && object instanceof Job job && !isComplete(job)
-                ? progressing(method, prefix, object, "it has not completed")
+                ? progressingProblem(method, prefix, object, "it has not completed")
                 : standard;
     }
 
@@ -50,7 +51,8 @@ record ReadinessRules(OperatorContext<?> operator, HasMetadata resource) {
                 .anyMatch(each -> "Complete".equals(each.getType()) && "True".equals(each.getStatus()));
     }
 
-    private static Optional<Problem> progressing(String method, String prefix, HasMetadata object, String cause) {
+    private static Optional<Problem> progressingProblem(
+            String method, String prefix, HasMetadata object, String cause) {
         return Optional.of(
                 new Problem(method, Severity.WAITING, "Progressing", prefix + Kind.describe(object) + ": " + cause));
     }

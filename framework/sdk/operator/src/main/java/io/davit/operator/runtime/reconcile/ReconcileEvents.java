@@ -12,21 +12,21 @@ import java.util.List;
  */
 final class ReconcileEvents {
 
-    private static final String ANNOTATION = "davit.io/explain";
+    private static final String EXPLAIN_ANNOTATION = "davit.io/explain";
     private static final String REASON = "Reconciled";
 
     private ReconcileEvents() {}
 
     static boolean areEnabled(HasMetadata resource) {
-        return Annotations.isTrue(resource, ANNOTATION);
+        return Annotations.isTrue(resource, EXPLAIN_ANNOTATION);
     }
 
     static void record(EventRecorder events, String operator, HasMetadata resource, Explanation explanation) {
-        events.recordApart(resource, operator, EventRecorder.Type.Normal, REASON, message(explanation));
+        events.recordApart(resource, operator, EventRecorder.Type.Normal, REASON, formatMessage(explanation));
     }
 
     /** Formats an explanation with one fact per line. Differences are shown as field paths, never as values. */
-    static String message(Explanation explanation) {
+    static String formatMessage(Explanation explanation) {
         List<String> lines = new ArrayList<>(List.of("Trigger: " + explanation.trigger()));
         for (Explanation.Action action : explanation.actions()) {
             if (!action.fields().isEmpty()) {

@@ -13,15 +13,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of one reconciliation.
  *
- * @param updated the resource, if it was written
+ * @param updatedResource the resource, if it was written
  * @param requeueAt the time of a scheduled requeue
  * @param retry whether to retry with backoff
  * @param retryAfter the explicit retry delay, if any
  * @param callRetries the number of calls that failed and are retried on their own schedule
  */
 record ReconcileResult<P extends HasMetadata>(
-        @Nullable P updated,
-        Map<String, String> observed,
+        @Nullable P updatedResource,
+        Map<String, String> observedArguments,
         List<Action> actions,
         List<Problem> problems,
         @Nullable Instant requeueAt,

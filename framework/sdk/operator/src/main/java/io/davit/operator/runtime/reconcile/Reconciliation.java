@@ -41,7 +41,7 @@ final class Reconciliation<P extends HasMetadata> {
     private final Problems problems;
     private final DesiredObjects<P> desired;
     private final Map<String, StepResult> results = new HashMap<>();
-    private final Map<String, String> observed = new LinkedHashMap<>();
+    private final Map<String, String> observedArguments = new LinkedHashMap<>();
     private final List<Action> actions = new ArrayList<>();
     private final List<Condition> conditions = new ArrayList<>();
     private P resource;
@@ -65,7 +65,7 @@ final class Reconciliation<P extends HasMetadata> {
     }
 
     ReconcileResult<P> run() {
-        operator.background().of(key).forEach(call -> call.enforceTimeout(now));
+        operator.background().callsFor(key).forEach(call -> call.enforceTimeout(now));
         if (Annotations.isTrue(resource, PAUSED_ANNOTATION)) {
             operator.background().interrupt(key);
             problems.add(new Problem(
@@ -76,24 +76,25 @@ final class Reconciliation<P extends HasMetadata> {
         } else {
             reconcile();
         }
-        boolean undecided = isUndecided();
+        boolean undecided = awaitsOnlyFirstCalls();
         if (undecided) {
             problems.problems().clear();
         }
         P written = undecided && !statusIsComplete
                 ? null
-                : tasks.writeStatus(state.refresh(resource), status, conditions).orElse(null);
-        return ReconcileResult.of(written, observed, actions, problems, now);
+                : tasks.writeStatus(state.withLatestState(resource), status, conditions)
+                        .orElse(null);
+        return ReconcileResult.of(written, observedArguments, actions, problems, now);
     }
 
     /**
      * Returns whether the resource is ready, and waits only for the calls that follow a restart. It stays ready, and a status that depends on these calls is left as it is.
      */
-    private boolean isUndecided() {
+    private boolean awaitsOnlyFirstCalls() {
         List<Problem> firstCalls = operator.plan()
                 .steps(Role.EXTERNAL)
-                .filter(step -> state.method(step).isFirstCallRunning())
-                .map(ExternalMethod::inProgress)
+                .filter(step -> state.methodFor(step).isFirstCallRunning())
+                .map(ExternalMethod::inProgressProblem)
                 .toList();
         return !problems.problems().isEmpty()
                 && firstCalls.containsAll(problems.problems())
@@ -101,16 +102,17 @@ final class Reconciliation<P extends HasMetadata> {
     }
 
     private void reconcile() {
-        UnreadableObjects.problem(null, resource).ifPresent(problems::add);
-        attempt("state", () -> state.load(resource));
+        UnreadableObjects.findProblem(null, resource).ifPresent(problems::add);
+        runRecordingProblems("state", () -> state.load(resource));
         P complete = problems.problems().isEmpty() ? Specs.withDefaults(operator, resource, problems) : null;
-        boolean valid = complete != null && Specs.check(operator, complete, problems) && accept(complete);
-        attempt("adoption", () -> desired.claimExisting(state.refresh(resource), problems));
+        boolean valid =
+                complete != null && Specs.runChecks(operator, complete, problems) && persistPrerequisites(complete);
+        runRecordingProblems("adoption", () -> desired.claimExisting(state.withLatestState(resource), problems));
         if (complete != null && valid) {
             // The methods see the resourceVersion and the finalizers that were just written.
             complete = complete instanceof CustomResource<?, ?> custom
                             && operator.plan().steps(Role.DEFAULTS).findAny().isPresent()
-                    ? Specs.with(resource, custom.getSpec(), "defaults")
+                    ? Specs.withSpec(resource, custom.getSpec(), "defaults")
                     : resource;
             runSteps(complete);
         }
@@ -120,29 +122,29 @@ final class Reconciliation<P extends HasMetadata> {
         ArgumentResolver arguments = new ArgumentResolver(operator, complete, now, results, this::previousResult);
         for (Step step : operator.plan().steps()) {
             if (step.role() == Role.TASK) {
-                results.put(step.name(), tasks.result(step, resource, () -> arguments.of(step)));
+                results.put(step.name(), tasks.result(step, resource, () -> arguments.resolve(step)));
             } else if (step.role().hasObjects() || step.role() == Role.EXTERNAL || step.role() == Role.REPORTED) {
                 run(step, arguments);
             }
         }
-        attempt("state", () -> saveCopies(complete));
-        attempt("deletion", () -> desired.prune(state.refresh(resource), problems));
+        runRecordingProblems("state", () -> saveCopies(complete));
+        runRecordingProblems("deletion", () -> desired.prune(state.withLatestState(resource), problems));
         problems.problems()
                 .removeAll(operator.plan()
                         .steps(Role.EXTERNAL)
                         .filter(step -> !step.external().awaited())
-                        .map(ExternalMethod::inProgress)
+                        .map(ExternalMethod::inProgressProblem)
                         .toList());
-        addUnready(new ReadinessRules(operator, complete));
+        addReadinessProblems(new ReadinessRules(operator, complete));
     }
 
     /** Adds the problems of returned objects that are unreadable, or awaited and not ready. */
-    private void addUnready(ReadinessRules readiness) {
+    private void addReadinessProblems(ReadinessRules readiness) {
         for (Step step : operator.plan().steps()) {
             if (step.role() != Role.RELATED && results.get(step.name()) instanceof StepResult.Objects(var objects)) {
                 for (Object each : objects) {
                     HasMetadata object = (HasMetadata) each;
-                    Optional<Problem> unreadable = UnreadableObjects.problem(step.name(), object);
+                    Optional<Problem> unreadable = UnreadableObjects.findProblem(step.name(), object);
                     try {
                         (unreadable.isEmpty() && step.desired().awaited()
                                         ? readiness.checkResult(step, object)
@@ -156,7 +158,7 @@ final class Reconciliation<P extends HasMetadata> {
         }
     }
 
-    private void attempt(String activity, Runnable action) {
+    private void runRecordingProblems(String activity, Runnable action) {
         try {
             action.run();
         } catch (RuntimeException e) {
@@ -172,30 +174,30 @@ final class Reconciliation<P extends HasMetadata> {
     }
 
     /** Stores what must precede any work on a valid resource, and returns whether that succeeded. */
-    private boolean accept(P complete) {
-        attempt("state", () -> {
+    private boolean persistPrerequisites(P complete) {
+        runRecordingProblems("state", () -> {
             if (!operator.external().plan().cleanups().isEmpty()) {
                 DeletionPolicy.retains(resource); // reports an invalid value before it blocks the deletion
             }
             state.abortCleanup();
-            state.accept(resource);
+            state.recordAccepted(resource);
             saveCopies(complete);
         });
         if (!problems.problems().isEmpty()) {
             return false;
         }
         if (operator.plan().needsFinalizer()) {
-            add(operator.finalizer());
+            addFinalizer(operator.finalizer());
         }
         if (operator.plan().hasOrderedTeardown()) {
-            add(operator.finalizer().teardownFinalizer());
+            addFinalizer(operator.finalizer().teardownFinalizer());
         }
         return true;
     }
 
-    private void add(Finalizer finalizer) {
+    private void addFinalizer(Finalizer finalizer) {
         if (!finalizer.isPresentOn(resource)) {
-            resource = finalizer.add(state.refresh(resource));
+            resource = finalizer.add(state.withLatestState(resource));
             operator.resources().wrote(resource);
             state.load(resource);
         }
@@ -206,31 +208,34 @@ final class Reconciliation<P extends HasMetadata> {
     }
 
     private void run(Step step, ArgumentResolver from) {
-        operator.observe(step, () -> runObserved(step, from));
+        operator.observeStep(step, () -> runObserved(step, from));
     }
 
     private void runObserved(Step step, ArgumentResolver from) {
         try {
-            Object[] arguments = from.of(step);
-            observe(step, arguments);
+            Object[] arguments = from.resolve(step);
+            recordArguments(step, arguments);
             results.put(step.name(), runStep(step, arguments, from.areResolved(step, arguments)));
         } catch (Exception e) {
-            results.put(step.name(), new StepResult.None(toProblem(step.name(), e)));
+            results.put(step.name(), new StepResult.Unavailable(toProblem(step.name(), e)));
         }
     }
 
-    private StepResult runStep(Step step, Object[] arguments, boolean informed) throws Exception {
+    private StepResult runStep(Step step, Object[] arguments, boolean argumentsResolved) throws Exception {
 
         return switch (step.role()) {
             case RELATED -> resolveRelated(operator, key, step, arguments, problems);
-            case DESIRED -> new StepResult.Objects(desired.apply(step, state.refresh(resource), arguments, informed));
+            case DESIRED ->
+                new StepResult.Objects(
+                        desired.apply(step, state.withLatestState(resource), arguments, argumentsResolved));
             case PARTIAL ->
                 new StepResult.Objects(PartialObjects.apply(operator, key, step, arguments, results, actions));
             case EXTERNAL -> new StepResult.Value(callExternal(step, arguments));
             case REPORTED -> {
-                report(operator.invoker().callForValue(step, arguments));
-                statusIsComplete |=
-                        informed && status != null && step.resultShape().type() != Condition.class;
+                collectStatus(operator.invoker().callForValue(step, arguments));
+                statusIsComplete |= argumentsResolved
+                        && status != null
+                        && step.resultShape().type() != Condition.class;
                 yield new StepResult.Value(null);
             }
             case DEFAULTS, CHECK, TASK, READY, CLEANUP ->
@@ -248,23 +253,23 @@ final class Reconciliation<P extends HasMetadata> {
                 if (step.related().required()) {
                     problems.add(missing);
                 }
-                yield new StepResult.None(missing);
+                yield new StepResult.Unavailable(missing);
             }
         };
     }
 
     private Object callExternal(Step step, Object[] arguments) throws Exception {
         saveCopies(operator.kind().type().cast(arguments[0]));
-        Object value = state.method(step).call(arguments, now, problems, actions);
+        Object value = state.methodFor(step).call(arguments, now, problems, actions);
         state.store().flush(); // nothing may depend on a result that a crash would lose
         return value;
     }
 
-    private void report(Object returned) {
+    private void collectStatus(Object returned) {
         switch (returned) {
             case Condition condition -> conditions.add(condition);
-            case Optional<?> optional -> optional.ifPresent(this::report);
-            case List<?> list -> list.forEach(this::report);
+            case Optional<?> optional -> optional.ifPresent(this::collectStatus);
+            case List<?> list -> list.forEach(this::collectStatus);
             default -> status = returned;
         }
     }
@@ -273,28 +278,28 @@ final class Reconciliation<P extends HasMetadata> {
     private List<?> previousResult(String method) {
         Step step = operator.plan().step(method);
         return switch (step.role()) {
-            case DESIRED -> operator.dependents().of(key, step);
+            case DESIRED -> operator.dependents().listDependents(key, step);
             case EXTERNAL ->
-                state.method(step)
+                state.methodFor(step)
                         .latestResult()
                         .<List<?>>map(DesiredObjects::asList)
                         .orElse(List.of());
-            case TASK -> state.task(step).latestResult(resource).stream().toList();
+            case TASK -> state.taskFor(step).latestResult(resource).stream().toList();
             default -> List.of();
         };
     }
 
-    private void observe(Step step, Object[] arguments) {
+    private void recordArguments(Step step, Object[] arguments) {
         for (int i = 1; i < arguments.length; i++) {
             String text = ArgumentResolver.describe(arguments[i]);
             if (text != null) {
-                observed.putIfAbsent(step.method().getParameters()[i].getName(), text);
+                observedArguments.putIfAbsent(step.method().getParameters()[i].getName(), text);
             }
         }
     }
 
     /** Summarizes the actions in one line. */
-    static String summary(List<Action> actions) {
+    static String summarize(List<Action> actions) {
         return actions.stream()
                 .map(action -> action.verb() + " " + action.object()
                         + (action.fields().isEmpty() ? "" : " (" + String.join(", ", action.fields()) + ")"))

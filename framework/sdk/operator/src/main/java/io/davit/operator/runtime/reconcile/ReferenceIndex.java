@@ -27,12 +27,12 @@ final class ReferenceIndex {
 
     /** Registers references by name, which replace the resource's earlier ones. */
     void registerNames(Key resource, Key... objects) {
-        set(resource, Stream.of(objects).map(object -> "=" + object).collect(Collectors.toSet()));
+        setTopics(resource, Stream.of(objects).map(object -> "=" + object).collect(Collectors.toSet()));
     }
 
     /** Registers a reference by labels. Matching one of the labels is enough to enqueue the resource. */
     void registerLabels(Key resource, Map<String, String> labels) {
-        set(
+        setTopics(
                 resource,
                 Set.of(labels.entrySet().stream()
                         .map(label -> label.getKey() + "=" + label.getValue())
@@ -50,15 +50,18 @@ final class ReferenceIndex {
     }
 
     /** Returns the resources that may reference a changed object by its name, or by its old or new labels. */
-    synchronized Set<Key> affectedBy(ObjectChange<?> change) {
+    synchronized Set<Key> resourcesAffectedBy(ObjectChange<?> change) {
         Set<Key> affected = new HashSet<>();
-        Stream.of(Stream.of(MATCH_ALL, "=" + Key.of(change.object())), labels(change.before()), labels(change.after()))
+        Stream.of(
+                        Stream.of(MATCH_ALL, "=" + Key.of(change.object())),
+                        labelTopics(change.before()),
+                        labelTopics(change.after()))
                 .flatMap(topics -> topics)
                 .forEach(topic -> affected.addAll(resourcesByTopic.getOrDefault(topic, Set.of())));
         return affected;
     }
 
-    private synchronized void set(Key resource, Set<String> newKeys) {
+    private synchronized void setTopics(Key resource, Set<String> newKeys) {
         if (!newKeys.equals(topicsByResource.get(resource))) {
             forget(resource);
             topicsByResource.put(resource, newKeys);
@@ -68,7 +71,7 @@ final class ReferenceIndex {
         }
     }
 
-    private static Stream<String> labels(@Nullable HasMetadata object) {
+    private static Stream<String> labelTopics(@Nullable HasMetadata object) {
         return object == null || object.getMetadata().getLabels() == null
                 ? Stream.empty()
                 : object.getMetadata().getLabels().entrySet().stream()

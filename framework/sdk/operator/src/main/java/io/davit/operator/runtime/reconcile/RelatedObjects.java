@@ -54,7 +54,7 @@ final class RelatedObjects {
         return shared.relatedCache(scope, step.method().getReturnType() == Selection.class);
     }
 
-    Collection<InformerCache<?>> watches() {
+    Collection<InformerCache<?>> informerCaches() {
         return sources.values().stream()
                 .<InformerCache<?>>map(Source::informer)
                 .distinct()
@@ -76,7 +76,7 @@ final class RelatedObjects {
 
     /** Resolves a method's references and registers the resource to be enqueued when they change. */
     Resolution find(Key resource, Step step, Object result, String method) {
-        Source source = source(step);
+        Source source = sourceFor(step);
         return switch (result) {
             case Optional<?> optional
             when optional.isEmpty() -> {
@@ -105,7 +105,7 @@ final class RelatedObjects {
         Key[] keys = refs.stream()
                 .map(each -> {
                     if (each instanceof Ref<?> ref) {
-                        return key(resource, step, ref, kind, method);
+                        return resolveKey(resource, step, ref, kind, method);
                     }
                     throw new InvalidResultException(method + " returned a list with null; omit it");
                 })
@@ -126,7 +126,7 @@ final class RelatedObjects {
                         objects);
     }
 
-    private static Key key(Key resource, Step step, Ref<?> ref, Kind<?> kind, String method) {
+    private static Key resolveKey(Key resource, Step step, Ref<?> ref, Kind<?> kind, String method) {
         String namespace = !kind.namespaced() ? null : ref.namespace() == null ? resource.namespace() : ref.namespace();
         rejectOtherNamespace(resource, step, namespace, method);
         if (kind.namespaced() && namespace == null) {
@@ -158,7 +158,7 @@ final class RelatedObjects {
         sources.values()
                 .forEach(source -> source.informer()
                         .onChange(change -> source.references()
-                                .affectedBy(change)
+                                .resourcesAffectedBy(change)
                                 .forEach(resource -> listener.accept(
                                         resource, describe(source, change.object()) + " " + change.verb()))));
     }
@@ -169,7 +169,7 @@ final class RelatedObjects {
         return source.informer().scope().kind().describe(key.namespace(), key.name());
     }
 
-    private Source source(Step step) {
+    private Source sourceFor(Step step) {
         Source source = sources.get(step.name());
         if (source == null) {
             throw new IllegalStateException("no watch for " + step.name());

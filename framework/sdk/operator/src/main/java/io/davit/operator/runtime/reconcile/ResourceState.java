@@ -20,7 +20,7 @@ final class ResourceState {
     private int runsInWindow;
 
     /** Binds a new state to the resource. Returns false if it belongs to an earlier resource with the same name. */
-    synchronized boolean bind(String resourceUid) {
+    synchronized boolean bindToUid(String resourceUid) {
         if (uid == null) {
             uid = resourceUid;
         }

@@ -10,7 +10,7 @@ final class ResourceStates {
     private final Map<Key, ResourceState> states = new ConcurrentHashMap<>();
 
     /** Returns the resource's state, which is created if necessary. */
-    ResourceState of(Key key) {
+    ResourceState getOrCreate(Key key) {
         return states.computeIfAbsent(key, any -> new ResourceState());
     }
 

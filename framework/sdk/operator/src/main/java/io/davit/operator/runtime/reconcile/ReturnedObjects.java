@@ -25,7 +25,8 @@ final class ReturnedObjects {
 
     private ReturnedObjects() {}
 
-    static HasMetadata complete(OperatorContext<?> operator, Step step, HasMetadata returned, Object[] arguments) {
+    static HasMetadata prepareForApply(
+            OperatorContext<?> operator, Step step, HasMetadata returned, Object[] arguments) {
         String method = operator.invoker().describe(step);
         HasMetadata object = toDeclaredType(operator.api(), step, returned, method);
         boolean once = step.desired().once();
@@ -52,7 +53,7 @@ final class ReturnedObjects {
         }
         ObjectNode tree = operator.api().tree(object);
         tree.withObject("/spec/template/metadata/annotations")
-                .put(operator.plan().name() + "/checksum", HexFormat.of().toHexDigits(Digest.of(data)));
+                .put(operator.plan().name() + "/checksum", HexFormat.of().toHexDigits(Digest.compute(data)));
         return operator.api().value(tree, object.getClass());
     }
 

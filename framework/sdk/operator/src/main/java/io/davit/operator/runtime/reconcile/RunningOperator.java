@@ -48,7 +48,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     /** The work queue key for the scan for stray resources. No object has an empty name. */
     private static final Key UNWATCHED_SCAN_KEY = new Key(null, "");
 
-    private static final String START = "the operator started";
+    private static final String START_REASON = "the operator started";
 
     private final OperatorContext<P> operator;
     private final LocalShards shards;
@@ -58,7 +58,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     private final ControllerLoop loop;
 
     /** The resources that were created, changed or deleted before the start, and not reconciled since. */
-    private final Set<Key> outdated = ConcurrentHashMap.newKeySet();
+    private final Set<Key> outdatedResources = ConcurrentHashMap.newKeySet();
 
     private volatile boolean started;
 
@@ -67,11 +67,11 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         this.shards = shared.shards();
         this.finalization = new Finalization<>(operator);
         this.loop = shared.newLoop(operator.plan().name(), new Handler());
-        watches().forEach(cache -> cache.onAccessRestored(this::resume));
-        operator.resources().onEviction(resource -> release(Key.of(resource)));
+        informerCaches().forEach(cache -> cache.onAccessRestored(this::resume));
+        operator.resources().onEviction(resource -> discardState(Key.of(resource)));
         operator.resources().onChange(change -> {
             if (!started && isOutdated(change.object())) {
-                outdated.add(Key.of(change.object()));
+                outdatedResources.add(Key.of(change.object()));
             }
         });
         new EventMapper<>(operator, this::enqueueKey);
@@ -87,12 +87,12 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     }
 
     /** Returns the caches that must sync before the first reconciliation. */
-    public Stream<InformerCache<?>> watches() {
-        return operator.watches();
+    public Stream<InformerCache<?>> informerCaches() {
+        return operator.informerCaches();
     }
 
-    /** Finds the kinds that the cluster does not serve, so that {@link #watches} omits them. */
-    public void discover() {
+    /** Finds the kinds that the cluster does not serve, so that {@link #informerCaches} omits them. */
+    public void discoverOptionalKinds() {
         operator.optionalKinds().discover();
     }
 
@@ -104,8 +104,8 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
                 operator.resources().scope());
         started = true;
         operator.optionalKinds().start(reason -> operator.resources().keys().forEach(key -> enqueueKey(key, reason)));
-        addToBacklog(operator.resources().keys().stream(), outdated::contains);
-        outdated.clear();
+        addToBacklog(operator.resources().keys().stream(), outdatedResources::contains);
+        outdatedResources.clear();
     }
 
     private boolean isOutdated(P resource) {
@@ -174,11 +174,13 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
 
     /** Returns whether the operator is idle. */
     public boolean isIdle() {
-        return loop.isIdle() && operator.background().isIdle() && watches().allMatch(InformerCache::isCaughtUp);
+        return loop.isIdle()
+                && operator.background().isIdle()
+                && informerCaches().allMatch(InformerCache::isCaughtUp);
     }
 
     public boolean isHealthy() {
-        return watches().allMatch(InformerCache::isHealthy);
+        return informerCaches().allMatch(InformerCache::isHealthy);
     }
 
     /**
@@ -242,7 +244,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     }
 
     /** Discards the state of a resource that another replica may reconcile before this one does again. */
-    private void release(Key key) {
+    private void discardState(Key key) {
         operator.states().remove(key);
 
         operator.related().forget(key);
@@ -267,12 +269,12 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
                     Objects.requireNonNullElse(remaining.get().getMetadata().getLabels(), Map.of()))) {
                 return; // the watch is behind, and will report it
             }
-            if (!isCleared(key, remaining.get().getMetadata().getUid())) {
+            if (!tryDiscardStaleState(key, remaining.get().getMetadata().getUid())) {
                 loop.retry(key);
                 return;
             }
             ReconcileResult<P> done = finalization.run(
-                    remaining.get(), operator.states().of(key).external(operator, remaining.get()), true);
+                    remaining.get(), operator.states().getOrCreate(key).external(operator, remaining.get()), true);
             if (!done.problems().isEmpty()) {
                 done.problems().forEach(problem -> reportProblem(remaining.get(), problem));
                 // No watch reports a change that would solve the problem.
@@ -295,8 +297,8 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
      * Discards the state of an earlier resource with this name. Returns false while its background tasks are still
      * running.
      */
-    private boolean isCleared(Key key, String uid) {
-        if (operator.states().of(key).bind(uid)) {
+    private boolean tryDiscardStaleState(Key key, String uid) {
+        if (operator.states().getOrCreate(key).bindToUid(uid)) {
             return true;
         }
         if (!operator.background().cancelAll(key)) {
@@ -304,7 +306,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         }
 
         operator.states().reset(key);
-        return operator.states().of(key).bind(uid);
+        return operator.states().getOrCreate(key).bindToUid(uid);
     }
 
     private void run(Key key, String trigger) {
@@ -316,21 +318,21 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
                 return;
             }
             P resource = latest.get();
-            if (!isCleared(key, resource.getMetadata().getUid())) {
+            if (!tryDiscardStaleState(key, resource.getMetadata().getUid())) {
                 loop.retry(key);
                 return;
             }
-            ResourceState state = operator.states().of(key);
+            ResourceState state = operator.states().getOrCreate(key);
             ExternalState external = state.external(operator, resource);
             ReconcileResult<P> done = resource.isMarkedForDeletion()
                     ? finalization.run(resource, external, false)
                     : new Reconciliation<>(operator, resource, external, state.conflictCount() >= MAX_CONFLICTS).run();
             if (done.problems().stream().noneMatch(problem -> problem.reason().equals("Conflict"))) {
-                operator.states().of(key).resetConflicts();
+                operator.states().getOrCreate(key).resetConflicts();
             }
-            finish(key, resource, done, trigger, startTime);
+            handleResult(key, resource, done, trigger, startTime);
         } catch (StaleObjectException e) {
-            if (!e.isAdoption() && operator.states().of(key).countConflict() > MAX_CONFLICTS) {
+            if (!e.isAdoption() && operator.states().getOrCreate(key).countConflict() > MAX_CONFLICTS) {
                 handleFailure(key, e);
             } else {
                 LOG.debug("{}: {}", key, e.getMessage());
@@ -360,13 +362,13 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         }
     }
 
-    private void finish(Key key, P resource, ReconcileResult<P> done, String trigger, Instant startTime) {
-        if (done.updated() != null) {
-            operator.resources().wrote(done.updated());
+    private void handleResult(Key key, P resource, ReconcileResult<P> done, String trigger, Instant startTime) {
+        if (done.updatedResource() != null) {
+            operator.resources().wrote(done.updatedResource());
             // Removing the last finalizer deletes the resource, but the cache has it until the watch reports that.
-            boolean released = done.updated().isMarkedForDeletion()
-                    && done.updated().getFinalizers().isEmpty();
-            if (!released && EventMapper.triggersReconcile(new ObjectChange<>(resource, done.updated()))) {
+            boolean released = done.updatedResource().isMarkedForDeletion()
+                    && done.updatedResource().getFinalizers().isEmpty();
+            if (!released && EventMapper.triggersReconcile(new ObjectChange<>(resource, done.updatedResource()))) {
                 // The response includes another client's change, which the informer will later suppress as already
                 // seen.
                 enqueueKey(key, operator.kind().name() + " changed");
@@ -379,16 +381,16 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
                 trigger,
                 startTime,
                 Duration.between(startTime, operator.clock().now()),
-                done.observed(),
+                done.observedArguments(),
                 done.actions(),
                 done.problems(),
                 next);
-        explanations.add(key.toString(), explanation);
+        explanations.put(key.toString(), explanation);
         if (ReconcileEvents.areEnabled(resource)) {
             ReconcileEvents.record(operator.events(), operator.plan().name(), resource, explanation);
         }
         if (!done.actions().isEmpty()) {
-            LOG.info("{}: {}", explanation.resource(), Reconciliation.summary(done.actions()));
+            LOG.info("{}: {}", explanation.resource(), Reconciliation.summarize(done.actions()));
         }
         // Without conditions, as for a built-in kind, only an Event can tell what a resource waits for.
         boolean hasConditions = operator.statusWriter().storesConditions();
@@ -398,7 +400,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     }
 
     private void reportProblem(P resource, Problem problem) {
-        operator.warn(resource, problem.reason(), problem.toString());
+        operator.recordWarning(resource, problem.reason(), problem.toString());
     }
 
     private @Nullable Instant nextRequeueTime(Key key, ReconcileResult<P> done) {
@@ -427,7 +429,8 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         /** An object that is missing from such a cache would be mistaken for a deleted one. */
         @Override
         public boolean isSuspended(Key key) {
-            return !operator.namespaces().isEmpty() && watches().anyMatch(cache -> cache.isForbidden(key.namespace()));
+            return !operator.namespaces().isEmpty()
+                    && informerCaches().anyMatch(cache -> cache.isForbidden(key.namespace()));
         }
 
         @Override
@@ -436,25 +439,25 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         }
 
         @Override
-        public void admit(Key key, Runnable reconciliation) {
+        public void runIfAllowed(Key key, Runnable reconciliation) {
             if (key.equals(UNWATCHED_SCAN_KEY)) {
                 finalizeUnwatched();
             } else if (!shards.run(key, () -> throttle(key, reconciliation))) {
-                release(key);
+                discardState(key);
             }
         }
 
         private void throttle(Key key, Runnable reconciliation) {
             operator.states()
-                    .of(key)
+                    .getOrCreate(key)
                     .throttle(operator.clock().now())
                     .ifPresentOrElse(later -> loop.requeueAt(key, later), reconciliation);
         }
 
         @Override
         public void reconcile(Key key) {
-            ResourceState state = operator.states().of(key);
-            String reason = state.consumeReason().orElse(START);
+            ResourceState state = operator.states().getOrCreate(key);
+            String reason = state.consumeReason().orElse(START_REASON);
 
             run(key, reason);
         }

@@ -59,7 +59,7 @@ public record SharedRuntime(
      * @param client a client whose writes are not restricted yet
      */
     public SharedRuntime guardedBy(BooleanSupplier guard, KubernetesClient client, WorkerPool workers) {
-        ApiClient dedicatedApi = api.through(ClientVariant.of(client, "leader", new LeaderWriteInterceptor(guard)));
+        ApiClient dedicatedApi = api.through(ClientVariant.derive(client, "leader", new LeaderWriteInterceptor(guard)));
         return new SharedRuntime(
                 dedicatedApi,
                 new LeaderCallGuard(guard),

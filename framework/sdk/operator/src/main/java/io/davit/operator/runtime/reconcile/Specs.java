@@ -24,7 +24,7 @@ public final class Specs {
         }
         try {
             Object spec = operator.invoker().call(step, new Object[] {resource});
-            return with(resource, spec, operator.invoker().describe(step));
+            return withSpec(resource, spec, operator.invoker().describe(step));
         } catch (Exception e) {
             problems.addException(step.name(), e);
             return null;
@@ -32,7 +32,7 @@ public final class Specs {
     }
 
     /** Runs the {@code @Check} methods, adds their failures to the problems, and returns whether all of them passed. */
-    static boolean check(OperatorContext<?> operator, HasMetadata resource, Problems problems) {
+    static boolean runChecks(OperatorContext<?> operator, HasMetadata resource, Problems problems) {
         int previousProblemCount = problems.problems().size();
         operator.plan()
                 .steps(Role.CHECK)
@@ -49,7 +49,7 @@ public final class Specs {
 
     /** @param method that returned the spec, for messages */
     @SuppressWarnings("unchecked")
-    public static <P extends HasMetadata> P with(P resource, @Nullable Object spec, String method) {
+    public static <P extends HasMetadata> P withSpec(P resource, @Nullable Object spec, String method) {
         if (spec == null) {
             throw DesiredObjects.nullResultException(method);
         }

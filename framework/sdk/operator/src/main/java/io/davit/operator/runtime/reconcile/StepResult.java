@@ -15,8 +15,8 @@ sealed interface StepResult {
     record Value(@Nullable Object value) implements StepResult {}
 
     /** The result of a task, and its state. */
-    record OfTask(StepResult result, TaskState<Object> state) implements StepResult {}
+    record TaskResult(StepResult result, TaskState<Object> state) implements StepResult {}
 
     /** No result. Methods that depend on it wait. */
-    record None(Problem problem) implements StepResult {}
+    record Unavailable(Problem problem) implements StepResult {}
 }

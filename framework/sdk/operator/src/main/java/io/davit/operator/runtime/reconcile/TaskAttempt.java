@@ -43,9 +43,9 @@ final class TaskAttempt implements TaskContext<Object> {
     /** @param stored the resource with the condition that announces this attempt */
     void start(OperatorContext<?> operator, Step step, Object[] arguments, HasMetadata stored) {
         Instant now = operator.clock().now();
-        Object[] complete = ArgumentResolver.with(
+        Object[] complete = ArgumentResolver.replaceArgument(
                 step,
-                ArgumentResolver.with(step, arguments, Input.Progress.class, this),
+                ArgumentResolver.replaceArgument(step, arguments, Input.Progress.class, this),
                 Input.Time.class,
                 Now.at(now));
         Call started = operator.background().start(Key.of(stored), step, now, self -> {
@@ -71,7 +71,7 @@ final class TaskAttempt implements TaskContext<Object> {
                 .get(Key.of(started))
                 .<HasMetadata>map(each -> each)
                 .orElse(started);
-        String type = TaskCondition.type(step);
+        String type = TaskCondition.conditionType(step);
         String path = "/status/conditions/"
                 + operator.statusWriter().conditions(resource).stream()
                         .map(Condition::getType)
@@ -130,7 +130,7 @@ final class TaskAttempt implements TaskContext<Object> {
 
     @Override
     public void report(Object status) {
-        call().report(status);
+        call().reportProgress(status);
     }
 
     @Override

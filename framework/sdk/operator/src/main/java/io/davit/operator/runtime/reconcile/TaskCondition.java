@@ -30,7 +30,7 @@ record TaskCondition(String status, String reason, String message, int failedAtt
     private static final Pattern FAILED_ATTEMPTS_PATTERN =
             Pattern.compile("\\[failed attempts: (\\d{1,9})] (.*)", Pattern.DOTALL);
 
-    static String type(Step task) {
+    static String conditionType(Step task) {
         return Character.toUpperCase(task.storedName().charAt(0))
                 + task.storedName().substring(1) + "Succeeded";
     }
@@ -41,7 +41,7 @@ record TaskCondition(String status, String reason, String message, int failedAtt
 
     static Optional<TaskCondition> find(Step task, List<Condition> conditions) {
         return conditions.stream()
-                .filter(each -> type(task).equals(each.getType()) && each.getLastTransitionTime() != null)
+                .filter(each -> conditionType(task).equals(each.getType()) && each.getLastTransitionTime() != null)
                 .findFirst()
                 .map(each -> {
                     String message = Objects.requireNonNullElse(each.getMessage(), "");
@@ -59,7 +59,7 @@ record TaskCondition(String status, String reason, String message, int failedAtt
     Condition toCondition(Step task) {
         String text = message.substring(0, Math.min(message.length(), MAX_MESSAGE_LENGTH));
         return new ConditionBuilder()
-                .withType(type(task))
+                .withType(conditionType(task))
                 .withStatus(status)
                 .withReason(reason)
                 .withMessage(failedAttempts == 0 ? text : "[failed attempts: " + failedAttempts + "] " + text)
@@ -84,7 +84,7 @@ record TaskCondition(String status, String reason, String message, int failedAtt
                 : Optional.empty();
     }
 
-    TaskCondition running(boolean running) {
+    TaskCondition withRunning(boolean running) {
         return new TaskCondition(UNKNOWN, running ? RUNNING : PENDING, message, failedAttempts, time);
     }
 

@@ -50,7 +50,7 @@ final class TaskMethod {
     private @Nullable Object status;
 
     /** Whether a write may have announced an attempt that did not start, which must not count as a crash. */
-    private boolean announced;
+    private boolean attemptAnnounced;
 
     // What the current reconciliation has decided.
     private @Nullable TaskCondition condition;
@@ -75,18 +75,19 @@ final class TaskMethod {
             status = null;
         }
         if (attempt != null) {
-            observe(attempt, resource, current, now);
+            observeAttempt(attempt, resource, current, now);
         }
         if (current.isFinished() || attempt != null) {
             return;
         }
-        TaskCondition next = outcome != null ? outcome : withoutAttempt(resource, current, now);
+        TaskCondition next = outcome != null ? outcome : conditionWithoutAttempt(resource, current, now);
         if (condition != null || outcome != null || next.isFinished()) {
             condition = next;
         }
     }
 
-    private void observe(TaskAttempt running, HasMetadata resource, TaskCondition current, Now now) throws Exception {
+    private void observeAttempt(TaskAttempt running, HasMetadata resource, TaskCondition current, Now now)
+            throws Exception {
         Call call = running.call();
         // In this order, because the thread sets the value before it waits or ends.
         waiters = running.waiters();
@@ -97,9 +98,9 @@ final class TaskMethod {
             waiters = List.of();
         }
         if (!finished) {
-            cancellation(resource, current, now).ifPresent(running::cancel);
+            findCancellation(resource, current, now).ifPresent(running::cancel);
             if (!call.isInterrupted()) {
-                condition = current.running(!running.isQueued());
+                condition = current.withRunning(!running.isQueued());
             }
             return;
         }
@@ -109,33 +110,34 @@ final class TaskMethod {
                     .orElse(null);
         } else if (call.thrown() instanceof Exception thrown) {
             waitingSince = thrown instanceof Waiting ? running.waitingSince().orElse(now.instant()) : null;
-            outcome = afterException(thrown, current, now);
+            outcome = conditionAfterException(thrown, current, now);
         } else {
             outcome = readOutcome(resource, current, now).orElseGet(() -> current.succeeded(now.instant()));
         }
         attempt = null;
     }
 
-    private TaskCondition afterException(Exception thrown, TaskCondition current, Now now) {
+    private TaskCondition conditionAfterException(Exception thrown, TaskCondition current, Now now) {
         if (thrown instanceof Stalled stalled) {
             return failedCondition(current, stalled, now);
         }
         failure = CallFailure.of(operator, key, step, thrown, failure);
         if (thrown instanceof Waiting) {
-            return current.running(false);
+            return current.withRunning(false);
         }
         TaskCondition next = current.attemptFailed(failure.problem().message());
         return isExhausted(next) ? next.failed("BackoffLimitExceeded", next.message(), now.instant()) : next;
     }
 
-    private TaskCondition withoutAttempt(HasMetadata resource, TaskCondition current, Now now) throws Exception {
+    private TaskCondition conditionWithoutAttempt(HasMetadata resource, TaskCondition current, Now now)
+            throws Exception {
         if (operator.background().isRunning(key, step)) {
             return current; // a call from before a shard moved is still stopping
         }
         Optional<TaskCondition> finished = readOutcome(resource, current, now)
-                .or(() -> cancellation(resource, current, now).map(cause -> failedCondition(current, cause, now)));
-        if (finished.isPresent() || !current.isRunning() || announced) {
-            return finished.orElse(current.running(false));
+                .or(() -> findCancellation(resource, current, now).map(cause -> failedCondition(current, cause, now)));
+        if (finished.isPresent() || !current.isRunning() || attemptAnnounced) {
+            return finished.orElse(current.withRunning(false));
         }
         TaskCondition next = current.attemptFailed(STOPPED_MESSAGE
                 + "during the previous attempt, this is attempt %d of %d; %s"
@@ -157,7 +159,7 @@ final class TaskMethod {
         return current.failed(cause.reason(), String.valueOf(cause.getMessage()), now.instant());
     }
 
-    private Optional<Stalled> cancellation(HasMetadata resource, TaskCondition current, Now now) {
+    private Optional<Stalled> findCancellation(HasMetadata resource, TaskCondition current, Now now) {
         String field = step.task().cancelledBy();
         if (Annotations.isTrue(resource, CANCEL_ANNOTATION)
                 || (!field.isEmpty()
@@ -197,7 +199,7 @@ final class TaskMethod {
     }
 
     /** Lets the {@code @Ready} method of a task that has succeeded reject a later status. */
-    void verify(HasMetadata resource, @Nullable Object reported) throws Exception {
+    void validateReportedStatus(HasMetadata resource, @Nullable Object reported) throws Exception {
         if (condition != null && condition.hasSucceeded()) {
             isReady(
                     resource,
@@ -211,7 +213,8 @@ final class TaskMethod {
      * @throws ArgumentResolver.UnresolvedArgumentException if the task has failed or has not finished
      */
     @Nullable
-    Object result(HasMetadata resource, Callable<Object[]> arguments, Now now, Problems problems) throws Exception {
+    Object resolveResult(HasMetadata resource, Callable<Object[]> arguments, Now now, Problems problems)
+            throws Exception {
         TaskCondition current = condition == null ? TaskCondition.initial(now.instant()) : condition;
         if (current.hasSucceeded()) {
             return step.isVoid() ? Done.INSTANCE : latestResult(resource).orElse(null);
@@ -222,27 +225,27 @@ final class TaskMethod {
         }
         if (attempt == null && !operator.background().isRunning(key, step)) {
             Object[] resolved = arguments.call();
-            long digest = ArgumentDigest.of(operator.api(), step, resolved);
+            long digest = ArgumentDigest.compute(operator.api(), step, resolved);
             boolean due = failure == null || failure.isDue(now) || digest != lastArgumentsDigest;
             if (failure != null && (!due || outcome != null)) {
                 // The next attempt must find the last report of this one in its resource.
                 if (due) {
                     now.reached(now.instant().plusMillis(1));
                 }
-                cancellation(resource, current, now); // schedules the deadline
+                findCancellation(resource, current, now); // schedules the deadline
                 throw new ArgumentResolver.UnresolvedArgumentException(failure.problem());
             }
             lastArgumentsDigest = digest;
             pendingArguments = resolved;
-            announced |=
+            attemptAnnounced |=
                     storedCondition(resource).filter(TaskCondition::isRunning).isEmpty();
-            condition = current.running(true);
+            condition = current.withRunning(true);
         }
-        problems.add(ExternalMethod.inProgress(step));
+        problems.add(ExternalMethod.inProgressProblem(step));
         if (current.message().startsWith(STOPPED_MESSAGE)) {
             problems.add(new Problem(null, Severity.WAITING, RESTARTED_REASON, current.message()));
         }
-        throw new ArgumentResolver.UnresolvedArgumentException(ExternalMethod.inProgress(step));
+        throw new ArgumentResolver.UnresolvedArgumentException(ExternalMethod.inProgressProblem(step));
     }
 
     /** Returns the status that the task has reported and that may not be stored yet. */
@@ -287,7 +290,7 @@ final class TaskMethod {
                             LOG.warn("{} failed ({}): {}", Kind.describe(after), cause.reason(), cause.message()));
         }
         outcome = null;
-        announced = false;
+        attemptAnnounced = false;
         if (accepted) {
             status = null;
         }

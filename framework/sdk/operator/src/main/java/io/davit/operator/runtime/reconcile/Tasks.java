@@ -34,8 +34,8 @@ final class Tasks<P extends HasMetadata> {
         if (Unreadable.of(resource).isEmpty()) {
             operator.plan().steps(Role.TASK).forEach(step -> {
                 try {
-                    state.task(step).advance(resource, now);
-                    advancedTasks.put(step, state.task(step));
+                    state.taskFor(step).advance(resource, now);
+                    advancedTasks.put(step, state.taskFor(step));
                 } catch (Exception e) {
                     problemsByStep.put(step, problems.addException(step.name(), e));
                 }
@@ -47,15 +47,15 @@ final class Tasks<P extends HasMetadata> {
     StepResult result(Step step, P resource, Callable<Object[]> arguments) {
         TaskMethod task = advancedTasks.get(step);
         if (task == null) {
-            return new StepResult.None(Objects.requireNonNull(problemsByStep.get(step)));
+            return new StepResult.Unavailable(Objects.requireNonNull(problemsByStep.get(step)));
         }
         StepResult result;
         try {
-            result = new StepResult.Value(task.result(resource, arguments, now, problems));
+            result = new StepResult.Value(task.resolveResult(resource, arguments, now, problems));
         } catch (Exception e) {
-            result = new StepResult.None(problems.addException(step.name(), e));
+            result = new StepResult.Unavailable(problems.addException(step.name(), e));
         }
-        return new StepResult.OfTask(result, task.state(resource));
+        return new StepResult.TaskResult(result, task.state(resource));
     }
 
     /**
@@ -71,7 +71,7 @@ final class Tasks<P extends HasMetadata> {
             task.condition().ifPresent(conditions::add);
             status = status == null ? task.reportedStatus().orElse(null) : status;
             try {
-                task.verify(resource, reported);
+                task.validateReportedStatus(resource, reported);
             } catch (Exception e) {
                 problems.addException(each.getKey().name(), e);
             }

@@ -14,20 +14,20 @@ final class UnreadableObjects {
     private UnreadableObjects() {}
 
     /** @param method the method whose object it is; null for the resource itself */
-    static Optional<Problem> problem(@Nullable String method, HasMetadata object) {
+    static Optional<Problem> findProblem(@Nullable String method, HasMetadata object) {
         return Unreadable.of(object)
                 .map(mark -> new Problem(method, Problem.Severity.STALLED, Unreadable.REASON, mark.message()));
     }
 
     /** @throws Stalled if the argument is a placeholder, or contains one */
-    static void reject(@Nullable Object argument) {
+    static void requireReadable(@Nullable Object argument) {
         switch (argument) {
             case HasMetadata object ->
                 Unreadable.of(object).ifPresent(mark -> {
                     throw new Stalled(Unreadable.REASON, mark.message());
                 });
-            case Optional<?> optional -> optional.ifPresent(UnreadableObjects::reject);
-            case List<?> list -> list.forEach(UnreadableObjects::reject);
+            case Optional<?> optional -> optional.ifPresent(UnreadableObjects::requireReadable);
+            case List<?> list -> list.forEach(UnreadableObjects::requireReadable);
             case null, default -> {
                 // Other values do not come from the API server.
             }

@@ -58,7 +58,7 @@ public final class LocalShards {
      */
     public boolean run(Key resource, Runnable reconciliation) {
         int shard = Shards.indexOf(resource);
-        if (!enter(shard)) {
+        if (!tryEnter(shard)) {
             return false;
         }
         try {
@@ -69,7 +69,7 @@ public final class LocalShards {
         }
     }
 
-    private synchronized boolean enter(int shard) {
+    private synchronized boolean tryEnter(int shard) {
         if (!open.contains(shard)) {
             return false;
         }
@@ -110,13 +110,13 @@ public final class LocalShards {
 
     /**
      * Gives up as many as {@code count} of the candidates in which no reconciliation is running, and returns them.
-     * Shards that are not open go first, and those in {@code reluctantly} last.
+     * Shards that are not open go first, and those in {@code lastResort} last.
      */
-    synchronized Shards closeIdle(Shards candidates, int count, Shards reluctantly) {
+    synchronized Shards closeIdle(Shards candidates, int count, Shards lastResort) {
         Shards closed = Shards.of(candidates.stream()
                 .filter(shard -> runningCounts[shard] == 0)
                 .boxed()
-                .sorted(Comparator.<Integer, Boolean>comparing(reluctantly::contains)
+                .sorted(Comparator.<Integer, Boolean>comparing(lastResort::contains)
                         .thenComparing(shard -> open.contains(shard))
                         .thenComparing(Comparator.<Integer>reverseOrder()))
                 .limit(count)

@@ -37,7 +37,7 @@ final class ShardMember implements LeaseHolder {
     private Set<String> knownReplicas = Set.of();
     private long joinedAt;
     private long renewals;
-    private ShardTable proposed = ShardTable.EMPTY;
+    private ShardTable proposedTable = ShardTable.EMPTY;
 
     /** The replica's view of its term. */
     interface Listener {
@@ -76,7 +76,7 @@ final class ShardMember implements LeaseHolder {
     }
 
     @Override
-    public boolean amend(Lease lease, boolean renewal) {
+    public boolean addStateTo(Lease lease, boolean renewal) {
         ShardTable table = renewal ? withoutExpired(ShardTable.of(lease).orElseThrow()) : ShardTable.EMPTY;
         Replica before = table.replicas().get(identity);
         if (listener.isMember()
@@ -87,27 +87,27 @@ final class ShardMember implements LeaseHolder {
         }
         Shards owned = before == null ? Shards.NONE : before.shards();
         boolean leader = (before != null && before.leader()) || !table.hasLeader();
-        int seconds = Math.toIntExact(Math.ceilDiv(times.lease().toMillis(), 1000));
-        table = table.with(identity, new Replica(owned, leader, ++renewals, seconds));
-        proposed = table.with(identity, new Replica(rebalance(table, owned), leader, renewals, seconds));
-        proposed.writeTo(lease);
+        int seconds = Math.toIntExact(Math.ceilDiv(times.leaseDuration().toMillis(), 1000));
+        table = table.withReplica(identity, new Replica(owned, leader, ++renewals, seconds));
+        proposedTable = table.withReplica(identity, new Replica(rebalance(table, owned), leader, renewals, seconds));
+        proposedTable.writeTo(lease);
         return true;
     }
 
     @Override
     public void onWritten() {
         listener.onRenewed(
-                proposed.replicas().getOrDefault(identity, new Replica(Shards.NONE, false, 0, 0)),
-                proposed.replicas().size());
+                proposedTable.replicas().getOrDefault(identity, new Replica(Shards.NONE, false, 0, 0)),
+                proposedTable.replicas().size());
     }
 
     /** The entry of a replica that is still reconciling is left to expire. */
     @Override
-    public boolean withdraw(Lease lease) {
+    public boolean removeStateFrom(Lease lease) {
         if (!localShards.isIdle()) {
             return false;
         }
-        ShardTable rest = ShardTable.of(lease).orElseThrow().without(identity::equals);
+        ShardTable rest = ShardTable.of(lease).orElseThrow().withoutReplicas(identity::equals);
         rest.writeTo(lease);
         return rest.replicas().isEmpty();
     }
@@ -134,17 +134,17 @@ final class ShardMember implements LeaseHolder {
             long duration = Duration.ofSeconds(replica.leaseDurationSeconds()).toNanos();
             expired.put(other, !other.equals(identity) && now - last.observedAt() >= duration);
         });
-        return table.without(other -> expired.getOrDefault(other, false));
+        return table.withoutReplicas(other -> expired.getOrDefault(other, false));
     }
 
     private Shards rebalance(ShardTable table, Shards owned) {
-        int missing = table.quota(identity) - owned.size();
+        int missing = table.shardQuota(identity) - owned.size();
         if (isForming(table)) {
             return owned;
         }
         return missing >= 0
                 ? owned.plus(Shards.of(table.unassignedShards().stream().limit(missing)))
-                : owned.minus(release(owned, -missing));
+                : owned.minus(releaseShards(owned, -missing));
     }
 
     /** Replicas that start together wait for each other, so that the first does not load all resources. */
@@ -155,13 +155,13 @@ final class ShardMember implements LeaseHolder {
         }
         knownReplicas = Set.copyOf(table.replicas().keySet());
         return table.unassignedShards().equals(Shards.ALL)
-                && now - joinedAt < times.retry().multipliedBy(2).toNanos();
+                && now - joinedAt < times.retryPeriod().multipliedBy(2).toNanos();
     }
 
     /** Returns up to {@code count} shards in which nothing runs any more. One whose background task does not stop is kept. */
-    private Shards release(Shards owned, int count) {
+    private Shards releaseShards(Shards owned, int count) {
         Shards closed = localShards.closeIdle(owned, count, shardsOf(work.pinnedResources()));
-        work.interrupt(closed::contains, times.retry().dividedBy(4));
+        work.interrupt(closed::contains, times.retryPeriod().dividedBy(4));
         return closed.minus(shardsOf(work.busyResources()));
     }
 

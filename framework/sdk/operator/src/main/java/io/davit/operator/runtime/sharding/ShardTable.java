@@ -78,13 +78,13 @@ record ShardTable(SortedMap<String, Replica> replicas) {
                 .ifPresent(lease.getSpec()::setLeaseDurationSeconds);
     }
 
-    ShardTable with(String identity, Replica replica) {
+    ShardTable withReplica(String identity, Replica replica) {
         SortedMap<String, Replica> next = new TreeMap<>(replicas);
         next.put(identity, replica);
         return new ShardTable(next);
     }
 
-    ShardTable without(Predicate<String> identities) {
+    ShardTable withoutReplicas(Predicate<String> identities) {
         SortedMap<String, Replica> next = new TreeMap<>(replicas);
         next.keySet().removeIf(identities);
         return new ShardTable(next);
@@ -100,7 +100,7 @@ record ShardTable(SortedMap<String, Replica> replicas) {
     }
 
     /** Returns how many shards a replica in the table should hold. The quotas add up to all shards and differ by at most one. */
-    int quota(String identity) {
+    int shardQuota(String identity) {
         int rank = replicas.headMap(identity).size();
         return Shards.COUNT / replicas.size() + (rank < Shards.COUNT % replicas.size() ? 1 : 0);
     }

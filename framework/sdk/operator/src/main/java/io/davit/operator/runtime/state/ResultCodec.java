@@ -30,7 +30,7 @@ public final class ResultCodec {
     /** Returns a hash of the value's content, or of its identity if it has no JSON form. */
     public static long digest(Object value) {
         try {
-            return Digest.of(MAPPER.valueToTree(value));
+            return Digest.compute(MAPPER.valueToTree(value));
         } catch (RuntimeException | StackOverflowError e) {
             return System.identityHashCode(value);
         }
@@ -40,17 +40,17 @@ public final class ResultCodec {
     public static String encode(OperatorPlan plan, Step step, Object result) {
         String json;
         try {
-            json = MAPPER.writerFor(type(plan, step)).writeValueAsString(result);
-            if (digest(MAPPER.readValue(json, type(plan, step))) != digest(result)) {
-                throw notStorable(step);
+            json = MAPPER.writerFor(resultType(plan, step)).writeValueAsString(result);
+            if (digest(MAPPER.readValue(json, resultType(plan, step))) != digest(result)) {
+                throw notStorableException(step);
             }
         } catch (IOException | RuntimeException e) {
-            throw notStorable(step);
+            throw notStorableException(step);
         }
         return json;
     }
 
-    private static Stalled notStorable(Step step) {
+    private static Stalled notStorableException(Step step) {
         return new Stalled(
                 "ResultNotStored",
                 "%s cannot be converted to JSON and back; return a record or a string".formatted(step.resultShape()));
@@ -59,7 +59,7 @@ public final class ResultCodec {
     /** @throws Stalled if the method's return type has changed incompatibly */
     public static Object decode(OperatorPlan plan, Step step, String json) {
         try {
-            return MAPPER.readValue(json, type(plan, step));
+            return MAPPER.readValue(json, resultType(plan, step));
         } catch (IOException e) {
             throw new Stalled(
                     "ResultUnreadable",
@@ -68,7 +68,7 @@ public final class ResultCodec {
         }
     }
 
-    private static JavaType type(OperatorPlan plan, Step step) {
+    private static JavaType resultType(OperatorPlan plan, Step step) {
         JavaType declared = MAPPER.constructType(
                 step.isVoid()
                         ? Done.class

@@ -73,13 +73,13 @@ public final class StateAnnotation {
         RANDOM.nextBytes(nonce);
         try {
             byte[] ciphertext =
-                    cipher(Cipher.ENCRYPT_MODE, key, nonce, resource).doFinal(state.toBytes());
+                    newCipher(Cipher.ENCRYPT_MODE, key, nonce, resource).doFinal(state.toBytes());
             byte[] data = ByteBuffer.allocate(NONCE_BYTES + ciphertext.length)
                     .put(nonce)
                     .put(ciphertext)
                     .array();
             return String.join(
-                    ":", "v1", owner(resource), key, Base64.getEncoder().encodeToString(data));
+                    ":", "v1", ownerId(resource), key, Base64.getEncoder().encodeToString(data));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every JDK has AES-GCM", e);
         }
@@ -95,12 +95,12 @@ public final class StateAnnotation {
         if (!parts.matches()) {
             throw corruptStateException();
         }
-        if (!parts.group(1).equals(owner(resource))) {
+        if (!parts.group(1).equals(ownerId(resource))) {
             return Optional.empty();
         }
         try {
             byte[] data = Base64.getDecoder().decode(parts.group(3));
-            return Optional.of(StateRecord.parse(cipher(Cipher.DECRYPT_MODE, parts.group(2), data, resource)
+            return Optional.of(StateRecord.parse(newCipher(Cipher.DECRYPT_MODE, parts.group(2), data, resource)
                     .doFinal(data, NONCE_BYTES, data.length - NONCE_BYTES)));
         } catch (GeneralSecurityException | IllegalArgumentException | IOException e) {
             throw corruptStateException();
@@ -114,14 +114,14 @@ public final class StateAnnotation {
                         .formatted(name()));
     }
 
-    private Cipher cipher(int mode, String key, byte[] nonce, Key resource) throws GeneralSecurityException {
+    private Cipher newCipher(int mode, String key, byte[] nonce, Key resource) throws GeneralSecurityException {
         Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
         cipher.init(mode, keys.get(key), new GCMParameterSpec(TAG_BITS, nonce, 0, NONCE_BYTES));
         cipher.updateAAD(identity(resource));
         return cipher;
     }
 
-    private String owner(Key resource) {
+    private String ownerId(Key resource) {
         return UUID.nameUUIDFromBytes(identity(resource)).toString();
     }
 

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class StateKeys {
     private static final Logger LOG = LoggerFactory.getLogger(StateKeys.class);
-    private static final Kind<Secret> SECRETS = Kind.of(Secret.class);
+    private static final Kind<Secret> SECRET_KIND = Kind.of(Secret.class);
     private static final Duration REFRESH_INTERVAL = Duration.ofMinutes(1);
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final int KEY_BYTES = 32;
@@ -63,40 +63,40 @@ public final class StateKeys {
     /** @throws Waiting if the Secret has no such key */
     SecretKey get(String id) {
         if (!keys.containsKey(id)) {
-            read();
+            readSecret();
         }
         byte[] key = Base64.getDecoder().decode(keys.getOrDefault(id, ""));
         if (key.length != KEY_BYTES) {
             throw new Waiting(
                     "StateKeyMissing",
                     "the external state needs the %d-byte entry %s of %s; restore it from a backup"
-                            .formatted(KEY_BYTES, id, describe()));
+                            .formatted(KEY_BYTES, id, describeSecret()));
         }
         return new SecretKeySpec(key, "AES");
     }
 
     private void refresh() {
         try {
-            if (!read()) {
-                create();
+            if (!readSecret()) {
+                createSecret();
             }
         } catch (KubernetesClientException e) {
             if (keys.isEmpty()) {
                 throw e;
             }
-            LOG.warn("Could not refresh {}: {}", describe(), e.getMessage());
+            LOG.warn("Could not refresh {}: {}", describeSecret(), e.getMessage());
         }
     }
 
-    private boolean read() {
+    private boolean readSecret() {
         Optional<Map<String, String>> data =
-                api.get(SECRETS, api.namespace(), name).map(Secret::getData).filter(each -> !each.isEmpty());
+                api.get(SECRET_KIND, api.namespace(), name).map(Secret::getData).filter(each -> !each.isEmpty());
         data.ifPresent(found -> keys = new TreeMap<>(found));
         return data.isPresent();
     }
 
-    private void create() {
-        Map<String, String> data = keys.isEmpty() ? generate() : keys;
+    private void createSecret() {
+        Map<String, String> data = keys.isEmpty() ? generateKey() : keys;
         Secret secret = new SecretBuilder()
                 .withNewMetadata()
                 .withName(name)
@@ -104,19 +104,19 @@ public final class StateKeys {
                 .withData(data)
                 .build();
         try {
-            api.tell("POST", SECRETS.path(api.namespace()), "application/json", secret);
+            api.tell("POST", SECRET_KIND.path(api.namespace()), "application/json", secret);
             keys = new TreeMap<>(data);
-            LOG.info("Created {}, which encrypts the external state; include it in your backups", describe());
+            LOG.info("Created {}, which encrypts the external state; include it in your backups", describeSecret());
         } catch (KubernetesClientException e) {
             // Another replica may have been first.
-            if (e.getCode() != 409 || !read()) {
+            if (e.getCode() != 409 || !readSecret()) {
                 throw e;
             }
         }
     }
 
     /** The name is unique, so that the keys of two installations can be merged. */
-    private Map<String, String> generate() {
+    private Map<String, String> generateKey() {
         byte[] key = new byte[KEY_BYTES];
         RANDOM.nextBytes(key);
         return Map.of(
@@ -124,7 +124,7 @@ public final class StateKeys {
                 Base64.getEncoder().encodeToString(key));
     }
 
-    private String describe() {
-        return SECRETS.describe(api.namespace(), name);
+    private String describeSecret() {
+        return SECRET_KIND.describe(api.namespace(), name);
     }
 }

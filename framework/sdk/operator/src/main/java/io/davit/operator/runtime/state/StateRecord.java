@@ -24,13 +24,13 @@ public final class StateRecord {
     /** In Base64, copies and calls together take two thirds of the 256 KiB that Kubernetes allows for annotations. */
     private static final int MAX_CALLS_BYTES = 64 << 10;
 
-    private static final String CALLS = "calls";
-    private static final String CLEANED = "cleaned";
-    private static final String COPIES = "copies";
-    private static final String EPOCH = "epoch";
-    private static final String IDEMPOTENCY_KEY = "idempotencyKey";
-    private static final String RESULT = "result";
-    private static final String REVISION = "revision";
+    private static final String CALLS_FIELD = "calls";
+    private static final String CLEANED_FIELD = "cleaned";
+    private static final String COPIES_FIELD = "copies";
+    private static final String EPOCH_FIELD = "epoch";
+    private static final String IDEMPOTENCY_KEY_FIELD = "idempotencyKey";
+    private static final String RESULT_FIELD = "result";
+    private static final String REVISION_FIELD = "revision";
 
     private final ObjectNode json;
 
@@ -46,7 +46,7 @@ public final class StateRecord {
         return new StateRecord(ResultCodec.MAPPER.readValue(bytes, ObjectNode.class));
     }
 
-    private static int size(String value) {
+    private static int utf8Length(String value) {
         return value.getBytes(StandardCharsets.UTF_8).length;
     }
 
@@ -55,7 +55,7 @@ public final class StateRecord {
     }
 
     boolean hasTooLargeResults() {
-        return size(json.path(CALLS).toString()) > MAX_CALLS_BYTES;
+        return utf8Length(json.path(CALLS_FIELD).toString()) > MAX_CALLS_BYTES;
     }
 
     StateRecord copy() {
@@ -64,11 +64,11 @@ public final class StateRecord {
 
     boolean isSameAs(StateRecord other) {
         // Unlike equals, this ignores whether a number was parsed as an int or a long.
-        return Digest.of(json) == Digest.of(other.json);
+        return Digest.compute(json) == Digest.compute(other.json);
     }
 
     long revision() {
-        return json.path(REVISION).asLong();
+        return json.path(REVISION_FIELD).asLong();
     }
 
     /** Returns whether the record has been stored, which happens when the operator first accepts the resource. */
@@ -78,54 +78,55 @@ public final class StateRecord {
 
     /** Increments the revision, which makes the record differ from the stored one. */
     public void incrementRevision() {
-        json.put(REVISION, revision() + 1);
+        json.put(REVISION_FIELD, revision() + 1);
     }
 
     /** Returns the methods that may have been called. */
     public Stream<String> startedMethods() {
-        return json.path(CALLS).propertyStream().map(Map.Entry::getKey);
+        return json.path(CALLS_FIELD).propertyStream().map(Map.Entry::getKey);
     }
 
     public boolean hasStarted(String method) {
-        return json.path(CALLS).has(method);
+        return json.path(CALLS_FIELD).has(method);
     }
 
     /** Records the intent to call a method. The key is derived from the UID, so that it survives even the loss of the record. */
     public void markStarted(String method, String uid) {
         if (!hasStarted(method)) {
-            String seed = uid + "/" + method + "/" + json.path(EPOCH).asInt();
+            String seed = uid + "/" + method + "/" + json.path(EPOCH_FIELD).asInt();
             callNode(method)
                     .put(
-                            IDEMPOTENCY_KEY,
+                            IDEMPOTENCY_KEY_FIELD,
                             UUID.nameUUIDFromBytes(seed.getBytes(StandardCharsets.UTF_8))
                                     .toString());
         }
     }
 
     public String idempotencyKey(String method) {
-        return json.path(CALLS).path(method).path(IDEMPOTENCY_KEY).asText();
+        return json.path(CALLS_FIELD).path(method).path(IDEMPOTENCY_KEY_FIELD).asText();
     }
 
     /** Returns the JSON of the method's last result. */
     public Optional<String> result(String method) {
-        return Optional.ofNullable(json.path(CALLS).path(method).path(RESULT).textValue());
+        return Optional.ofNullable(
+                json.path(CALLS_FIELD).path(method).path(RESULT_FIELD).textValue());
     }
 
     /** @param result null if the last result cannot be stored, so that an older one does not stand in for it */
     public void setResult(String method, @Nullable String result) {
-        callNode(method).put(RESULT, result);
+        callNode(method).put(RESULT_FIELD, result);
     }
 
     /** Returns a copy of something that a cleanup needs, and that may be changed or deleted first. */
-    public JsonNode retained(String name) {
-        return json.path(COPIES).path(name);
+    public JsonNode savedCopy(String name) {
+        return json.path(COPIES_FIELD).path(name);
     }
 
     /** Stores a copy, and returns false if it has just become too large. */
-    public boolean retain(String name, JsonNode value) {
-        boolean known = retained(name).isNull();
-        ObjectNode copies = json.withObjectProperty(COPIES).set(name, value);
-        if (size(copies.toString()) <= MAX_COPIES_BYTES) {
+    public boolean saveCopy(String name, JsonNode value) {
+        boolean known = savedCopy(name).isNull();
+        ObjectNode copies = json.withObjectProperty(COPIES_FIELD).set(name, value);
+        if (utf8Length(copies.toString()) <= MAX_COPIES_BYTES) {
             return true;
         }
         copies.putNull(name);
@@ -133,12 +134,12 @@ public final class StateRecord {
     }
 
     public boolean isCleaned(String cleanup) {
-        return json.path(CLEANED).has(cleanup);
+        return json.path(CLEANED_FIELD).has(cleanup);
     }
 
     /** Returns whether a finished cleanup has undone the method's work. */
     public boolean isUndone(String method) {
-        return json.path(CLEANED)
+        return json.path(CLEANED_FIELD)
                 .valueStream()
                 .flatMap(JsonNode::valueStream)
                 .anyMatch(each -> each.asText().equals(method));
@@ -146,21 +147,21 @@ public final class StateRecord {
 
     /** Records a finished cleanup. The results remain, because later cleanups may take them. */
     public void setCleaned(String cleanup, List<String> methods) {
-        methods.forEach(json.withObjectProperty(CLEANED).putArray(cleanup)::add);
+        methods.forEach(json.withObjectProperty(CLEANED_FIELD).putArray(cleanup)::add);
     }
 
     /** Forgets the work that was cleaned up, so that it starts over with new idempotency keys. */
     public void forgetCleaned() {
-        JsonNode cleaned = json.remove(CLEANED);
+        JsonNode cleaned = json.remove(CLEANED_FIELD);
         if (cleaned != null) {
             cleaned.valueStream()
                     .flatMap(JsonNode::valueStream)
-                    .forEach(method -> json.withObjectProperty(CALLS).remove(method.asText()));
-            json.put(EPOCH, json.path(EPOCH).asInt() + 1);
+                    .forEach(method -> json.withObjectProperty(CALLS_FIELD).remove(method.asText()));
+            json.put(EPOCH_FIELD, json.path(EPOCH_FIELD).asInt() + 1);
         }
     }
 
     private ObjectNode callNode(String method) {
-        return json.withObjectProperty(CALLS).withObjectProperty(method);
+        return json.withObjectProperty(CALLS_FIELD).withObjectProperty(method);
     }
 }

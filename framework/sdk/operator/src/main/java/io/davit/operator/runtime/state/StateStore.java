@@ -39,7 +39,7 @@ public final class StateStore {
     /** Changes that describe what has already happened, and that are therefore kept until a write succeeds. */
     private final List<Consumer<StateRecord>> pendingChanges = new CopyOnWriteArrayList<>();
 
-    private volatile StateRecord stored = StateRecord.empty();
+    private volatile StateRecord storedState = StateRecord.empty();
 
     /** The response to the last write, until the cache has caught up. */
     private volatile @Nullable HasMetadata lastWritten;
@@ -58,17 +58,17 @@ public final class StateStore {
     /** Reads the record from a version of the resource, unless a later one is known. */
     public void observe(ObjectMeta metadata) {
         withLock(() -> {
-            if (version(metadata) > resourceVersion) {
+            if (parseResourceVersion(metadata) > resourceVersion) {
                 StateRecord record = Optional.ofNullable(annotation.value(metadata))
                         .flatMap(value -> annotation.decrypt(key, value))
                         .orElseGet(StateRecord::empty);
-                needsRepair = record.revision() < stored.revision();
+                needsRepair = record.revision() < storedState.revision();
                 if (!needsRepair) {
-                    stored = record;
+                    storedState = record;
                 }
-                resourceVersion = version(metadata);
+                resourceVersion = parseResourceVersion(metadata);
             }
-            if (version(metadata) == resourceVersion) {
+            if (parseResourceVersion(metadata) == resourceVersion) {
                 lastWritten = null;
             }
         });
@@ -77,15 +77,15 @@ public final class StateStore {
     /** Returns a copy of the record, including unsaved changes. */
     public StateRecord get() {
         List<Consumer<StateRecord>> changes = List.copyOf(pendingChanges); // first, because a write clears them last
-        StateRecord state = stored.copy();
+        StateRecord state = storedState.copy();
         changes.forEach(change -> change.accept(state));
         return state;
     }
 
     /** Returns the version of the resource that this store has written since, if there is one. */
-    public <P extends HasMetadata> Optional<P> writtenAfter(P resource) {
+    public <P extends HasMetadata> Optional<P> findNewerWrite(P resource) {
         return Optional.ofNullable(lastWritten)
-                .filter(each -> version(each.getMetadata()) > version(resource.getMetadata()))
+                .filter(each -> parseResourceVersion(each.getMetadata()) > parseResourceVersion(resource.getMetadata()))
                 .map(Kind.of(resource).type()::cast);
     }
 
@@ -98,7 +98,7 @@ public final class StateStore {
         withLock(() -> {
             StateRecord next = get();
             change.accept(next);
-            if (needsRepair || !next.exists() || !next.isSameAs(stored)) {
+            if (needsRepair || !next.exists() || !next.isSameAs(storedState)) {
                 write(next);
             }
             pendingChanges.clear();
@@ -117,9 +117,9 @@ public final class StateStore {
     }
 
     /** Stores a fact, even if the resource has changed. If that fails, the next write includes it. */
-    public void record(Consumer<StateRecord> fact) {
+    public void updateUnconditionally(Consumer<StateRecord> change) {
         withLock(() -> {
-            pendingChanges.add(fact);
+            pendingChanges.add(change);
             flush();
         });
     }
@@ -134,7 +134,7 @@ public final class StateStore {
                     if (attempt == MAX_CONFLICTS) {
                         throw e;
                     }
-                    observe(LiveMetadata.of(api, kind, key.namespace(), key.name())
+                    observe(LiveMetadata.fetch(api, kind, key.namespace(), key.name())
                             .filter(live -> uid.equals(live.getUid()))
                             .orElseThrow(() -> e));
                 }
@@ -155,9 +155,9 @@ public final class StateStore {
                 .build();
         try {
             HasMetadata response = api.merge(kind, target, patch, annotation.operator());
-            resourceVersion = version(response.getMetadata());
+            resourceVersion = parseResourceVersion(response.getMetadata());
             lastWritten = response;
-            stored = next;
+            storedState = next;
             needsRepair = false;
         } catch (KubernetesClientException e) {
             throw e.getCode() == 409 || e.getCode() == 404
@@ -166,7 +166,7 @@ public final class StateStore {
         }
     }
 
-    private static long version(ObjectMeta metadata) {
+    private static long parseResourceVersion(ObjectMeta metadata) {
         return Long.parseLong(metadata.getResourceVersion());
     }
 

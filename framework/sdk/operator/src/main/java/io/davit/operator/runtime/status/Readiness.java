@@ -62,10 +62,10 @@ public final class Readiness {
      *
      * @param prefix the prefix of the message
      */
-    public static Optional<Problem> problem(String method, String prefix, HasMetadata object) {
+    public static Optional<Problem> findProblem(String method, String prefix, HasMetadata object) {
         return notReadyReason(object).map(notReadyReason -> {
             String subject = prefix + Kind.describe(object) + ": ";
-            return failure(object)
+            return failureMessage(object)
                     .map(cause -> new Problem(
                             method, Severity.STALLED, Kind.of(object).name() + "Failed", subject + cause))
                     .orElseGet(() -> new Problem(method, Severity.WAITING, "Progressing", subject + notReadyReason));
@@ -77,26 +77,26 @@ public final class Readiness {
         boolean custom = object instanceof CustomResource<?, ?>
                 || (object instanceof GenericKubernetesResource
                         && Kind.of(object).apiVersion().contains("."));
-        return custom && status(object).isEmpty();
+        return custom && statusOf(object).isEmpty();
     }
 
     /** Returns the reason if the object has failed permanently. */
-    private static Optional<String> failure(HasMetadata object) {
-        JsonNode status = status(object);
+    private static Optional<String> failureMessage(HasMetadata object) {
+        JsonNode status = statusOf(object);
         if (object.isMarkedForDeletion() || isOutdated(object, status)) {
             return Optional.empty();
         }
         String phase = status.path("phase").asText();
         return switch (object) {
-            case Job ignored -> condition(status, "Failed", "True").map(failed -> "it failed: " + describe(failed));
+            case Job ignored -> findCondition(status, "Failed", "True").map(failed -> "it failed: " + describe(failed));
             case Deployment ignored ->
-                condition(status, "Progressing", "False")
+                findCondition(status, "Progressing", "False")
                         .filter(it -> it.path("reason").asText().equals("ProgressDeadlineExceeded"))
                         .map(Readiness::describe);
             case Pod ignored -> phase.equals("Failed") ? Optional.of("it failed") : Optional.empty();
             case PersistentVolumeClaim ignored ->
                 phase.equals("Lost") ? Optional.of("its volume is lost") : Optional.empty();
-            default -> condition(status, ResourceConditions.STALLED, "True").map(Readiness::describe);
+            default -> findCondition(status, ResourceConditions.STALLED, "True").map(Readiness::describe);
         };
     }
 
@@ -220,21 +220,22 @@ public final class Readiness {
     }
 
     private static @Nullable String checkConditions(HasMetadata object) {
-        JsonNode status = status(object);
-        Optional<JsonNode> ready = conditions(status, ResourceConditions.READY).findFirst();
+        JsonNode status = statusOf(object);
+        Optional<JsonNode> ready =
+                conditionsOfType(status, ResourceConditions.READY).findFirst();
         if (isOutdated(object, status)
                 || ready.filter(it -> isOutdated(object, it)).isPresent()) {
             return "its operator has not observed the latest generation";
         }
         return ready.filter(it -> !it.path("status").asText().equalsIgnoreCase("True"))
-                .or(() -> condition(status, ResourceConditions.STALLED, "True"))
-                .or(() -> condition(status, ResourceConditions.RECONCILING, "True"))
+                .or(() -> findCondition(status, ResourceConditions.STALLED, "True"))
+                .or(() -> findCondition(status, ResourceConditions.RECONCILING, "True"))
                 .map(Readiness::describe)
                 .orElse(null);
     }
 
     /** The status of any kind, whether or not its class has fields for conditions. */
-    private static JsonNode status(HasMetadata object) {
+    private static JsonNode statusOf(HasMetadata object) {
         Object value = object instanceof GenericKubernetesResource generic
                 ? generic.getAdditionalProperties().get("status")
                 : STATUS_ACCESSORS
@@ -261,14 +262,14 @@ public final class Readiness {
         return observed != 0 && isStale(object, observed);
     }
 
-    private static Stream<JsonNode> conditions(JsonNode status, String type) {
+    private static Stream<JsonNode> conditionsOfType(JsonNode status, String type) {
         return status.path("conditions")
                 .valueStream()
                 .filter(each -> each.path("type").asText().equals(type));
     }
 
-    private static Optional<JsonNode> condition(JsonNode status, String type, String value) {
-        return conditions(status, type)
+    private static Optional<JsonNode> findCondition(JsonNode status, String type, String value) {
+        return conditionsOfType(status, type)
                 .filter(each -> each.path("status").asText().equalsIgnoreCase(value))
                 .findFirst();
     }

@@ -90,20 +90,21 @@ final class ResourceConditions {
                 : text.substring(0, Character.isHighSurrogate(text.charAt(limit - 1)) ? limit - 1 : limit) + "…";
     }
 
-    static List<Condition> of(
+    static List<Condition> compute(
             List<Problem> problems, List<Condition> reported, List<Condition> before, long generation, Instant now) {
         List<Condition> conditions = new ArrayList<>();
         if (problems.isEmpty()) {
-            conditions.add(condition(READY, true, "Reconciled", "All objects exist and are ready"));
+            conditions.add(newCondition(READY, true, "Reconciled", "All objects exist and are ready"));
         } else {
             Problem first = problems.getFirst();
-            String message = message(problems);
+            String message = formatMessage(problems);
             Optional<Problem> stalled = problems.stream()
                     .filter(each -> each.severity() == Severity.STALLED)
                     .findFirst();
-            conditions.add(condition(READY, false, first.reason(), message));
-            conditions.add(stalled.map(problem -> condition(STALLED, true, problem.reason(), message(List.of(problem))))
-                    .orElseGet(() -> condition(RECONCILING, true, first.reason(), message)));
+            conditions.add(newCondition(READY, false, first.reason(), message));
+            conditions.add(stalled.map(
+                            problem -> newCondition(STALLED, true, problem.reason(), formatMessage(List.of(problem))))
+                    .orElseGet(() -> newCondition(RECONCILING, true, first.reason(), message)));
         }
         reported.stream().map(each -> new ConditionBuilder(each).build()).forEach(conditions::add);
         conditions.forEach(each -> {
@@ -113,7 +114,7 @@ final class ResourceConditions {
         return conditions;
     }
 
-    private static String message(List<Problem> problems) {
+    private static String formatMessage(List<Problem> problems) {
         String message =
                 problems.stream().limit(MAX_PROBLEMS).map(Problem::toString).collect(Collectors.joining("; "));
         int more = problems.size() - MAX_PROBLEMS;
@@ -121,7 +122,7 @@ final class ResourceConditions {
         return truncateMessage(all, MAX_MESSAGE_LENGTH);
     }
 
-    private static Condition condition(String type, boolean status, String reason, String message) {
+    private static Condition newCondition(String type, boolean status, String reason, String message) {
         return new ConditionBuilder()
                 .withType(type)
                 .withStatus(status ? "True" : "False")

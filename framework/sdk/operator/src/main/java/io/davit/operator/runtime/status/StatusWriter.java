@@ -190,7 +190,7 @@ public final class StatusWriter<P extends HasMetadata> {
     /** Empty if the status was not found because the resource was deleted meanwhile. */
     private Optional<Problem> missingSubresource(P resource) {
         ObjectMeta meta = resource.getMetadata();
-        if (LiveMetadata.of(api, kind, meta.getNamespace(), meta.getName())
+        if (LiveMetadata.fetch(api, kind, meta.getNamespace(), meta.getName())
                 .filter(live -> live.getUid().equals(meta.getUid()))
                 .isEmpty()) {
             return Optional.empty();
@@ -212,7 +212,7 @@ public final class StatusWriter<P extends HasMetadata> {
         desired.put(UndeclaredFields.OBSERVED_GENERATION, generation);
         desired.set(
                 UndeclaredFields.CONDITIONS,
-                api.valueTree(ResourceConditions.of(problems, reported, conditions(existing), generation, now)));
+                api.valueTree(ResourceConditions.compute(problems, reported, conditions(existing), generation, now)));
         for (int attempt = 1; ; attempt++) {
             undeclaredFields.removeFrom(desired, now);
             if (!desired.has(UndeclaredFields.CONDITIONS)) {
@@ -223,12 +223,12 @@ public final class StatusWriter<P extends HasMetadata> {
             }
             beforeWrite.accept(resource);
             try {
-                P response = api.applyStatus(kind, body(resource, desired), fieldManager);
+                P response = api.applyStatus(kind, applyBody(resource, desired), fieldManager);
                 storesConditions = (response.getMetadata() instanceof ObservedMeta meta
                                 && !meta.conditions().isEmpty())
                         || !currentStatus(response).path("conditions").isEmpty();
                 if (!storesConditions && desired.has(UndeclaredFields.CONDITIONS)) {
-                    undeclaredFields.add(UndeclaredFields.CONDITIONS, now);
+                    undeclaredFields.omitField(UndeclaredFields.CONDITIONS, now);
                 }
                 return Optional.of(response);
             } catch (KubernetesClientException e) {
@@ -239,7 +239,7 @@ public final class StatusWriter<P extends HasMetadata> {
         }
     }
 
-    private ObjectNode body(P resource, ObjectNode status) {
+    private ObjectNode applyBody(P resource, ObjectNode status) {
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         body.put("apiVersion", kind.apiVersion()).put("kind", kind.name());
         ObjectNode metadata =

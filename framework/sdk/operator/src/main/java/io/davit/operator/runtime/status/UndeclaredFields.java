@@ -41,11 +41,11 @@ final class UndeclaredFields {
                 .results()
                 .map(match -> match.group(1) != null ? match.group(1) : CONDITIONS + "." + match.group(2))
                 .toList();
-        fields.forEach(field -> add(field, now));
+        fields.forEach(field -> omitField(field, now));
         return !fields.isEmpty();
     }
 
-    void add(String field, Instant now) {
+    void omitField(String field, Instant now) {
         if (omittedSince.put(field, now) == null) {
             LOG.warn(
                     "The CRD of {} does not declare status.{}, which is therefore not written; add the field, or generate the CRD",

@@ -40,7 +40,7 @@ public final class ControllerLoop implements AutoCloseable {
         default void onRequeueDue(Key key) {}
 
         /** Runs the reconciliation, unless it must be skipped or postponed. Only one that runs counts in the metrics. */
-        default void admit(Key key, Runnable reconciliation) {
+        default void runIfAllowed(Key key, Runnable reconciliation) {
             reconciliation.run();
         }
     }
@@ -53,7 +53,7 @@ public final class ControllerLoop implements AutoCloseable {
     private final QueueMeters meters;
     private final WorkQueue<Key> queue;
     private final RequeueTimer<Key> timer;
-    private final Set<Key> suspended = ConcurrentHashMap.newKeySet();
+    private final Set<Key> suspendedKeys = ConcurrentHashMap.newKeySet();
 
     public ControllerLoop(
             String name,
@@ -88,26 +88,26 @@ public final class ControllerLoop implements AutoCloseable {
     /** Replaces the key's scheduled requeue. Null cancels it. */
     public void requeueAt(Key key, @Nullable Instant time) {
         if (time == null) {
-            timer.clear(key);
+            timer.cancel(key);
         } else {
-            timer.set(key, time);
+            timer.schedule(key, time);
         }
     }
 
     /** Requeues the key after a moment, without counting a failure. */
     public void requeueSoon(Key key) {
-        timer.set(key, clock.now().plus(REQUEUE_DELAY));
+        timer.schedule(key, clock.now().plus(REQUEUE_DELAY));
     }
 
     /** Requeues the key with backoff. */
     public void retry(Key key) {
-        timer.set(key, clock.now().plus(nextBackoff(key)));
+        timer.schedule(key, clock.now().plus(nextBackoff(key)));
     }
 
     /** Counts a failure, and returns the delay before the next attempt. */
     public Duration nextBackoff(Key key) {
         meters.recordRetry();
-        return backoff.next(key);
+        return backoff.nextDelay(key);
     }
 
     public void resetBackoff(Key key) {
@@ -116,18 +116,18 @@ public final class ControllerLoop implements AutoCloseable {
 
     /** Discards the key's backoff and scheduled requeue. */
     public void forget(Key key) {
-        timer.clear(key);
+        timer.cancel(key);
         backoff.reset(key);
-        suspended.remove(key);
+        suspendedKeys.remove(key);
     }
 
     /** Enqueues the waiting keys that are no longer {@linkplain Handler#isSuspended suspended}. */
     public void resume() {
-        suspended.forEach(this::resume);
+        suspendedKeys.forEach(this::resume);
     }
 
     private void resume(Key key) {
-        if (!handler.isSuspended(key) && suspended.remove(key)) {
+        if (!handler.isSuspended(key) && suspendedKeys.remove(key)) {
             queue.addToBacklog(key);
         }
     }
@@ -152,18 +152,18 @@ public final class ControllerLoop implements AutoCloseable {
 
     private void process(Key key) {
         if (handler.isSuspended(key)) {
-            suspended.add(key);
+            suspendedKeys.add(key);
             resume(key); // in case the suspension ended before the key was added
             return;
         }
         try {
-            handler.admit(key, () -> LogContext.run(name, handler.kind(), key, () -> observe(key)));
+            handler.runIfAllowed(key, () -> LogContext.run(name, handler.kind(), key, () -> reconcileWithMetrics(key)));
         } catch (NotLeadingException e) {
             requeueSoon(key);
         }
     }
 
-    private void observe(Key key) {
+    private void reconcileWithMetrics(Key key) {
         Observation.createNotStarted("controller.runtime.reconcile.time", observations)
                 .contextualName(name + " reconcile")
                 .lowCardinalityKeyValue("controller", name)
@@ -187,7 +187,7 @@ public final class ControllerLoop implements AutoCloseable {
                     delay.toMillis(),
                     CredentialRedactor.redact(Causes.summarize(e)));
             LOG.debug("{}: {}", name, key, e);
-            timer.set(key, clock.now().plus(delay));
+            timer.schedule(key, clock.now().plus(delay));
         }
     }
 }

@@ -36,7 +36,7 @@ public final class RequeueTimer<K> implements AutoCloseable {
     }
 
     /** Schedules the key, replacing any earlier schedule. */
-    public synchronized void set(K resource, Instant time) {
+    public synchronized void schedule(K resource, Instant time) {
         remove(resource);
         dueTimes.put(resource, time);
         queue.computeIfAbsent(time, any -> new ArrayList<>(1)).add(resource);
@@ -45,7 +45,7 @@ public final class RequeueTimer<K> implements AutoCloseable {
         }
     }
 
-    public synchronized void clear(K resource) {
+    public synchronized void cancel(K resource) {
         remove(resource);
     }
 

@@ -22,7 +22,7 @@ public final class WorkQueue<K> implements QueueMeters.Queue {
     private final Map<K, Boolean> queued = new HashMap<>();
 
     /** The start time of each key in progress. */
-    private final Map<K, Long> running = new HashMap<>();
+    private final Map<K, Long> startTimeByKey = new HashMap<>();
 
     private final Set<K> dirty = new HashSet<>();
 
@@ -55,7 +55,7 @@ public final class WorkQueue<K> implements QueueMeters.Queue {
 
     /** Returns whether no key is queued or in progress. */
     public synchronized boolean isIdle() {
-        return queued.isEmpty() && running.isEmpty();
+        return queued.isEmpty() && startTimeByKey.isEmpty();
     }
 
     @Override
@@ -65,11 +65,11 @@ public final class WorkQueue<K> implements QueueMeters.Queue {
 
     @Override
     public synchronized long[] startTimes() {
-        return running.values().stream().mapToLong(Long::longValue).toArray();
+        return startTimeByKey.values().stream().mapToLong(Long::longValue).toArray();
     }
 
     private synchronized void enqueue(K key, boolean backlog) {
-        if (running.containsKey(key)) {
+        if (startTimeByKey.containsKey(key)) {
             dirty.add(key);
             return;
         }
@@ -88,7 +88,7 @@ public final class WorkQueue<K> implements QueueMeters.Queue {
         long startTime = System.nanoTime();
         synchronized (this) {
             queued.remove(key);
-            running.put(key, startTime);
+            startTimeByKey.put(key, startTime);
         }
         meters.recordQueueDuration(startTime - added);
         try {
@@ -100,7 +100,7 @@ public final class WorkQueue<K> implements QueueMeters.Queue {
     }
 
     private synchronized void finish(K key) {
-        running.remove(key);
+        startTimeByKey.remove(key);
         if (dirty.remove(key)) {
             add(key);
         }

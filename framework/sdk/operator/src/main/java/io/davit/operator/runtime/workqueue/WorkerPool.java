@@ -14,8 +14,8 @@ public final class WorkerPool {
     private static final int MAX_BACKLOG_SKIPS = 4;
 
     private final int maxWorkers;
-    private final FairQueue<Work> live = new FairQueue<>();
-    private final FairQueue<Work> backlog = new FairQueue<>();
+    private final FairQueue<Work> liveQueue = new FairQueue<>();
+    private final FairQueue<Work> backlogQueue = new FairQueue<>();
     private int activeWorkers;
     private int backlogSkips;
     private boolean open;
@@ -34,16 +34,16 @@ public final class WorkerPool {
      */
     synchronized void add(String queue, Object resource, boolean fromBacklog, Runnable action) {
         if (!finished) {
-            (fromBacklog ? backlog : live).add(queue, resource, new Work(queue, resource, action));
+            (fromBacklog ? backlogQueue : liveQueue).add(queue, resource, new Work(queue, resource, action));
             startWorkers();
         }
     }
 
     /** Promotes a changed resource from the backlog to normal priority. */
     synchronized void promote(String queue, Object resource) {
-        Work work = backlog.remove(queue, resource);
+        Work work = backlogQueue.remove(queue, resource);
         if (work != null) {
-            live.add(queue, resource, work);
+            liveQueue.add(queue, resource, work);
         }
     }
 
@@ -60,8 +60,8 @@ public final class WorkerPool {
     /** Discards the queued actions and waits up to the timeout for the running ones. */
     public synchronized void stop(Duration timeout) {
         finished = true;
-        live.clear();
-        backlog.clear();
+        liveQueue.clear();
+        backlogQueue.clear();
         long end = System.nanoTime() + timeout.toNanos();
         try {
             while (activeWorkers > 0 && System.nanoTime() < end) {
@@ -73,7 +73,7 @@ public final class WorkerPool {
     }
 
     public synchronized int queueDepth() {
-        return live.size() + backlog.size();
+        return liveQueue.size() + backlogQueue.size();
     }
 
     public synchronized int activeWorkers() {
@@ -82,9 +82,10 @@ public final class WorkerPool {
 
     private void startWorkers() {
         while (open && activeWorkers < maxWorkers && queueDepth() > 0) {
-            boolean fromBacklog = backlog.size() > 0 && (live.size() == 0 || backlogSkips == MAX_BACKLOG_SKIPS);
-            backlogSkips = fromBacklog || backlog.size() == 0 ? 0 : backlogSkips + 1;
-            Work next = (fromBacklog ? backlog : live).next();
+            boolean fromBacklog =
+                    backlogQueue.size() > 0 && (liveQueue.size() == 0 || backlogSkips == MAX_BACKLOG_SKIPS);
+            backlogSkips = fromBacklog || backlogQueue.size() == 0 ? 0 : backlogSkips + 1;
+            Work next = (fromBacklog ? backlogQueue : liveQueue).next();
             activeWorkers++;
             Thread.ofVirtual().name(next.queue() + " " + next.resource()).start(() -> run(next.action()));
         }

@@ -43,15 +43,15 @@ class AppliedFieldsTest {
 
     @Test
     void digestsDependOnValuesButNotOnFieldOrder() throws JsonProcessingException {
-        long digest = Digest.of(json.readTree("{\"a\": 1, \"b\": [\"x\", \"y\"]}"));
+        long digest = Digest.compute(json.readTree("{\"a\": 1, \"b\": [\"x\", \"y\"]}"));
 
-        assertThat(Digest.of(json.readTree("{\"b\": [\"x\", \"y\"], \"a\": 1.0}")))
+        assertThat(Digest.compute(json.readTree("{\"b\": [\"x\", \"y\"], \"a\": 1.0}")))
                 .isEqualTo(digest);
-        assertThat(Digest.of(json.readTree("{\"a\": 1, \"b\": [\"y\", \"x\"]}")))
+        assertThat(Digest.compute(json.readTree("{\"a\": 1, \"b\": [\"y\", \"x\"]}")))
                 .isNotEqualTo(digest);
-        assertThat(Digest.of(json.readTree("{\"a\": \"1\", \"b\": [\"x\", \"y\"]}")))
+        assertThat(Digest.compute(json.readTree("{\"a\": \"1\", \"b\": [\"x\", \"y\"]}")))
                 .isNotEqualTo(digest);
-        assertThat(Digest.of(json.readTree("{\"a\": {\"b\": 1}}")))
-                .isNotEqualTo(Digest.of(json.readTree("{\"b\": {\"a\": 1}}")));
+        assertThat(Digest.compute(json.readTree("{\"a\": {\"b\": 1}}")))
+                .isNotEqualTo(Digest.compute(json.readTree("{\"b\": {\"a\": 1}}")));
     }
 }

@@ -22,28 +22,28 @@ class EchoDecoderTest {
 
     @Test
     void reusesTheResponseOnlyForAnIdenticalEvent() {
-        String response = decoder.write(() -> decode("[1]\n"));
+        String response = decoder.trackWrite(() -> decode("[1]\n"));
 
         assertThat(decode("[2]")).isEqualTo("[2]");
         assertThat(decode("[1]")).isSameAs(response);
-        assertThat(decoder.isExpecting()).isFalse();
+        assertThat(decoder.expectsEcho()).isFalse();
     }
 
     @Test
     void reusesAnEventThatOvertakesTheResponse() {
-        decoder.write(() -> {
+        decoder.trackWrite(() -> {
             String event = decode("[1]");
             assertThat(decode("[1]\n")).isSameAs(event);
             return event;
         });
 
-        assertThat(decoder.isExpecting()).isFalse();
+        assertThat(decoder.expectsEcho()).isFalse();
     }
 
     @Test
     void evictsResponsesWithoutAnEvent() {
-        String response = decoder.write(() -> decode("[1]"));
-        decoder.write(() -> decode("1".repeat(EchoDecoder.MAX_BYTES)));
+        String response = decoder.trackWrite(() -> decode("[1]"));
+        decoder.trackWrite(() -> decode("1".repeat(EchoDecoder.MAX_BYTES)));
 
         assertThat(decode("[1]")).isNotSameAs(response);
     }

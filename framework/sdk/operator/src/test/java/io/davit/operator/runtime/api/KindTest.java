@@ -20,7 +20,7 @@ class KindTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", ".", "..", "a/status", "../b"})
-    void rejectsNamesThatWouldAddressSomethingElse(String name) {
+    void rejectsNamesThatAreNotValidPathSegments(String name) {
         assertThatThrownBy(() -> ROLES.path("default", name)).hasMessageContaining("is not a valid name");
         assertThatThrownBy(() -> ROLES.path(name, "a")).hasMessageContaining("is not a valid name");
     }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class KubernetesJsonTest {
 
-    private static final String READY = """
+    private static final String READY_RESOURCE_JSON = """
             {"apiVersion": "example.com/v1", "metadata": {"name": "a"}, "status": {
               "note": {"text": "b"}, "observedGeneration": 3, "conditions": [{"type": "Ready", "status": "True"}]}}
             """;
@@ -32,8 +32,10 @@ class KubernetesJsonTest {
     }
 
     private static void assertRoundTrips(Class<? extends CustomResource<?, ?>> kind) {
-        ObservedMeta meta = (ObservedMeta)
-                new KubernetesJson().serialization().unmarshal(READY, kind).getMetadata();
+        ObservedMeta meta = (ObservedMeta) new KubernetesJson()
+                .serialization()
+                .unmarshal(READY_RESOURCE_JSON, kind)
+                .getMetadata();
 
         assertThat(meta.conditions()).extracting(Condition::getType).containsExactly("Ready");
         assertThat(meta.observedGeneration()).isEqualTo(3);

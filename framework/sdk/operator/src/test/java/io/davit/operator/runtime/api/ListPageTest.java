@@ -24,18 +24,18 @@ class ListPageTest {
 
     private static final ObjectMapper JSON = new KubernetesJson().mapper();
 
-    private static final String CLAIM = """
+    private static final String RESOURCE_CLAIM_JSON = """
             {"metadata": {"name": "%s"}, "spec": {"devices": {"config": [{"opaque": {"parameters": %s}}]}}}""";
 
     private static <T extends HasMetadata> ListPage<T> read(String json, Class<T> type) throws IOException {
         return ListPage.read(json.getBytes(UTF_8), JSON, type);
     }
 
-    private static <T extends HasMetadata> List<T> items(Class<T> type, String... items) throws IOException {
+    private static <T extends HasMetadata> List<T> readItems(Class<T> type, String... items) throws IOException {
         return read("{\"items\": [" + String.join(", ", items) + "]}", type).items();
     }
 
-    private static String message(HasMetadata object) {
+    private static String unreadableMessage(HasMetadata object) {
         return Unreadable.of(object).map(Unreadable::message).orElse("readable");
     }
 
@@ -61,12 +61,12 @@ class ListPageTest {
     @Test
     void keepsTheReadableFieldsOfAnUnreadableItemAndAllOtherItems() throws IOException {
         List<Pod> pods =
-                items(Pod.class, "{\"metadata\": {\"name\": \"ä\"}}", """
+                readItems(Pod.class, "{\"metadata\": {\"name\": \"ä\"}}", """
                 {"metadata": {"name": "b", "namespace": "n"},
                  "spec": {"nodeName": "one", "containers": [{"ports": [{"containerPort": 3000000000}]}]}}""", "{\"metadata\": {\"name\": \"c\"}}");
 
         assertThat(pods)
-                .extracting(ListPageTest::message)
+                .extracting(ListPageTest::unreadableMessage)
                 .containsExactly(
                         "readable",
                         "Pod n/b cannot be read: spec.containers[0].ports[0].containerPort is not a valid Integer",
@@ -78,7 +78,8 @@ class ListPageTest {
     void emptiesASpecThatHasNothingReadableOrTooManyUnreadableValues() throws IOException {
         String ports = String.join(",", Collections.nCopies(20, "{\"containerPort\": 3000000000}"));
 
-        List<Pod> pods = items(Pod.class, "{\"metadata\": {\"name\": \"a\"}, \"spec\": [[]]}", """
+        List<Pod> pods =
+                readItems(Pod.class, "{\"metadata\": {\"name\": \"a\"}, \"spec\": [[]]}", """
                 {"metadata": {"name": "b"}, "spec": {"containers": [{"ports": [%s]}]}, "status": {"phase": "Running"}}""".formatted(ports));
 
         assertThat(pods).extracting(Pod::getSpec).containsExactly(new PodSpec(), new PodSpec());
@@ -87,7 +88,7 @@ class ListPageTest {
 
     @Test
     void neitherAPlaceholderNorItsCopyCanBeWritten() throws IOException {
-        Pod pod = items(Pod.class, "{\"metadata\": {\"name\": \"b\"}, \"spec\": {\"priority\": \"high\"}}")
+        Pod pod = readItems(Pod.class, "{\"metadata\": {\"name\": \"b\"}, \"spec\": {\"priority\": \"high\"}}")
                 .getFirst();
 
         assertThatThrownBy(() -> JSON.writeValueAsString(new PodBuilder(pod).build()))
@@ -101,8 +102,8 @@ class ListPageTest {
                 "{\"apiVersion\": \"v1\", \"kind\": \"Pod\", \"spec\": {\"priority\": \"1\", \"volumes\": []}}",
                 "{\"apiVersion\": \"a/v1\", \"kind\": \"B\", \"metadata\": 1}",
                 "[1, \"two\"]")) {
-            ResourceClaim claim =
-                    items(ResourceClaim.class, CLAIM.formatted("a", parameters)).getFirst();
+            ResourceClaim claim = readItems(ResourceClaim.class, RESOURCE_CLAIM_JSON.formatted("a", parameters))
+                    .getFirst();
 
             assertThat(JSON.readTree(JSON.writeValueAsString(claim.edit().build()))
                             .at("/spec/devices/config/0/opaque/parameters"))
@@ -112,23 +113,23 @@ class ListPageTest {
 
     @Test
     void valuesBeyondTheParsersLimitsAffectOnlyTheirObject() throws IOException {
-        List<ResourceClaim> claims = items(
+        List<ResourceClaim> claims = readItems(
                 ResourceClaim.class,
-                CLAIM.formatted("deep", "[".repeat(5000) + "]".repeat(5000)),
-                CLAIM.formatted("number", "0." + "1".repeat(2000)),
-                CLAIM.formatted("name", "{\"" + "n".repeat(60_000) + "\": 1}"),
-                CLAIM.formatted("plain", "{}"));
+                RESOURCE_CLAIM_JSON.formatted("deep", "[".repeat(5000) + "]".repeat(5000)),
+                RESOURCE_CLAIM_JSON.formatted("number", "0." + "1".repeat(2000)),
+                RESOURCE_CLAIM_JSON.formatted("name", "{\"" + "n".repeat(60_000) + "\": 1}"),
+                RESOURCE_CLAIM_JSON.formatted("plain", "{}"));
 
         assertThat(claims).extracting(each -> Unreadable.of(each).isPresent()).containsExactly(true, true, true, false);
-        assertThat(message(claims.getFirst()))
+        assertThat(unreadableMessage(claims.getFirst()))
                 .startsWith("ResourceClaim deep cannot be read: spec.devices.config[0].opaque.parameters");
     }
 
     @Test
     void keepsTheMetadataWhenJacksonRejectsTheClass() throws IOException {
-        assertThat(items(Broken.class)).isEmpty();
-        assertThat(message(
-                        items(Broken.class, "{\"metadata\": {\"name\": \"a\"}}").getFirst()))
+        assertThat(readItems(Broken.class)).isEmpty();
+        assertThat(unreadableMessage(readItems(Broken.class, "{\"metadata\": {\"name\": \"a\"}}")
+                        .getFirst()))
                 .startsWith("Broken a cannot be read")
                 .contains("Conflicting setter definitions");
     }

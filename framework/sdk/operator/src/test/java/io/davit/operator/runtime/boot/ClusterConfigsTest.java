@@ -26,11 +26,12 @@ class ClusterConfigsTest {
 
     @BeforeEach
     void simulatePodEnvironment() throws IOException {
-        set("kubeconfig", directory.resolve("config"));
-        set("KUBERNETES_SERVICE_HOST", "127.0.0.1");
-        set("KUBERNETES_SERVICE_PORT", 1);
-        set("kubernetes.auth.serviceAccount.token", Files.writeString(directory.resolve("token"), "of-the-pod"));
-        set("kubenamespace", Files.writeString(directory.resolve("namespace"), "shop"));
+        setSystemProperty("kubeconfig", directory.resolve("config"));
+        setSystemProperty("KUBERNETES_SERVICE_HOST", "127.0.0.1");
+        setSystemProperty("KUBERNETES_SERVICE_PORT", 1);
+        setSystemProperty(
+                "kubernetes.auth.serviceAccount.token", Files.writeString(directory.resolve("token"), "of-the-pod"));
+        setSystemProperty("kubenamespace", Files.writeString(directory.resolve("namespace"), "shop"));
     }
 
     @AfterEach
@@ -40,7 +41,7 @@ class ClusterConfigsTest {
 
     @Test
     void withoutAKubeconfigThePodsServiceAccountIsUsed() throws IOException {
-        Config config = find(null);
+        Config config = findConfig(null);
 
         assertThat(config.getMasterUrl()).isEqualTo("https://127.0.0.1:1/");
         assertThat(config.getNamespace()).isEqualTo("shop");
@@ -51,7 +52,7 @@ class ClusterConfigsTest {
 
     @Test
     void aContextIsNotReplacedByThePodsServiceAccount() {
-        assertThatThrownBy(() -> find("production"))
+        assertThatThrownBy(() -> findConfig("production"))
                 .isInstanceOf(StartFailure.class)
                 .hasMessageEndingWith("has no context 'production'.");
     }
@@ -65,9 +66,9 @@ class ClusterConfigsTest {
                 clusters: [{name: c, cluster: {server: 'https://127.0.0.1:2'}}]
                 users: [{name: u, user: {tokenFile: own, as: carol}}]
                 """);
-        set("kubernetes.request.timeout", 1234);
+        setSystemProperty("kubernetes.request.timeout", 1234);
 
-        Config config = find(null);
+        Config config = findConfig(null);
 
         assertThat(config.getMasterUrl()).isEqualTo("https://127.0.0.1:2/");
         assertThat(config.getAutoOAuthToken()).isEqualTo("of-the-file");
@@ -75,11 +76,11 @@ class ClusterConfigsTest {
         assertThat(config.getRequestTimeout()).isEqualTo(1234);
     }
 
-    private Config find(@Nullable String context) {
+    private Config findConfig(@Nullable String context) {
         return ClusterConfigs.find(null, context, Map.of("KUBERNETES_SERVICE_HOST", "127.0.0.1"), directory);
     }
 
-    private void set(String name, Object value) {
+    private void setSystemProperty(String name, Object value) {
         properties.add(name);
         System.setProperty(name, value.toString());
     }

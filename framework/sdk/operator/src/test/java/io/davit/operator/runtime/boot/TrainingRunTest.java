@@ -15,7 +15,7 @@ class TrainingRunTest {
 
         assertThat(ours).contains("io.davit.operator.runtime.informer.Reflector");
         assertThat(ours)
-                .filteredOn(name -> !TrainingRun.load(name, getClass().getClassLoader()))
+                .filteredOn(name -> !TrainingRun.tryLoadClass(name, getClass().getClassLoader()))
                 .as("missing classes; see \"Training runs\" in CONTRIBUTING.md")
                 .hasSizeLessThan(ours.size() / 10);
     }

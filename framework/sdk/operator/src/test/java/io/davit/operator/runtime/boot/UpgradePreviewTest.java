@@ -144,7 +144,7 @@ class UpgradePreviewTest {
 
     @BeforeAll
     static void runTheFirstRelease() {
-        SERVER.install(Item.class);
+        SERVER.installCrds(Item.class);
         Item item = new Item();
         item.getMetadata().setName("a");
         SERVER.client().resource(item).create();
@@ -215,7 +215,7 @@ class UpgradePreviewTest {
 
     @Test
     void theApplicationsOwnClientCannotWrite() {
-        var secret = ClientVariant.of(SERVER.client(), "read-only", new ReadOnlyInterceptor())
+        var secret = ClientVariant.derive(SERVER.client(), "read-only", new ReadOnlyInterceptor())
                 .secrets()
                 .withName("a");
 

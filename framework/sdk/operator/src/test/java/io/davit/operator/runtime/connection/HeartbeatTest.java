@@ -34,7 +34,7 @@ class HeartbeatTest {
                     .until(() -> objects.problem() == null);
             assertThat(server.connections()).isEqualTo(1);
 
-            server.freeze(IDLE_TIMEOUT.toMillis() * 5);
+            server.blockEventLoop(IDLE_TIMEOUT.toMillis() * 5);
             TestServer.await("the end of the connection", () -> objects.problem() != null);
             TestServer.await("another one", () -> objects.problem() == null);
             assertThat(server.connections()).isEqualTo(2);

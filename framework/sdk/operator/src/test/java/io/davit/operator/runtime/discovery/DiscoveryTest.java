@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class DiscoveryTest {
 
-    private static final String AGGREGATED = """
+    private static final String AGGREGATED_DISCOVERY_JSON = """
             {"kind": "APIGroupDiscoveryList", "items": [{"versions": [{"version": "v1", "resources": [{"resource": "pods"}]}]}]}""";
 
     @Test
@@ -36,7 +36,8 @@ class DiscoveryTest {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
         server.createContext("/", exchange -> {
             boolean accepted = exchange.getRequestHeaders().getFirst("Accept").contains(";v=" + version + ";");
-            byte[] body = (accepted ? AGGREGATED : "{\"kind\": \"APIGroupList\"}").getBytes(StandardCharsets.UTF_8);
+            byte[] body = (accepted ? AGGREGATED_DISCOVERY_JSON : "{\"kind\": \"APIGroupList\"}")
+                    .getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);
             exchange.close();

@@ -27,9 +27,9 @@ import org.junit.jupiter.api.Test;
 class CompactStorageTest {
 
     private static final Kind<ConfigMap> KIND = Kind.of(ConfigMap.class);
-    private static final int COUNT = 3 * CompactStorage.DECODED_CACHE_SIZE;
+    private static final int OBJECT_COUNT = 3 * CompactStorage.DECODED_CACHE_SIZE;
 
-    private static ConfigMap apply(ApiClient api, int number, String color) {
+    private static ConfigMap applyConfigMap(ApiClient api, int number, String color) {
         ObjectNode tree = api.tree(new ConfigMapBuilder()
                 .withNewMetadata()
                 .withNamespace("default")
@@ -41,7 +41,7 @@ class CompactStorageTest {
         return api.apply(KIND, tree, "test", ApiClient.Mode.WRITE);
     }
 
-    private static long digest(ConfigMap object) {
+    private static long appliedDigest(ConfigMap object) {
         return ((ObservedMeta) object.getMetadata()).appliedDigest();
     }
 
@@ -51,33 +51,34 @@ class CompactStorageTest {
             ApiClient api = new ApiClient(server.client(), new KubernetesJson(), Duration.ofMinutes(1));
             try (InformerFactory compact = new InformerFactory(api);
                     InformerFactory decoded = new InformerFactory(api)) {
-                List<ConfigMap> written = IntStream.range(0, COUNT)
-                        .mapToObj(number -> apply(api, number, "red"))
+                List<ConfigMap> written = IntStream.range(0, OBJECT_COUNT)
+                        .mapToObj(number -> applyConfigMap(api, number, "red"))
                         .toList();
                 WatchScope<ConfigMap> scope = new WatchScope<>(KIND, "color", "", Set.of(), "test");
                 InformerCache<ConfigMap> cache = compact.withLabels(scope);
-                InformerCache<ConfigMap> plain = decoded.of(scope);
+                InformerCache<ConfigMap> plain = decoded.cacheFor(scope);
                 plain.keepDecoded();
                 compact.start(List.of(cache), Duration.ofMinutes(1));
                 decoded.start(List.of(plain), Duration.ofMinutes(1));
 
-                Key cold = Key.of(written.get(COUNT / 2));
+                Key cold = Key.of(written.get(OBJECT_COUNT / 2));
                 ConfigMap first = cache.get(cold).orElseThrow();
                 assertThat(cache.get(cold)).containsSame(first);
                 assertThat(cache.all()).isEqualTo(written).isEqualTo(plain.all());
-                assertThat(cache.all().stream().map(CompactStorageTest::digest))
+                assertThat(cache.all().stream().map(CompactStorageTest::appliedDigest))
                         .doesNotContain(0L)
-                        .isEqualTo(
-                                written.stream().map(CompactStorageTest::digest).toList());
+                        .isEqualTo(written.stream()
+                                .map(CompactStorageTest::appliedDigest)
+                                .toList());
                 assertThat(cache.get(cold).orElseThrow()).isNotSameAs(first);
-                assertThat(plain.get(cold)).containsSame(plain.all().get(COUNT / 2));
+                assertThat(plain.get(cold)).containsSame(plain.all().get(OBJECT_COUNT / 2));
 
                 List<ObjectChange<ConfigMap>> changes = new CopyOnWriteArrayList<>();
                 cache.onChange(changes::add);
-                List<ConfigMap> changed = IntStream.range(0, COUNT)
-                        .mapToObj(number -> apply(api, number, "blue"))
+                List<ConfigMap> changed = IntStream.range(0, OBJECT_COUNT)
+                        .mapToObj(number -> applyConfigMap(api, number, "blue"))
                         .toList();
-                TestServer.await("all changes", () -> changes.size() == COUNT);
+                TestServer.await("all changes", () -> changes.size() == OBJECT_COUNT);
                 assertThat(changes.stream().map(ObjectChange::before)).isEqualTo(written);
                 assertThat(cache.labelled(null, Map.of("color", "blue"))).isEqualTo(changed);
                 assertThat(cache.labelled(null, Map.of("color", "red"))).isEmpty();

@@ -46,7 +46,8 @@ class InformerCacheTest {
                         Connections.connect(server.config(), json).build();
                 InformerFactory informerFactory =
                         new InformerFactory(new ApiClient(client, json, Duration.ofMinutes(1)))) {
-            InformerCache<ConfigMap> cache = informerFactory.of(WatchScope.all(Kind.of(ConfigMap.class), Set.of()));
+            InformerCache<ConfigMap> cache =
+                    informerFactory.cacheFor(WatchScope.all(Kind.of(ConfigMap.class), Set.of()));
             List<String> changes = new CopyOnWriteArrayList<>();
             cache.onChange(change -> changes.add(change.object().getMetadata().getName() + " " + change.verb()));
             informerFactory.start(List.of(cache), Duration.ofMinutes(1));
@@ -74,8 +75,8 @@ class InformerCacheTest {
                 InformerFactory informerFactory =
                         new InformerFactory(new ApiClient(client, json, Duration.ofMinutes(1)))) {
             WatchScope<ConfigMap> scope = WatchScope.all(Kind.of(ConfigMap.class), Set.of());
-            InformerCache<ConfigMap> writer = informerFactory.newView().of(scope);
-            InformerCache<ConfigMap> reader = informerFactory.newView().of(scope);
+            InformerCache<ConfigMap> writer = informerFactory.newView().cacheFor(scope);
+            InformerCache<ConfigMap> reader = informerFactory.newView().cacheFor(scope);
             List<String> own = recordEvents(writer);
             List<String> others = recordEvents(reader);
             informerFactory.start(List.of(writer, reader), Duration.ofMinutes(1));

@@ -28,13 +28,13 @@ import org.junit.jupiter.api.Test;
 
 class OnDemandCacheTest {
 
-    private static final Key FIRST = new Key("default", "first");
-    private static final Key SECOND = new Key("default", "second");
+    private static final Key FIRST_RESOURCE = new Key("default", "first");
+    private static final Key SECOND_RESOURCE = new Key("default", "second");
 
     private static TestServer server;
 
     /** The names of the Secrets that were requested in full, and "all" for a list or watch of full Secrets. */
-    private final List<String> requested = new CopyOnWriteArrayList<>();
+    private final List<String> requests = new CopyOnWriteArrayList<>();
 
     private InformerFactory informers;
 
@@ -51,13 +51,13 @@ class OnDemandCacheTest {
     @BeforeEach
     void createInformers() {
         informers = new InformerFactory(new ApiClient(
-                ClientVariant.of(server.client(), "test", new Interceptor() {
+                ClientVariant.derive(server.client(), "test", new Interceptor() {
                     @Override
                     public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
                         String query = String.valueOf(request.uri().getQuery());
                         if (request.uri().getPath().endsWith("/secrets")
                                 && !request.headers("Accept").toString().contains("PartialObjectMetadata")) {
-                            requested.add(
+                            requests.add(
                                     query.contains("metadata.name=") ? query.replaceAll(".*name=|&.*", "") : "all");
                         }
                     }
@@ -72,7 +72,7 @@ class OnDemandCacheTest {
         server.client().secrets().inNamespace("default").delete();
     }
 
-    private static Key apply(String name, String team, String value) {
+    private static Key applySecret(String name, String team, String value) {
         return Key.of(server.client()
                 .resource(new SecretBuilder()
                         .withNewMetadata()
@@ -93,7 +93,7 @@ class OnDemandCacheTest {
         return cache;
     }
 
-    private static List<String> values(RelatedCache<Secret> cache, Key resource, Key... objects) {
+    private static List<String> secretValues(RelatedCache<Secret> cache, Key resource, Key... objects) {
         return cache.getByNames(resource, List.of(objects)).values().stream()
                 .map(secret -> secret.getData().get("value"))
                 .toList();
@@ -101,60 +101,61 @@ class OnDemandCacheTest {
 
     @Test
     void readsOnlyReferencedObjectsAndEachVersionOnce() {
-        Key login = apply("login", "a", "AAAA");
-        Key other = apply("other", "a", "AAAA");
+        Key login = applySecret("login", "a", "AAAA");
+        Key other = applySecret("other", "a", "AAAA");
         RelatedCache<Secret> cache = watch("", false);
 
-        assertThat(values(cache, FIRST, login, new Key("default", "missing"))).containsExactly("AAAA");
-        assertThat(values(cache, SECOND, login)).containsExactly("AAAA");
-        assertThat(requested).containsExactly("login");
+        assertThat(secretValues(cache, FIRST_RESOURCE, login, new Key("default", "missing")))
+                .containsExactly("AAAA");
+        assertThat(secretValues(cache, SECOND_RESOURCE, login)).containsExactly("AAAA");
+        assertThat(requests).containsExactly("login");
         HasMetadata unrelated = cache.informer().get(other).orElseThrow();
         assertThat(unrelated).isInstanceOf(PartialObjectMetadata.class);
         assertThat(unrelated.getMetadata().getAnnotations()).isEmpty();
 
-        apply("login", "a", "BBBB");
+        applySecret("login", "a", "BBBB");
         TestServer.await("the change", informers::cachesMatchServer);
-        assertThat(values(cache, FIRST, login)).containsExactly("BBBB");
-        assertThat(values(cache, SECOND, login)).containsExactly("BBBB");
-        assertThat(requested).containsExactly("login", "login");
+        assertThat(secretValues(cache, FIRST_RESOURCE, login)).containsExactly("BBBB");
+        assertThat(secretValues(cache, SECOND_RESOURCE, login)).containsExactly("BBBB");
+        assertThat(requests).containsExactly("login", "login");
 
         server.client().secrets().inNamespace("default").withName("login").delete();
         TestServer.await("the deletion", informers::cachesMatchServer);
-        assertThat(values(cache, FIRST, login)).isEmpty();
+        assertThat(secretValues(cache, FIRST_RESOURCE, login)).isEmpty();
     }
 
     @Test
     void keepsAnObjectUntilNoResourceReferencesIt() {
-        Key login = apply("login", "a", "AAAA");
+        Key login = applySecret("login", "a", "AAAA");
         RelatedCache<Secret> cache = watch("", false);
-        values(cache, FIRST, login);
-        values(cache, SECOND, login);
-        cache.forget(FIRST);
-        values(cache, SECOND, login);
-        assertThat(requested).hasSize(1);
-        values(cache, SECOND);
-        values(cache, FIRST, login);
-        assertThat(requested).hasSize(2);
+        secretValues(cache, FIRST_RESOURCE, login);
+        secretValues(cache, SECOND_RESOURCE, login);
+        cache.forget(FIRST_RESOURCE);
+        secretValues(cache, SECOND_RESOURCE, login);
+        assertThat(requests).hasSize(1);
+        secretValues(cache, SECOND_RESOURCE);
+        secretValues(cache, FIRST_RESOURCE, login);
+        assertThat(requests).hasSize(2);
     }
 
     @Test
     void readsOnlySelectedSecrets() {
-        Key mine = apply("mine", "a", "AAAA");
-        apply("theirs", "b", "BBBB");
-        assertThat(watch("", true).listByLabels(FIRST, "default", Map.of("team", "a")))
+        Key mine = applySecret("mine", "a", "AAAA");
+        applySecret("theirs", "b", "BBBB");
+        assertThat(watch("", true).listByLabels(FIRST_RESOURCE, "default", Map.of("team", "a")))
                 .extracting(Key::of)
                 .containsExactly(mine);
-        assertThat(requested).containsExactly("mine");
+        assertThat(requests).containsExactly("mine");
     }
 
     @Test
     void omitsAnObjectThatChangedAfterItsMetadataWasReported() {
-        Key relabeled = apply("relabeled", "a", "AAAA");
-        Key deleted = apply("deleted", "a", "AAAA");
+        Key relabeled = applySecret("relabeled", "a", "AAAA");
+        Key deleted = applySecret("deleted", "a", "AAAA");
         RelatedCache<Secret> cache = watch("team=a", false);
         informers.close();
-        apply("relabeled", "b", "BBBB");
+        applySecret("relabeled", "b", "BBBB");
         server.client().secrets().inNamespace("default").withName("deleted").delete();
-        assertThat(values(cache, FIRST, relabeled, deleted)).isEmpty();
+        assertThat(secretValues(cache, FIRST_RESOURCE, relabeled, deleted)).isEmpty();
     }
 }

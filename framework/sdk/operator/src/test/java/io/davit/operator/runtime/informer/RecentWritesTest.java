@@ -28,7 +28,7 @@ class RecentWritesTest {
     }
 
     @Test
-    void recognizesAnEventThatWasHeldForTheResponse() {
+    void recognizesTheDeferredWatchEventOfItsOwnWrite() {
         recentWrites.beginWrite(Key.of(object));
         recentWrites.deferIfInFlight(new ObjectChange<>(null, object));
         recentWrites.recordWrite(object);

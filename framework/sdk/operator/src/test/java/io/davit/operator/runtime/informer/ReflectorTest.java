@@ -36,28 +36,28 @@ class ReflectorTest {
 
     @Test
     void watchesShareOneConnection() {
-        ScriptedServer server = serve(100);
+        ScriptedServer server = startServer(100);
         watch(server, 40);
         assertThat(server.connections()).isEqualTo(1);
     }
 
     @Test
     void opensAnotherConnectionAtTheStreamLimit() {
-        ScriptedServer server = serve(4);
+        ScriptedServer server = startServer(4);
         watch(server, 10);
         assertThat(server.connections()).isBetween(3, 9);
     }
 
     @Test
     void eachWatchHasItsOwnConnectionWithoutHttp2() {
-        ScriptedServer server = serve(0);
+        ScriptedServer server = startServer(0);
         watch(server, 10);
         assertThat(server.connections()).isBetween(10, 20);
     }
 
     @Test
     void resumesFromTheLastVersionAfterADisconnect() throws Exception {
-        ScriptedServer server = serve(100);
+        ScriptedServer server = startServer(100);
         server.objects.put("a", 5);
         watch(server, 1);
         server.sendEvent("MODIFIED", "a", 7);
@@ -71,7 +71,7 @@ class ReflectorTest {
 
     @Test
     void reportsMissedChangesAfterAnExpiredWatch() throws Exception {
-        ScriptedServer server = serve(100);
+        ScriptedServer server = startServer(100);
         server.objects.put("gone", 2);
         server.objects.put("same", 3);
         server.objects.put("other", 4);
@@ -87,23 +87,23 @@ class ReflectorTest {
 
     @Test
     void relistsAfterAMalformedEvent() throws Exception {
-        ScriptedServer server = serve(100);
+        ScriptedServer server = startServer(100);
         watch(server, 1);
         server.objects.put("missed", 4);
 
-        server.write("{\"type\": \"ADDED\", \"object\": {]\n");
+        server.writeToWatches("{\"type\": \"ADDED\", \"object\": {]\n");
 
         TestServer.await("a new list", () -> changes.contains("missed was added"));
     }
 
     @Test
     void relistsAfterRepeatedWatchFailures() throws Exception {
-        ScriptedServer server = serve(100);
+        ScriptedServer server = startServer(100);
         watch(server, 1);
         server.objects.put("missed", 4);
 
         TestServer.await("a new list", () -> {
-            server.write("{\"type\": \"ERROR\", \"object\": {\"code\": 500, \"message\": \"corrupt\"}}\n");
+            server.writeToWatches("{\"type\": \"ERROR\", \"object\": {\"code\": 500, \"message\": \"corrupt\"}}\n");
             return changes.contains("missed was added");
         });
     }
@@ -111,7 +111,7 @@ class ReflectorTest {
     /** As when a definition changes again and again. Pauses that doubled each time would add up to minutes. */
     @Test
     void backoffDoesNotGrowWhileWatchesSucceed() throws Exception {
-        ScriptedServer server = serve(100);
+        ScriptedServer server = startServer(100);
         watch(server, 1);
         for (int round = 1; round <= 15; round++) {
             String name = "object-" + round;
@@ -124,7 +124,7 @@ class ReflectorTest {
         assertThat(server.watchQueries).hasSize(16);
     }
 
-    private ScriptedServer serve(int streams) {
+    private ScriptedServer startServer(int streams) {
         ScriptedServer server = new ScriptedServer(streams);
         closeables.push(server);
         return server;

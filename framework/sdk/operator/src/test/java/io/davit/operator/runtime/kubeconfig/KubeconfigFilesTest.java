@@ -28,41 +28,42 @@ class KubeconfigFilesTest {
     @Test
     void readsARotatedTokenAfterAMinute() throws IOException {
         Path token = Files.writeString(directory.resolve("token"), "old\n");
-        KubeconfigContext context = context(write(SERVER, "tokenFile: token"));
+        KubeconfigContext context = loadContext(writeKubeconfig(SERVER, "tokenFile: token"));
         assertThat(context.credentials().token()).isEqualTo("old");
 
         Files.writeString(token, "new\n");
         assertThat(context.credentials().token()).isEqualTo("old");
-        assertThat(aMinuteLater(context)).isEqualTo("new");
+        assertThat(tokenAfterAMinute(context)).isEqualTo("new");
 
         Files.delete(token);
-        assertThat(aMinuteLater(context)).as("while the file is replaced").isEqualTo("new");
+        assertThat(tokenAfterAMinute(context)).as("while the file is replaced").isEqualTo("new");
     }
 
     @Test
     void neverSendsTheTokenOfAnotherServer() throws IOException {
-        KubeconfigContext context = context(write(SERVER, "token: old"));
+        KubeconfigContext context = loadContext(writeKubeconfig(SERVER, "token: old"));
         assertThat(context.credentials().token()).isEqualTo("old");
 
-        write(SERVER, "token: new");
-        assertThat(aMinuteLater(context)).isEqualTo("new");
+        writeKubeconfig(SERVER, "token: new");
+        assertThat(tokenAfterAMinute(context)).isEqualTo("new");
 
-        write("server: 'https://127.0.0.1:2'", "token: foreign");
-        assertThat(aMinuteLater(context)).isEqualTo("new");
+        writeKubeconfig("server: 'https://127.0.0.1:2'", "token: foreign");
+        assertThat(tokenAfterAMinute(context)).isEqualTo("new");
     }
 
     @Test
     void acceptsTabsBetweenTokensAndUnknownExtensions() throws IOException {
-        Path file = write(SERVER + ", extensions: [{name: info, extension: {provider: minikube}}]", "token:\tabc\t");
+        Path file = writeKubeconfig(
+                SERVER + ", extensions: [{name: info, extension: {provider: minikube}}]", "token:\tabc\t");
 
-        assertThat(context(file).config(unused -> {}).getAutoOAuthToken()).isEqualTo("abc");
+        assertThat(loadContext(file).config(unused -> {}).getAutoOAuthToken()).isEqualTo("abc");
     }
 
     @Test
     void leavesAnAuthProviderToFabric8() throws IOException {
-        Path file = write(SERVER, "auth-provider: {name: oidc, config: {id-token: abc}}");
+        Path file = writeKubeconfig(SERVER, "auth-provider: {name: oidc, config: {id-token: abc}}");
 
-        Config config = context(file).config(unused -> {});
+        Config config = loadContext(file).config(unused -> {});
 
         assertThat(config.getAutoOAuthToken()).isEqualTo("abc");
         assertThat(config.getFileWithAuthInfo())
@@ -84,26 +85,26 @@ class KubeconfigFilesTest {
             """)
     void rejectsUnsupportedSettingsWithoutLeakingCredentials(String cluster, String user, String message)
             throws IOException {
-        Path file = write(SERVER + ", " + cluster, user);
+        Path file = writeKubeconfig(SERVER + ", " + cluster, user);
 
         assertThatExceptionOfType(KubeconfigException.class)
-                .isThrownBy(() -> context(file).config(unused -> {}))
+                .isThrownBy(() -> loadContext(file).config(unused -> {}))
                 .withMessageContaining(message)
                 .satisfies(e -> assertThat(List.of(e.toString(), String.valueOf(e.getCause())))
                         .noneMatch(text -> text.contains("s3cret")));
     }
 
-    private String aMinuteLater(KubeconfigContext context) {
+    private String tokenAfterAMinute(KubeconfigContext context) {
         now = now.plusSeconds(60);
         return context.credentials().token();
     }
 
-    private KubeconfigContext context(Path file) {
+    private KubeconfigContext loadContext(Path file) {
         InstantSource time = () -> now;
-        return KubeconfigFiles.read(List.of(file)).context(null, "", time.withZone(ZoneOffset.UTC));
+        return KubeconfigFiles.read(List.of(file)).resolveContext(null, "", time.withZone(ZoneOffset.UTC));
     }
 
-    private Path write(String cluster, String user) throws IOException {
+    private Path writeKubeconfig(String cluster, String user) throws IOException {
         return Files.writeString(directory.resolve("config"), """
                 current-context: c
                 preferences: {}

@@ -50,7 +50,8 @@ class BackgroundWorkTest {
         MethodInvoker methods = new MethodInvoker(plan.type(), plan.steps(), gardeners);
         ConfigMap garden =
                 new ConfigMapBuilder().withNewMetadata().endMetadata().build();
-        Call.Body body = call -> methods.callForValue(water, new Object[] {garden, (Progress<Object>) call::report});
+        Call.Body body =
+                call -> methods.callForValue(water, new Object[] {garden, (Progress<Object>) call::reportProgress});
         BackgroundWork work = new BackgroundWork();
         Call first = work.start(KEY, water, Instant.EPOCH, body);
         TestServer.await("the report", () -> first.value().isPresent());

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 
 class ReferenceIndexTest {
 
-    private static final Key ONE = new Key("a", "one");
-    private static final Key OTHER = new Key("a", "other");
+    private static final Key RESOURCE = new Key("a", "one");
+    private static final Key OTHER_RESOURCE = new Key("a", "other");
 
     private final ReferenceIndex referenceIndex = new ReferenceIndex();
 
@@ -28,33 +28,33 @@ class ReferenceIndexTest {
 
     @Test
     void aChangeAffectsResourcesThatReferenceTheObject() {
-        referenceIndex.registerNames(ONE, new Key("a", "ca"));
-        referenceIndex.registerNames(OTHER, new Key("a", "cb"));
+        referenceIndex.registerNames(RESOURCE, new Key("a", "ca"));
+        referenceIndex.registerNames(OTHER_RESOURCE, new Key("a", "cb"));
 
-        assertThat(referenceIndex.affectedBy(new ObjectChange<>(null, configMap("ca", Map.of()))))
-                .containsExactly(ONE);
+        assertThat(referenceIndex.resourcesAffectedBy(new ObjectChange<>(null, configMap("ca", Map.of()))))
+                .containsExactly(RESOURCE);
 
-        referenceIndex.registerNames(ONE, new Key("a", "cb"));
-        assertThat(referenceIndex.affectedBy(new ObjectChange<>(null, configMap("ca", Map.of()))))
+        referenceIndex.registerNames(RESOURCE, new Key("a", "cb"));
+        assertThat(referenceIndex.resourcesAffectedBy(new ObjectChange<>(null, configMap("ca", Map.of()))))
                 .isEmpty();
-        assertThat(referenceIndex.affectedBy(new ObjectChange<>(null, configMap("cb", Map.of()))))
-                .containsExactlyInAnyOrder(ONE, OTHER);
+        assertThat(referenceIndex.resourcesAffectedBy(new ObjectChange<>(null, configMap("cb", Map.of()))))
+                .containsExactlyInAnyOrder(RESOURCE, OTHER_RESOURCE);
     }
 
     @Test
     void aRemovedLabelAffectsResourcesThatSelectedIt() {
-        referenceIndex.registerLabels(ONE, Map.of("app", "web", "tier", "front"));
-        referenceIndex.registerLabels(OTHER, Map.of());
+        referenceIndex.registerLabels(RESOURCE, Map.of("app", "web", "tier", "front"));
+        referenceIndex.registerLabels(OTHER_RESOURCE, Map.of());
 
         ConfigMap labelled = configMap("x", Map.of("app", "web", "tier", "front"));
 
-        assertThat(referenceIndex.affectedBy(new ObjectChange<>(labelled, configMap("x", Map.of()))))
-                .containsExactlyInAnyOrder(ONE, OTHER);
-        assertThat(referenceIndex.affectedBy(new ObjectChange<>(null, configMap("y", Map.of("app", "db")))))
-                .containsExactly(OTHER);
+        assertThat(referenceIndex.resourcesAffectedBy(new ObjectChange<>(labelled, configMap("x", Map.of()))))
+                .containsExactlyInAnyOrder(RESOURCE, OTHER_RESOURCE);
+        assertThat(referenceIndex.resourcesAffectedBy(new ObjectChange<>(null, configMap("y", Map.of("app", "db")))))
+                .containsExactly(OTHER_RESOURCE);
 
-        referenceIndex.forget(ONE);
-        assertThat(referenceIndex.affectedBy(new ObjectChange<>(labelled, null)))
-                .containsExactly(OTHER);
+        referenceIndex.forget(RESOURCE);
+        assertThat(referenceIndex.resourcesAffectedBy(new ObjectChange<>(labelled, null)))
+                .containsExactly(OTHER_RESOURCE);
     }
 }

@@ -44,8 +44,8 @@ class ShardingTest {
     private static TestServer server;
 
     private final List<Replica> replicas = new ArrayList<>();
-    private final List<LeaderElection> elected = new ArrayList<>();
-    private long seconds;
+    private final List<LeaderElection> electedReplicas = new ArrayList<>();
+    private long elapsedSeconds;
 
     @BeforeAll
     static void start() {
@@ -68,7 +68,7 @@ class ShardingTest {
 
     private final class Replica implements ShardedWork {
 
-        private final Set<Key> stuck = new HashSet<>();
+        private final Set<Key> stuckResources = new HashSet<>();
         private final Sharding sharding;
         private @Nullable LeaderElection election;
 
@@ -77,14 +77,14 @@ class ShardingTest {
             sharding = new Sharding(
                     "replica-" + replicas.size(),
                     TIMES,
-                    () -> nanos() + skew,
+                    () -> nanoTime() + skew,
                     (holder, onStop) -> election = new LeaderElection(
                             server.client(),
                             "default",
                             "operator",
                             holder,
                             TIMES,
-                            () -> nanos() + skew,
+                            () -> nanoTime() + skew,
                             () -> {},
                             onStop),
                     this,
@@ -98,7 +98,7 @@ class ShardingTest {
             assertExclusive();
         }
 
-        void step() {
+        void renewAndSync() {
             renew();
             try {
                 sharding.loader().sync();
@@ -131,32 +131,34 @@ class ShardingTest {
 
         @Override
         public Stream<Key> busyResources() {
-            return stuck.stream();
+            return stuckResources.stream();
         }
 
         @Override
         public Stream<Key> pinnedResources() {
-            return stuck.stream();
+            return stuckResources.stream();
         }
 
         @Override
         public void interrupt(Predicate<Key> resources, Duration timeout) {}
     }
 
-    private long nanos() {
-        return Duration.ofSeconds(seconds).toNanos();
+    private long nanoTime() {
+        return Duration.ofSeconds(elapsedSeconds).toNanos();
     }
 
     private LeaderElection electedReplica() {
-        elected.add(new LeaderElection(
-                server.client(), "default", "operator", "elected", TIMES, this::nanos, () -> {}, () -> {}));
-        return elected.getLast();
+        electedReplicas.add(new LeaderElection(
+                server.client(), "default", "operator", "elected", TIMES, this::nanoTime, () -> {}, () -> {}));
+        return electedReplicas.getLast();
     }
 
     private void assertExclusive() {
         List<Key> all = Stream.concat(
                         replicas.stream().flatMap(each -> each.reconciledKeys().stream()),
-                        elected.stream().filter(LeaderElection::isLeading).flatMap(any -> KEYS.stream()))
+                        electedReplicas.stream()
+                                .filter(LeaderElection::isLeading)
+                                .flatMap(any -> KEYS.stream()))
                 .toList();
         assertThat(new HashSet<>(all)).as("no resource has two replicas").hasSameSizeAs(all);
         assertThat(replicas.stream().filter(each -> each.sharding.isLeading())).hasSizeLessThan(2);
@@ -164,8 +166,8 @@ class ShardingTest {
 
     private void run(int periods, Replica... running) {
         for (int i = 0; i < periods; i++) {
-            seconds += 2;
-            Stream.of(running).forEach(Replica::step);
+            elapsedSeconds += 2;
+            Stream.of(running).forEach(Replica::renewAndSync);
         }
     }
 
@@ -204,7 +206,7 @@ class ShardingTest {
     void aShardIsNotReconciledBeforeItIsLoaded() {
         Replica a = new Replica();
         for (int i = 0; i < 4; i++) {
-            seconds += 2;
+            elapsedSeconds += 2;
             a.renew();
         }
         assertThat(a.sharding.shards().owned().size()).isEqualTo(Shards.COUNT);
@@ -225,11 +227,11 @@ class ShardingTest {
     void aShardStaysUntilItsBackgroundTasksHaveStopped() {
         Replica a = new Replica();
         run(4, a);
-        a.stuck.addAll(KEYS);
+        a.stuckResources.addAll(KEYS);
         Replica b = new Replica();
         run(3, a, b);
         assertThat(shardCounts(a, b)).containsExactly(256, 0);
-        a.stuck.retainAll(Set.of(KEYS.getLast()));
+        a.stuckResources.retainAll(Set.of(KEYS.getLast()));
         run(1, a, b);
         assertThat(shardCounts(a, b)).containsExactly(128, 128);
         assertThat(a.reconciledKeys()).contains(KEYS.getLast());
@@ -256,7 +258,7 @@ class ShardingTest {
         Replica a = new Replica();
         run(4, a);
         a.sharding.shards().run(KEYS.getFirst(), () -> {
-            seconds += 11;
+            elapsedSeconds += 11;
             run(3, a);
             assertThat(a.sharding.hasLease()).isFalse();
         });
@@ -279,9 +281,9 @@ class ShardingTest {
             run(1, a);
         }
         assertThat(shardCounts(a)).containsExactly(256);
-        seconds += 16;
+        elapsedSeconds += 16;
         old.tryAcquireOrRenew();
-        seconds += 16;
+        elapsedSeconds += 16;
         old.tryAcquireOrRenew();
         run(1, a);
         assertThat(old.isLeading()).isTrue();
@@ -307,12 +309,12 @@ class ShardingTest {
         Replica[] all = {new Replica(), new Replica(), new Replica(), new Replica()};
         long[] pausedUntil = new long[all.length];
         for (int i = 0; i < 250; i++) {
-            seconds += random.nextInt(2);
+            elapsedSeconds += random.nextInt(2);
             int next = random.nextInt(all.length);
             if (random.nextInt(15) == 0) {
-                pausedUntil[next] = seconds + random.nextInt(25);
-            } else if (seconds >= pausedUntil[next]) {
-                all[next].step();
+                pausedUntil[next] = elapsedSeconds + random.nextInt(25);
+            } else if (elapsedSeconds >= pausedUntil[next]) {
+                all[next].renewAndSync();
             }
         }
         run(6, all);

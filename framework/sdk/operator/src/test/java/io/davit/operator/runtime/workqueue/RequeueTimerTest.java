@@ -21,8 +21,8 @@ class RequeueTimerTest {
 
     @Test
     void enqueuesWhenDue() {
-        requeueTimer.set("late", START.plusSeconds(7200));
-        requeueTimer.set("soon", START.plusSeconds(60));
+        requeueTimer.schedule("late", START.plusSeconds(7200));
+        requeueTimer.schedule("soon", START.plusSeconds(60));
 
         clock.advance(Duration.ofSeconds(59));
         assertThat(enqueued).isEmpty();
@@ -36,10 +36,10 @@ class RequeueTimerTest {
 
     @Test
     void keepsOneTimerPerResource() {
-        requeueTimer.set("a", START.plusSeconds(10));
-        requeueTimer.set("a", START.plusSeconds(20));
-        requeueTimer.set("b", START.plusSeconds(10));
-        requeueTimer.clear("b");
+        requeueTimer.schedule("a", START.plusSeconds(10));
+        requeueTimer.schedule("a", START.plusSeconds(20));
+        requeueTimer.schedule("b", START.plusSeconds(10));
+        requeueTimer.cancel("b");
 
         clock.advance(Duration.ofSeconds(10));
         assertThat(enqueued).isEmpty();
@@ -52,12 +52,13 @@ class RequeueTimerTest {
     void backoffGrowsUpToTheMaximum() {
         Backoff<String> backoff = new Backoff<>(Duration.ofSeconds(1), Duration.ofSeconds(5), 2);
 
-        assertThat(List.of(backoff.next("a"), backoff.next("a"), backoff.next("a"), backoff.next("a")))
+        assertThat(List.of(
+                        backoff.nextDelay("a"), backoff.nextDelay("a"), backoff.nextDelay("a"), backoff.nextDelay("a")))
                 .containsExactly(
                         Duration.ofSeconds(1), Duration.ofSeconds(2), Duration.ofSeconds(4), Duration.ofSeconds(5));
-        assertThat(backoff.next("b")).isEqualTo(Duration.ofSeconds(1));
+        assertThat(backoff.nextDelay("b")).isEqualTo(Duration.ofSeconds(1));
 
         backoff.reset("a");
-        assertThat(backoff.next("a")).isEqualTo(Duration.ofSeconds(1));
+        assertThat(backoff.nextDelay("a")).isEqualTo(Duration.ofSeconds(1));
     }
 }

@@ -12,20 +12,20 @@ import org.junit.jupiter.api.Test;
 class WorkerPoolTest {
 
     private final WorkerPool workerPool = new WorkerPool(1);
-    private final BlockingQueue<String> order = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> executionOrder = new LinkedBlockingQueue<>();
 
     private void enqueue(String resource, boolean backlog) {
         enqueue("line", resource, backlog);
     }
 
-    private void enqueue(String line, String resource, boolean backlog) {
-        workerPool.add(line, resource, backlog, () -> order.add(resource));
+    private void enqueue(String queue, String resource, boolean backlog) {
+        workerPool.add(queue, resource, backlog, () -> executionOrder.add(resource));
     }
 
     private List<String> take(int count) throws InterruptedException {
         String[] taken = new String[count];
         for (int i = 0; i < count; i++) {
-            taken[i] = order.poll(10, TimeUnit.SECONDS);
+            taken[i] = executionOrder.poll(10, TimeUnit.SECONDS);
         }
         return List.of(taken);
     }
@@ -82,7 +82,7 @@ class WorkerPoolTest {
         enqueue("a", false);
 
         assertThat(workerPool.activeWorkers()).isZero();
-        assertThat(order).isEmpty();
+        assertThat(executionOrder).isEmpty();
 
         workerPool.open();
         assertThat(take(1)).containsExactly("a");
@@ -99,6 +99,6 @@ class WorkerPoolTest {
 
         assertThat(workerPool.queueDepth()).isZero();
         assertThat(workerPool.activeWorkers()).isZero();
-        assertThat(order).isEmpty();
+        assertThat(executionOrder).isEmpty();
     }
 }

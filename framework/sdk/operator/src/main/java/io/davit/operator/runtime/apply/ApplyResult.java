@@ -9,7 +9,7 @@ import java.util.List;
  * @param object the live object
  * @param changedFields the first few changed fields
  */
-public record Applied<T extends HasMetadata>(T object, Outcome outcome, List<String> changedFields) {
+public record ApplyResult<T extends HasMetadata>(T object, Outcome outcome, List<String> changedFields) {
 
     /** Whether something was written. */
     public enum Outcome {

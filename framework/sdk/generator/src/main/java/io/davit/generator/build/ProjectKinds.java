@@ -15,26 +15,26 @@ import java.util.stream.Collectors;
  * Excludes third-party kinds, such as a cert-manager Certificate that an operator creates. Installing their CRD would
  * overwrite the owner's.
  */
-final class OwnKinds {
+final class ProjectKinds {
 
     private final Set<Class<?>> usedKinds = new HashSet<>();
     private final Set<String> groups = new HashSet<>();
 
-    private OwnKinds(Collection<Class<?>> classes) {
+    private ProjectKinds(Collection<Class<?>> classes) {
         classes.forEach(type -> {
             if (type.isAnnotationPresent(Operator.class)) {
                 OperatorPlan plan = OperatorPlan.of(type);
                 groups.add(HasMetadata.getGroup(plan.resource()));
                 plan.steps().forEach(step -> usedKinds.addAll(step.kinds()));
             }
-            Reconcilers.resourceOf(type).ifPresent(kind -> groups.add(HasMetadata.getGroup(kind)));
+            Reconcilers.primaryResourceType(type).ifPresent(kind -> groups.add(HasMetadata.getGroup(kind)));
             Reconcilers.dependentsOf(type).forEach(dependent -> usedKinds.add(dependent.kind()));
         });
     }
 
     /** Returns the classes without the kinds that operators use but whose API group none of them reconciles. */
-    static List<Class<?>> of(Collection<Class<?>> classes) {
-        OwnKinds ownKinds = new OwnKinds(classes);
+    static List<Class<?>> select(Collection<Class<?>> classes) {
+        ProjectKinds ownKinds = new ProjectKinds(classes);
         return classes.stream().filter(type -> !ownKinds.isForeign(type)).collect(Collectors.toList());
     }
 

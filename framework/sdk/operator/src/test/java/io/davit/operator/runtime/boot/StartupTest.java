@@ -29,7 +29,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.io.support.SpringFactoriesLoader;
 
 /** Applications whose kubeconfig does not exist. */
-class StartTest {
+class StartupTest {
 
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
@@ -61,7 +61,7 @@ class StartTest {
     void reportsMissingPrerequisites() {
         Throwable failure = catchThrowable(() -> run(Application.class, Twins.class));
 
-        assertThat(analyses(failure)).singleElement().satisfies(analysis -> {
+        assertThat(analyzeFailure(failure)).singleElement().satisfies(analysis -> {
             assertThat(analysis.getDescription()).isEqualTo("The kubeconfig /no/such/file cannot be read.");
             assertThat(analysis.getAction()).startsWith("Correct davit.operator.kubeconfig");
         });
@@ -69,10 +69,11 @@ class StartTest {
 
     @Test
     void anUnknownContextIsNotReplacedByTheCurrentOne(@TempDir Path folder) throws IOException {
-        Path kubeconfig = kubeconfig(folder, 1);
+        Path kubeconfig = writeKubeconfig(folder, 1);
 
-        assertThat(ClusterConfigs.from(kubeconfig, "production").getMasterUrl()).contains("127.0.0.1");
-        assertThatThrownBy(() -> ClusterConfigs.from(kubeconfig, "stagign"))
+        assertThat(ClusterConfigs.fromKubeconfig(kubeconfig, "production").getMasterUrl())
+                .contains("127.0.0.1");
+        assertThatThrownBy(() -> ClusterConfigs.fromKubeconfig(kubeconfig, "stagign"))
                 .isInstanceOf(StartFailure.class)
                 .hasMessageEndingWith("has no context 'stagign'.");
     }
@@ -84,7 +85,7 @@ class StartTest {
                                 Application.class, Twins.class)
                         .web(WebApplicationType.NONE)
                         .properties("davit.operator.kubeconfig="
-                                + kubeconfig(
+                                + writeKubeconfig(
                                         folder,
                                         URI.create(untrusted.config().getMasterUrl())
                                                 .getPort()))
@@ -101,7 +102,7 @@ class StartTest {
         }
     }
 
-    private static Path kubeconfig(Path folder, int port) throws IOException {
+    private static Path writeKubeconfig(Path folder, int port) throws IOException {
         return Files.writeString(folder.resolve("config"), """
                 apiVersion: v1
                 kind: Config
@@ -113,7 +114,7 @@ class StartTest {
     }
 
     /** What Spring Boot would print, from the analyzers that need nothing of the application. */
-    private static List<FailureAnalysis> analyses(Throwable failure) {
+    private static List<FailureAnalysis> analyzeFailure(Throwable failure) {
         return SpringFactoriesLoader.forDefaultResourceLocation()
                 .load(FailureAnalyzer.class, (type, name, problem) -> {})
                 .stream()

@@ -7,4 +7,4 @@ import java.util.List;
  *
  * @param revision the {@code resourceVersion} of the snapshot, from which a watch can resume
  */
-public record Listing<T>(String revision, List<T> items) {}
+public record ListResult<T>(String revision, List<T> items) {}

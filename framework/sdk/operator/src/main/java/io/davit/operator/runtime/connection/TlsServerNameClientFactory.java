@@ -4,11 +4,11 @@ import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.vertx.VertxHttpClientBuilder;
 
 /** Makes fabric8's Vert.x client honor {@code tls-server-name}, about which it otherwise only logs a warning. */
-record WithServerName(HttpClient.Factory vertx) implements HttpClient.Factory {
+record TlsServerNameClientFactory(HttpClient.Factory vertxFactory) implements HttpClient.Factory {
 
     @Override
     public HttpClient.Builder newBuilder() {
-        return new VertxHttpClientBuilder<>(vertx, null) {
+        return new VertxHttpClientBuilder<>(vertxFactory, null) {
             /** fabric8 calls this after it has set the TLS context. */
             @Override
             public VertxHttpClientBuilder<HttpClient.Factory> tlsServerName(String name) {
